@@ -2,13 +2,12 @@ package io.stretchc.importer;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.language.jetstream.ApiSetting;
+import io.stretchc.language.jetstream.ApiValues;
 import io.stretchc.language.jetstream.ImpliedSettings;
 import io.stretchc.language.jetstream.SettingTable;
-import io.stretchc.language.topology.Age;
 import io.stretchc.language.topology.StreamName;
 import io.stretchc.platform.text.Messages;
 import java.util.Locale;
@@ -16,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * Converts a resource of NACK, the JetStream controller for Kubernetes, to a configuration of the JetStream API. Omitted
@@ -40,20 +40,11 @@ record NackResource(JsonNode resource, Consumer<String> omissions) {
             Map.entry("maxRequestMaxBytes", "max_bytes"),
             Map.entry("pinnedTtl", "priority_timeout"));
 
-    /** The fields that {@link #convert} leaves to its callers, or that only tell the controller what to do. */
-    private static final Set<String> OTHER_FIELDS = Set.of(
-            "name",
-            "bucket",
-            "streamName",
-            "placement",
-            "account",
-            "creds",
-            "nkey",
-            "servers",
-            "tls",
-            "tlsFirst",
-            "preventDelete",
-            "preventUpdate");
+    private static final Set<String> CONNECTION_FIELDS = Set.of("account", "creds", "nkey", "servers");
+
+    /** The other fields that {@link #convert} leaves to its callers, or that only tell the controller what to do. */
+    private static final Set<String> OTHER_FIELDS =
+            Set.of("name", "bucket", "streamName", "placement", "tls", "tlsFirst", "preventDelete", "preventUpdate");
 
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
     private static final String KEY_VALUE_PREFIX = "KV_";
@@ -68,6 +59,13 @@ record NackResource(JsonNode resource, Consumer<String> omissions) {
 
     String streamName() {
         return spec().path("streamName").asText();
+    }
+
+    /** Returns what selects the cluster and the account; empty if the resource uses those of the controller. */
+    Map<String, JsonNode> connection() {
+        return CONNECTION_FIELDS.stream()
+                .filter(key -> ApiValues.isSet(key, spec().path(key)))
+                .collect(Collectors.toMap(key -> key, spec()::path));
     }
 
     private JsonNode spec() {
@@ -85,9 +83,9 @@ record NackResource(JsonNode resource, Consumer<String> omissions) {
     /** Like the client library, this takes origins to be buckets, and maps the keys of a source to this bucket. */
     ObjectNode toKeyValueBucket() {
         ObjectNode config = toBucket(KEY_VALUE_PREFIX, ImpliedSettings.ofKeyValueBucket());
-        config.put(
-                "max_msgs_per_subject",
-                Math.max(1, config.path("max_msgs_per_subject").asLong()));
+        if (ApiValues.areEquivalent("max_msgs_per_subject", config.path("max_msgs_per_subject"), JSON.missingNode())) {
+            config.put("max_msgs_per_subject", 1);
+        }
         if (config.path("mirror") instanceof ObjectNode mirror) {
             mirror.put("name", toBucketStream(mirror).text());
             config.put("mirror_direct", true).remove("subjects");
@@ -160,7 +158,7 @@ record NackResource(JsonNode resource, Consumer<String> omissions) {
                 config.set(setting.get().name(), convertValue(setting.get(), value));
             } else if (name.equals(StreamRequest.REPLICAS)) {
                 config.set(name, value);
-            } else if (!OTHER_FIELDS.contains(key)) {
+            } else if (!OTHER_FIELDS.contains(key) && !CONNECTION_FIELDS.contains(key)) {
                 omissions.accept(Messages.format("`%s` of %s is not imported", key, describe()));
             }
         });
@@ -172,36 +170,18 @@ record NackResource(JsonNode resource, Consumer<String> omissions) {
             return JSON.textNode(value.booleanValue() ? "s2" : "none");
         }
         return switch (setting.type()) {
-            case DURATION -> toNanoseconds(value);
-            case DURATIONS ->
-                JSON.arrayNode()
-                        .addAll(value.valueStream().map(this::toNanoseconds).toList());
             case BLOCK -> convert(value, setting.fields());
             case BLOCKS ->
                 JSON.arrayNode()
                         .addAll(value.valueStream()
                                 .map(block -> convert(block, setting.fields()))
                                 .toList());
-            case NUMBER, LIMIT, SIZE -> toInteger(value);
+
             default -> value;
         };
     }
 
-    private JsonNode toNanoseconds(JsonNode duration) {
-        return Age.parse(duration.asText())
-                .<JsonNode>map(age -> LongNode.valueOf(age.nanoseconds().longValue()))
-                .orElseGet(() -> toInteger(duration));
-    }
-
-    private JsonNode toInteger(JsonNode value) {
-        if (!value.canConvertToExactIntegral()) {
-            omissions.accept(Messages.format("the value `%s` of %s is invalid", value.asText(), describe()));
-            return LongNode.valueOf(0);
-        }
-        return LongNode.valueOf(value.longValue());
-    }
-
-    private String describe() {
+    String describe() {
         return Messages.format(
                 "%s `%s`",
                 Messages.sanitize(kind()),

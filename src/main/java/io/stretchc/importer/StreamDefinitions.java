@@ -3,8 +3,10 @@ package io.stretchc.importer;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.conf.YamlText;
+import io.stretchc.language.jetstream.SettingTable;
 import io.stretchc.language.topology.ConsumerSpec;
 import io.stretchc.language.topology.Topology;
+import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,6 +29,8 @@ public final class StreamDefinitions {
     private static final List<String> CONSUMER_FIELDS =
             List.of(ConsumerSpec.DURABLE_NAME, "ack_policy", "deliver_policy");
 
+    private static final int MAX_LISTED = 5;
+
     private static final Pattern SIGN_OF_DEFINITION =
             Pattern.compile("apiVersion:\\W*jetstream\\.nats\\.io/|\"(retention|durable_name)\"\\s*:");
 
@@ -35,11 +39,18 @@ public final class StreamDefinitions {
      *
      * @param stream the name of its stream; empty if the document does not say
      */
-    private record ConsumerDefinition(String file, String stream, JsonNode config) {}
+    private record ConsumerDefinition(String file, String stream, JsonNode config) {
+        String name() {
+            return config.path(ConsumerSpec.DURABLE_NAME).asText();
+        }
+    }
 
     private final Map<String, JsonNode> streams = new LinkedHashMap<>();
     private final List<ConsumerDefinition> consumers = new ArrayList<>();
     private final List<String> omissions = new ArrayList<>();
+
+    /** The first NACK resource with each way to connect. */
+    private final Map<Map<String, JsonNode>, String> resourcesByConnection = new LinkedHashMap<>();
 
     /**
      * The streams with their consumers.
@@ -56,7 +67,7 @@ public final class StreamDefinitions {
 
     /** Adds the definitions in a document or in a list of them, and returns whether it has nothing else. */
     public boolean add(String file, JsonNode document) {
-        JsonNode items = document.path("kind").asText().endsWith("List") ? document.path("items") : document;
+        JsonNode items = unwrapList(document);
         if (items.isArray()) {
             List<Boolean> added =
                     items.valueStream().map(item -> add(file, item)).toList();
@@ -68,16 +79,37 @@ public final class StreamDefinitions {
         }
         JsonNode config = document.path("config").isObject() ? document.path("config") : document;
         if (CONSUMER_FIELDS.stream().anyMatch(config::has)) {
-            consumers.add(
-                    new ConsumerDefinition(file, document.path("stream_name").asText(), config));
+            addConsumer(file, document.path("stream_name").asText(), config);
             return true;
         }
         boolean isStream =
                 config.path("name").isTextual() && STREAM_FIELDS.stream().anyMatch(config::has);
         if (isStream) {
             addStream(file, config);
+        } else if (hasNestedDefinition(document)) {
+            omit(
+                    file,
+                    "it has streams or consumers in a form that is not imported. Save each with `nats stream info --json` or `nats consumer info --json`");
         }
         return isStream;
+    }
+
+    /** Returns the items of a Kubernetes list or of a list response of the JetStream API, or else the document. */
+    private static JsonNode unwrapList(JsonNode document) {
+        if (document.path("kind").asText().endsWith("List")) {
+            return document.path("items");
+        }
+        return switch (document.path("type").asText()) {
+            case "io.nats.jetstream.api.v1.stream_list_response" -> document.path("streams");
+            case "io.nats.jetstream.api.v1.consumer_list_response" -> document.path("consumers");
+            default -> document;
+        };
+    }
+
+    private static boolean hasNestedDefinition(JsonNode document) {
+        return document.findParents("retention").stream().anyMatch(parent -> parent.has(StreamRequest.REPLICAS))
+                || document.findParents(ConsumerSpec.DURABLE_NAME).stream()
+                        .anyMatch(parent -> parent.has("ack_policy"));
     }
 
     /** Records a file that cannot be parsed, if it seems to define a stream or a consumer. */
@@ -88,19 +120,37 @@ public final class StreamDefinitions {
     }
 
     private void addResource(String file, NackResource resource) {
+        if (resource.kind().equals("Account")) {
+            return; // It only says how the controller connects.
+        }
+        resourcesByConnection.putIfAbsent(resource.connection(), resource.describe());
         switch (resource.kind()) {
             case "Stream" -> addStream(file, resource.toStream());
             case "KeyValue" -> addStream(file, resource.toKeyValueBucket());
             case "ObjectStore" -> addStream(file, resource.toObjectStore());
-            case "Consumer" ->
-                consumers.add(new ConsumerDefinition(file, resource.streamName(), resource.toConsumer()));
-            case "Account" -> {} // It only says how the controller connects.
+            case "Consumer" -> addConsumer(file, resource.streamName(), resource.toConsumer());
             default -> omit(file, Messages.format("a resource of kind `%s` cannot be declared", resource.kind()));
         }
     }
 
-    private void addStream(String file, JsonNode config) {
-        String name = config.path("name").asText();
+    private void addConsumer(String file, String stream, JsonNode definition) {
+        String subject = "consumer "
+                + Messages.quote(definition.path(ConsumerSpec.DURABLE_NAME).asText());
+        consumers.add(new ConsumerDefinition(
+                file, stream, numbersOf(file, subject).convert(definition, SettingTable.CONSUMER)));
+    }
+
+    private ApiNumbers numbersOf(String file, String subject) {
+        return new ApiNumbers(value -> omit(
+                file,
+                Messages.format(
+                        "the value `%s` of %s is invalid",
+                        value.isValueNode() ? value.asText() : JsonText.toLine(value), subject)));
+    }
+
+    private void addStream(String file, JsonNode definition) {
+        String name = definition.path("name").asText();
+        JsonNode config = numbersOf(file, "stream " + Messages.quote(name)).convert(definition, SettingTable.STREAM);
         JsonNode earlier = streams.putIfAbsent(name, config);
         if (earlier != null && !earlier.equals(config)) {
             omit(
@@ -120,22 +170,47 @@ public final class StreamDefinitions {
 
     /** Joins the consumers with their streams, which all belong to one account. Call it once. */
     public Result toStreams(String account) {
-        Map<String, List<JsonNode>> consumersByStream = new HashMap<>();
-        for (ConsumerDefinition consumer : consumers) {
-            findStreamOf(consumer)
-                    .ifPresent(stream -> consumersByStream
-                            .computeIfAbsent(stream, name -> new ArrayList<>())
-                            .add(consumer.config()));
+        if (resourcesByConnection.size() > 1) {
+            omissions.add(Messages.format(
+                    """
+        All streams are declared in account `%s`, but these resources differ in their account, credentials or
+        servers: %s. Import each account separately.""", account, Messages.joinAbbreviated(resourcesByConnection.values(), MAX_LISTED, MAX_LISTED)));
         }
+        Map<String, Map<String, JsonNode>> consumersByStream = groupConsumers();
         List<StreamConf> result = streams.entrySet().stream()
                 .map(stream -> new StreamConf(
-                        account, stream.getValue(), consumersByStream.getOrDefault(stream.getKey(), List.of()), null))
+                        account,
+                        stream.getValue(),
+                        List.copyOf(consumersByStream
+                                .getOrDefault(stream.getKey(), Map.of())
+                                .values()),
+                        null))
                 .toList();
         return new Result(result, List.copyOf(omissions));
     }
 
+    /** Returns the configurations of the consumers, by stream and by name. */
+    private Map<String, Map<String, JsonNode>> groupConsumers() {
+        Map<String, Map<String, JsonNode>> consumersByStream = new HashMap<>();
+        for (ConsumerDefinition consumer : consumers) {
+            findStreamOf(consumer).ifPresent(stream -> {
+                JsonNode earlier = consumersByStream
+                        .computeIfAbsent(stream, name -> new LinkedHashMap<>())
+                        .putIfAbsent(consumer.name(), consumer.config());
+                if (earlier != null && !earlier.equals(consumer.config())) {
+                    omit(
+                            consumer.file(),
+                            Messages.format(
+                                    "consumer `%s` of stream `%s` has an earlier, different definition",
+                                    consumer.name(), stream));
+                }
+            });
+        }
+        return consumersByStream;
+    }
+
     private Optional<String> findStreamOf(ConsumerDefinition consumer) {
-        String name = consumer.config().path(ConsumerSpec.DURABLE_NAME).asText();
+        String name = consumer.name();
         String stream = consumer.stream().isEmpty() && streams.size() == 1
                 ? streams.keySet().iterator().next()
                 : consumer.stream();

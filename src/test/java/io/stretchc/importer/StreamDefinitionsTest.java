@@ -88,6 +88,55 @@ class StreamDefinitionsTest {
     }
 
     @Test
+    void durationsMayBeTextAndIntegersMayHaveAnExponent() {
+        add(
+                "{ name: S, subjects: [s], max_age: 1h0m0s, max_bytes: 1.0e+9, consumer_limits: { inactive_threshold: 5m0s } }");
+        add("{ durable_name: c, ack_policy: explicit, ack_wait: 6.0e+10, inactive_threshold: 1m0s }");
+
+        assertThat(declarations())
+                .isEqualTo(
+                        "[{name:S,account:APP,subjects:[s],max_bytes:1G,max_age:1h,consumer_limits:{inactive_threshold:5m},"
+                                + "consumers:[{name:c,ack_wait:1m,inactive_threshold:1m}]}]");
+    }
+
+    @Test
+    void listResponsesAreImportedAndARepeatedConsumerOnlyOnce() {
+        add(
+                "{ type: io.nats.jetstream.api.v1.stream_list_response, streams: [{ config: { name: S, subjects: [s] } }] }");
+        add(
+                "{ type: io.nats.jetstream.api.v1.consumer_list_response, consumers: [{ stream_name: S, config: { durable_name: c, ack_policy: all } }] }");
+        add("{ durable_name: c, ack_policy: all }");
+
+        assertThat(declarations()).isEqualTo("[{name:S,account:APP,subjects:[s],consumers:[{name:c,ack_policy:all}]}]");
+    }
+
+    @Test
+    void conflictingConsumersAndStreamsInOtherFormsAreNamed() {
+        add("{ account_details: [{ stream_detail: [{ config: { name: T, retention: limits, num_replicas: 1 } }] }] }");
+        add("{ name: S, subjects: [s] }");
+        add("{ durable_name: c, ack_policy: all }");
+        add("{ durable_name: c, ack_policy: none }");
+
+        assertThat(definitions.toStreams("APP").omissions())
+                .zipSatisfy(
+                        List.of(
+                                "in a form that is not imported",
+                                "consumer `c` of stream `S` has an earlier, different definition"),
+                        (sentence, text) -> assertThat(sentence).contains(text));
+    }
+
+    @Test
+    void resourcesOfSeveralAccountsAreNotMergedSilently() {
+        addResource("Stream", "{ name: S, account: shop }");
+        addResource("KeyValue", "{ bucket: B, account: billing }");
+
+        assertThat(definitions.toStreams("APP").omissions())
+                .singleElement()
+                .asString()
+                .contains("Stream `r`, KeyValue `r`", "Import each account separately");
+    }
+
+    @Test
     void secretsAndUnknownNestedFieldsAreDifferences() {
         add(
                 "{ name: S, description: 'ssh://git:pw@example/x', metadata: { token: t0ps3cret, team: shop }, mirror: { name: A, later: 1 } }");
