@@ -168,6 +168,19 @@ final class StreamEditIT {
     }
 
     @Test
+    void anUpdateThatTheServerRejectsFailsTheRun() throws IOException {
+        cluster.createStream("{\"name\":\"SMALL\"}");
+        String plan = cluster.plan(
+                cluster.writeTopology("{ name: SMALL, account: APP, max_msg_size: 100, sources: [{ name: LARGE }] }"));
+        cluster.createStream("{\"name\":\"LARGE\",\"max_msg_size\":1000}");
+
+        CommandRun apply = cluster.apply(plan);
+
+        assertThat(apply.code()).as("%s", apply).isEqualTo(5);
+        assertThat(apply.err()).contains("edit-APP-SMALL", "400/10046");
+    }
+
+    @Test
     void theManualCommandsKeepWhatWasChangedAfterThePlan() throws Exception {
         assumeTrue(NatsCli.find().isPresent(), "the nats CLI is installed");
         var cli = new NatsCli(NatsCli.find().orElseThrow(), cluster.home());

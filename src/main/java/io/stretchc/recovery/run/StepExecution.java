@@ -192,11 +192,13 @@ final class StepExecution {
         boolean runsOldConfiguration =
                 reloadVerifier.observeAndCheckForOldConfiguration(snapshot); // must see every snapshot
         boolean needsCall = step.action().is(NEVER_SKIPPED) && state != ExecutionState.AWAITING_RESULT;
+        boolean lacksReply = step.action().is(Trait.NEEDS_SUCCESSFUL_REPLY) && !calls.hasSucceeded();
         boolean awaitsDriver = state == ExecutionState.CALLING
                 && step.action().is(Trait.NEEDS_DRIVER)
                 && session.setup.driver().mayRollBack();
         return conditions.hasPostconditions()
                 && !needsCall
+                && !lacksReply
                 && !awaitsDriver
                 && !runsOldConfiguration
                 && conditions.postconditionsHold(snapshot)

@@ -95,7 +95,7 @@ record WaitMessages(ApplySession session, Step step, StepConditions conditions) 
 
     private static String describe(List<Condition> unmet, ClusterSnapshot snapshot) {
         if (unmet.isEmpty()) {
-            return "a response to the request";
+            return "a successful response to the request";
         }
         return unmet.stream()
                 .limit(MAX_LISTED)

@@ -171,7 +171,7 @@ public sealed interface StreamAction extends Action
 
     /**
      * Changes stream settings other than the placement and the number of replicas ({@code STREAM.UPDATE}). No condition
-     * covers these settings, so the step is never skipped.
+     * covers these settings, so the step is never skipped, and its call checks them in the response.
      *
      * @param settings the fields of the JetStream API that change, such as {@code max_age}
      * @param settingChanges the old and new value of each setting; the old value is a precondition. Plans of older stretchc
@@ -212,7 +212,7 @@ public sealed interface StreamAction extends Action
 
         @Override
         public Set<Trait> traits() {
-            return EnumSet.of(NEVER_SKIPPED);
+            return EnumSet.of(NEVER_SKIPPED, Trait.NEEDS_SUCCESSFUL_REPLY);
         }
 
         /** Returns no command if {@code nats stream edit} lacks an option for one of the changes. */

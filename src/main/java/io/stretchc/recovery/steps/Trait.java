@@ -72,5 +72,8 @@ public enum Trait {
      * or one observation does not prove it. For example, a meta peer that is not listed can be listed again later
      * (2.12.15), and removing a server that is not a peer changes nothing.
      */
-    NEVER_SKIPPED
+    NEVER_SKIPPED,
+
+    /** The postconditions also hold if the server rejects the request, so the action needs a successful reply too. */
+    NEEDS_SUCCESSFUL_REPLY
 }
