@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>the host that the server advertises, or the only one on which it listens;
- *   <li>the name of its container that a route leads to;
+ *   <li>the name of its container that a route leads to, with or without a domain;
  *   <li>the route that contains the server's name;
  *   <li>the name of its container, if the routes lead to other containers;
  *   <li>the only route that other servers list and this one does not;
@@ -56,6 +56,7 @@ final class HostGuesser {
                     .or(() -> server.hostNames().stream()
                             .filter(routeHosts::contains)
                             .findFirst())
+                    .or(() -> findQualifiedName(server, routeHosts))
                     .or(() -> findRouteWithName(server))
                     .or(() -> server.hostNames().stream()
                             .filter(name -> areRoutesToContainers)
@@ -114,6 +115,13 @@ final class HostGuesser {
                 .filter(host -> !isWildcard(host))
                 .filter(host -> allRoutes.isEmpty() || allRoutes.contains(routeAddress(host, server)))
                 .findFirst();
+    }
+
+    private static Optional<String> findQualifiedName(ServerConf server, Set<String> routeHosts) {
+        List<String> hosts = routeHosts.stream()
+                .filter(host -> server.hostNames().stream().anyMatch(name -> host.startsWith(name + ".")))
+                .toList();
+        return hosts.size() == 1 ? Optional.of(hosts.get(0)) : Optional.empty();
     }
 
     private Optional<String> findRouteWithName(ServerConf server) {

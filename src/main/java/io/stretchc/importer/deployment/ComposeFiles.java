@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Decides which Compose files form one project, and loads the projects with those that they include. */
 final class ComposeFiles {
@@ -43,7 +44,7 @@ final class ComposeFiles {
     List<ComposeProject> loadProjects() throws ConfException {
         var projects = new LinkedHashMap<String, ComposeProject>();
         for (List<String> files : groupIntoProjects()) {
-            load(withDefaultOverride(files), projects, 0);
+            load(withDefaultOverride(files), null, projects, 0);
         }
         var usedByOthers = new HashSet<String>();
         projects.values().forEach(project -> usedByOthers.addAll(project.extendedFiles()));
@@ -55,18 +56,22 @@ final class ComposeFiles {
                 .toList();
     }
 
-    private void load(List<String> files, Map<String, ComposeProject> projects, int depth) throws ConfException {
+    private void load(
+            List<String> files, @Nullable ComposeProject parent, Map<String, ComposeProject> projects, int depth)
+            throws ConfException {
         String first = files.get(0);
         InputLimit.REFERENCE_DEPTH.check(depth, first);
-        if (projects.containsKey(FilePaths.normalize(first))) {
+        // A file that was found in a directory may have been loaded on its own, without the variables of its parent.
+        ComposeProject loaded = projects.get(FilePaths.normalize(first));
+        if (loaded != null && (parent == null || loaded.isIncluded())) {
             return;
         }
         if (files.size() > 1) {
             context.addNote("Merged the Compose files " + Messages.quoteAll(files) + ", in this order.");
         }
-        ComposeProject project = ComposeProject.load(files, context);
+        ComposeProject project = ComposeProject.load(files, parent, context);
         projects.put(FilePaths.normalize(first), project);
-        if (files.size() == 1 && project.variable("COMPOSE_FILE") != null) {
+        if (parent == null && files.size() == 1 && project.variable("COMPOSE_FILE") != null) {
             context.addUnverified(
                     first, "`COMPOSE_FILE` selects the files of this project", "Pass those files, in their order.");
         }
@@ -80,7 +85,7 @@ final class ComposeFiles {
                         "Import the output of `docker compose config`.");
             }
             if (!paths.isEmpty()) {
-                load(paths, projects, depth + 1);
+                load(paths, project, projects, depth + 1);
             }
         }
     }

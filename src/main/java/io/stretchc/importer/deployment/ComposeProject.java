@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,25 +25,38 @@ final class ComposeProject {
     private static final Set<String> REPLACED_LISTS = Set.of("command", "entrypoint");
 
     private final String file;
+    private final boolean isIncluded;
     private final ReadContext context;
     private final Map<String, String> dotEnv = new HashMap<>();
     private final Map<String, ObjectNode> loadedFiles = new HashMap<>();
     private final Set<String> extendedFiles = new HashSet<>();
     private final ObjectNode model = JSON.objectNode();
 
-    private ComposeProject(String file, ReadContext context) {
+    private ComposeProject(String file, @Nullable ComposeProject parent, ReadContext context) {
         this.file = file;
+        this.isIncluded = parent != null;
         this.context = context;
     }
 
-    /** Loads a project from its files, which Compose merges in this order. */
-    static ComposeProject load(List<String> files, ReadContext context) throws ConfException {
-        var project = new ComposeProject(files.get(0), context);
+    /**
+     * Loads a project from its files, which Compose merges in this order.
+     *
+     * @param parent the project that includes this one, and whose variables take precedence; null if there is none
+     */
+    static ComposeProject load(List<String> files, @Nullable ComposeProject parent, ReadContext context)
+            throws ConfException {
+        var project = new ComposeProject(files.get(0), parent, context);
         String directory = FilePaths.directoryOf(project.file);
         String dotEnv = context.files().read(directory + ".env");
+        Map<String, String> inherited = parent == null ? Map.of() : parent.dotEnv;
         if (dotEnv != null) {
-            project.dotEnv.putAll(EnvFile.readCompose(directory + ".env", dotEnv, context::peekShellVariable, context));
+            UnaryOperator<@Nullable String> outer = name -> {
+                String value = context.peekShellVariable(name);
+                return value == null ? inherited.get(name) : value;
+            };
+            project.dotEnv.putAll(EnvFile.readCompose(directory + ".env", dotEnv, outer, context));
         }
+        project.dotEnv.putAll(inherited);
         for (String file : files) {
             ObjectNode content = project.loadFile(file, directory).deepCopy();
             ObjectNode services = content.withObjectProperty("services");
@@ -59,6 +73,10 @@ final class ComposeProject {
     /** Returns the first file of the project. */
     String file() {
         return file;
+    }
+
+    boolean isIncluded() {
+        return isIncluded;
     }
 
     /** Returns the normalized paths of the other files whose services this project extends. */

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the servers among the services of a Compose project. */
@@ -106,6 +105,10 @@ record ComposeServers(ComposeProject project, ReadContext context) {
     private DeployedServer toServer(Service service, String name) throws ConfException {
         ServerContainer container = service.container();
         String file = project.file();
+        var start = new StartCommand(context, file, "service " + Messages.quote(service.name()));
+        if (service.definition().has("build")) {
+            container.reportOwnImage(start);
+        }
         return container.toServer(
                 new DeployedServer.Identity(
                         file,
@@ -113,7 +116,7 @@ record ComposeServers(ComposeProject project, ReadContext context) {
                         DeployedServer.Platform.HOST_OR_CONTAINER,
                         container.version(context),
                         name.equals(service.name()) ? findHostNames(service) : List.of()),
-                new StartCommand(context, file, "service " + Messages.quote(service.name())),
+                start,
                 readEnvironment(service.definition()),
                 new ComposeMounts(project, service.definition(), context),
                 service.definition().path("working_dir").asText());
@@ -122,10 +125,15 @@ record ComposeServers(ComposeProject project, ReadContext context) {
     /** A container in the network of its host, or of another container, has no name of its own. */
     private static List<String> findHostNames(Service service) {
         JsonNode definition = service.definition();
-        return Stream.of(
-                        service.name(),
-                        definition.path("container_name").asText(),
-                        definition.path("hostname").asText())
+        var names = new ArrayList<>(List.of(
+                service.name(),
+                definition.path("container_name").asText(),
+                definition.path("hostname").asText()));
+        for (JsonNode network : definition.path("networks")) {
+            network.path("aliases").forEach(alias -> names.add(alias.asText()));
+            names.add(network.path("ipv4_address").asText());
+        }
+        return names.stream()
                 .filter(name -> name.matches("[\\w.-]+") && !definition.has("network_mode"))
                 .toList();
     }

@@ -75,6 +75,7 @@ record ComposeSyntax(Interpolation interpolation, String directory) {
                 case "command", "entrypoint" -> result.set(key, normalizeCommand(interpolate(value)));
                 case "environment" -> result.set(key, normalizeEnvironment(interpolate(value)));
                 case "env_file" -> result.set(key, normalizeEnvFiles(interpolate(value)));
+                case "networks" -> result.set(key, value.isObject() ? interpolate(value) : JSON.objectNode());
                 case "extends" -> result.set(key, normalizeExtends(interpolate(value)));
                 case "volumes" -> result.set(key, normalizeVolumes(interpolate(value)));
                 case "configs" -> result.set(key, normalizeFileMounts(interpolate(value), "/"));

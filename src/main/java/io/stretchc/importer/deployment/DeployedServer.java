@@ -3,8 +3,10 @@ package io.stretchc.importer.deployment;
 import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.conf.ConfBlock.Location;
 import io.stretchc.compiler.conf.ConfException;
+import io.stretchc.compiler.conf.ConfNormalizer;
 import io.stretchc.compiler.conf.ConfReader;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.platform.text.Messages;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -97,6 +99,22 @@ public final class DeployedServer {
         }
         var location = new Location(identity.file(), 1, null, /* fromEnvironment= */ false);
         (conflicts ? credentialsRemoved : commandLine).applyTo(conf, location);
+        reportTemporaryStore(conf, context);
+    }
+
+    /** Without {@code store_dir}, nats-server stores its data below {@code TMPDIR}, whereas a topology assumes /tmp. */
+    private void reportTemporaryStore(ConfBlock conf, ReadContext context) {
+        String directory = environment.get("TMPDIR");
+        if (directory != null
+                && !UnknownText.isIn(directory)
+                && !directory.matches("(/tmp/?)?")
+                && ConfNormalizer.normalize(conf).get("jetstream") instanceof ConfBlock jetStream
+                && !jetStream.containsKey("store_dir")) {
+            context.addUnverified(
+                    identity.file(),
+                    "`TMPDIR` moves the store of JetStream, which has no `store_dir`",
+                    Messages.format("Set `store_dir` to `%s` in the topology.", FilePaths.resolve(directory, "nats")));
+        }
     }
 
     private static boolean declaresAccountsOrUsers(ConfBlock conf) {

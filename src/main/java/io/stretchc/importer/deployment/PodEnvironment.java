@@ -49,17 +49,23 @@ final class PodEnvironment {
         return variables;
     }
 
-    /** Expands a value or an argument. Kubernetes leaves an undefined variable as it is, which here is unknown. */
+    /** Expands a value or an argument. */
     String expand(String text) throws ConfException {
         var result = new StringBuilder();
         Matcher reference = REFERENCE.matcher(text);
         while (reference.find()) {
             String name = reference.group(1);
-            String value = name == null ? "$" : Objects.requireNonNullElse(variables.get(name), UnknownText.of(name));
+            String value = name == null ? "$" : valueOf(name);
             String replacement = context.countExpansion(value, file());
             reference.appendReplacement(result, Matcher.quoteReplacement(replacement));
         }
         return context.countExpansion(reference.appendTail(result).toString(), file());
+    }
+
+    /** Kubernetes leaves an undefined reference to the shell, but itself defines upper-case variables for services. */
+    private String valueOf(String name) {
+        String undefined = name.matches("[A-Z0-9_]+") ? UnknownText.of(name) : "$(" + name + ")";
+        return Objects.requireNonNullElse(variables.get(name), undefined);
     }
 
     private void setHostname() {

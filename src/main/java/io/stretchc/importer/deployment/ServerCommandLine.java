@@ -221,6 +221,9 @@ record ServerCommandLine(Map<String, String> options, List<String> refusedArgume
                     .map(url -> convertText(url.strip()))
                     .toList();
         }
+        if (setting.equals("server_name") && UnknownText.isIn(text)) {
+            return new UnresolvedVariable(UnknownText.variablesIn(text).get(0));
+        }
         boolean isFlag = OPTIONS_BY_NAME.values().stream()
                 .anyMatch(option -> option.isFlag() && option.settings().contains(setting));
         if (isFlag && text.matches("true|false")) {

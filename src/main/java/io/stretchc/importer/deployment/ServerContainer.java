@@ -28,6 +28,8 @@ record ServerContainer(
         @Nullable List<String> entrypoint,
         @Nullable List<String> command) {
     private static final Pattern SERVER_IMAGE = Pattern.compile("(?:.*/)?nats(?:-server)?(?::[^/]*|@.*)?");
+    private static final Pattern OTHER_DOCKER_HUB_ACCOUNT =
+            Pattern.compile("(docker\\.io/)?(?!(library|natsio|synadia|localhost)/)[\\w-]+/");
     private static final Pattern IMAGE_VERSION = Pattern.compile("[^@]*:v?(?<minor>\\d+\\.\\d+)(?<patch>\\.\\d+)?.*");
     private static final Pattern SERVER_NAME = Pattern.compile("(?i)nats[-_]?(server|node|js)?[-_]?\\d*");
     private static final Pattern IMAGE_VARIABLE = Pattern.compile("(?i)NATS(_SERVER)?_IMAGE\\w*");
@@ -118,8 +120,7 @@ record ServerContainer(
     }
 
     private void reportUnknownImage(StartCommand start) {
-        boolean isOfficial = SERVER_IMAGE.matcher(image).matches() && !image.contains("bitnami");
-        if (isOfficial || (entrypoint != null && StartCommand.mentionsServer(entrypoint))) {
+        if (isOfficialImage() || replacesEntrypoint()) {
             return;
         }
         if (UnknownText.isIn(image)) {
@@ -132,12 +133,30 @@ record ServerContainer(
                                     + " not set",
                             "Set the variable, in this shell or in `.env`, and import again.");
         } else {
+            reportOwnImage(start);
+        }
+    }
+
+    /** Reports an image that is not the official one, unless its entrypoint does not run. */
+    void reportOwnImage(StartCommand start) {
+        if (!replacesEntrypoint()) {
             start.context()
                     .addUnverified(
                             start.file(),
                             start.subject() + " does not use the official image, so its entrypoint may add settings",
                             StartCommand.UNKNOWN_PROGRAM_FIX);
         }
+    }
+
+    /** Another registry may mirror the official image under any path, but another account of Docker Hub does not. */
+    private boolean isOfficialImage() {
+        return SERVER_IMAGE.matcher(image).matches()
+                && !image.contains("bitnami")
+                && !OTHER_DOCKER_HUB_ACCOUNT.matcher(image).lookingAt();
+    }
+
+    private boolean replacesEntrypoint() {
+        return entrypoint != null && StartCommand.mentionsServer(entrypoint);
     }
 
     /** Returns the file that the official image reads without arguments, which depends on its variant. */

@@ -98,11 +98,9 @@ record StartCommand(ReadContext context, String file, String subject) {
 
     private List<String> findArgumentsInScript(String script, ServerEnvironment environment) throws ConfException {
         List<String> server = null;
-        var variables = new Interpolation(context, file, environment::get);
-        for (List<String> command : CommandSplitter.splitScript(script, variables)) {
-            if (command.stream().anyMatch(StartCommand::isServer)
-                    && !command.contains("-t")
-                    && !HARMLESS.contains(command.get(0))) {
+        for (List<String> command :
+                new ShellScript(environment, StartCommand::startsServer).read(script, context, file)) {
+            if (startsServer(command)) {
                 if (server != null) {
                     reportUnknownProgram("nats-server");
                 }
@@ -118,6 +116,12 @@ record StartCommand(ReadContext context, String file, String subject) {
         return findDirectArguments(server.stream()
                 .takeWhile(word -> !word.equals(CommandSplitter.REDIRECTION))
                 .toList());
+    }
+
+    private static boolean startsServer(List<String> command) {
+        return command.stream().anyMatch(StartCommand::isServer)
+                && !command.contains("-t")
+                && !HARMLESS.contains(command.get(0));
     }
 
     private List<String> findDirectArguments(List<String> words) {

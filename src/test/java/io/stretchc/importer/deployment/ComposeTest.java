@@ -206,7 +206,7 @@ class ComposeTest {
             { image: nats, entrypoint: /start.sh, command: -js }                      | /start.sh
             { image: nats, command: [sh, -c, 'sed -i s/a/b/ /f; nats-server'] }       | sed
             { image: nats, command: [sh, -c, 'echo a > /f; nats-server'] }            | echo
-            { image: nats, command: [sh, -c, 'nats-server -n $$(hostname)'] }         | $(...)
+            { image: nats, command: [sh, -c, 'nats-server -n $$(uname -n)'] }         | $(...)
             { image: nats, command: -c /c/n.conf, volumes: ['./gone:/c'] }            | gone/n.conf
             { image: nats, command: -c /u --auth t, volumes: ['./users.conf:/u'] }    | --auth
             { image: bitnami/nats, command: -js }                                     | official image
@@ -224,5 +224,71 @@ class ComposeTest {
         files.servers(FILE);
 
         assertThat(files.unverified()).anyMatch(problem -> problem.contains(cause));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+            nats-server -n $$(hostname)                         | a-b-1.x.y
+            nats-server -n `hostname`                           | a-b-1.x.y
+            nats-server -n $${HOSTNAME##*-}                     | 1.x.y
+            nats-server -n $${HOSTNAME#*-}                      | b-1.x.y
+            nats-server -n $${HOSTNAME%%.*}                     | a-b-1
+            nats-server -n $${HOSTNAME%.*}                      | a-b-1.x
+            N=local; nats-server -n $$N                         | local
+            export NAME=eu-$$HOSTNAME; nats-server -c /n.conf   | eu-a-b-1.x.y
+            NAME=prefix exec nats-server -c /n.conf             | prefix
+            NAME=changed && nats-server -c /n.conf              | changed
+            NAME=other sleep 1; nats-server -c /n.conf          | given
+            nats-server -c /n.conf; NAME=late                   | given
+            """)
+    void scriptMayComputeTheNameOfTheServer(String script, String name) throws Exception {
+        files.write("n.conf", "server_name: $NAME");
+        writeService("""
+                hostname: a-b-1.x.y
+                environment: [NAME=given]
+                volumes: ["./n.conf:/n.conf"]
+                command: [sh, -c, '%s']""".formatted(script));
+
+        files.assertMeans("server_name: '" + name + "'", FILE);
+    }
+
+    @Test
+    void variableThatAScriptDoesNotExportDoesNotReachTheServer() throws Exception {
+        files.write("n.conf", "server_name: $NAME");
+        writeService("volumes: ['./n.conf:/n.conf']\ncommand: [sh, -c, 'NAME=a; nats-server -c /n.conf']");
+
+        assertThat(files.servers(FILE).get(0).hasExplicitName()).isFalse();
+    }
+
+    @Test
+    void variablesOfAProjectOverrideThoseOfTheProjectsThatItIncludes() throws Exception {
+        files.write(FILE, "include: [nats/compose.yaml]");
+        files.write(".env", "A=outer");
+        files.write("nats/.env", "A=inner\nB=${A}-b");
+        files.write("nats/compose.yaml", "services: { n1: { image: nats, command: '-n ${A:-a}.${B:-b}' } }");
+
+        files.assertMeans("server_name: outer.outer-b", FILE);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            image: acme/nats, command: -p 1                           | official image
+            image: nats, build: ., command: -p 1                      | official image
+            image: nats, command: -js, environment: [TMPDIR=/volume]  | TMPDIR
+            """)
+    void imageOrVariableThatMayChangeTheServerIsReported(String keys, String cause) throws Exception {
+        files.write(FILE, "services: { n1: { " + keys + " } }");
+
+        files.servers(FILE);
+
+        assertThat(files.unverified()).singleElement().asString().contains(cause);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"library/nats", "docker.io/nats", "docker.io/library/nats", "registry.example/hub/nats"})
+    void officialImageMayComeFromAMirror(String image) throws Exception {
+        files.write(FILE, "services: { n1: { image: " + image + ", command: -p 1 } }");
+
+        files.assertMeans("port: 1", FILE);
     }
 }

@@ -119,4 +119,16 @@ class KubernetesManifestsTest {
 
         assertThat(files.unverified()).hasSize(2);
     }
+
+    @Test
+    void undefinedReferenceIsLeftToTheShell() throws Exception {
+        files.write("pod.yaml", """
+                apiVersion: v1
+                kind: Pod
+                metadata: { name: bus }
+                spec: { containers: [{ image: nats, command: [sh, -c, "nats-server -n eu-$(hostname)"] }] }
+                """);
+
+        files.assertMeans("server_name: eu-bus", "pod.yaml");
+    }
 }
