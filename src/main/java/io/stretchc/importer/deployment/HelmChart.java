@@ -135,10 +135,12 @@ final class HelmChart {
     }
 
     /** The default tag depends on the version of the chart, which the values do not state. */
-    private static String image(JsonNode image) {
+    private String image(JsonNode image) {
+        String registry =
+                ChartValues.printOr(image.path("registry"), ChartValues.print(values.at("/global/image/registry")));
+        String repository = (registry.isEmpty() ? "" : registry + "/") + ChartValues.print(image.path("repository"));
         String tag =
                 ChartValues.isTrue(image.path("digest")) ? "alpine" : ChartValues.printOr(image.path("tag"), "alpine");
-        return ChartValues.printOr(
-                image.path("fullImageName"), ChartValues.print(image.path("repository")) + ":" + tag);
+        return ChartValues.printOr(image.path("fullImageName"), repository + ":" + tag);
     }
 }

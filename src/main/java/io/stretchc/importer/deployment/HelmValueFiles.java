@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Collects values of the official Helm chart, and merges those of one release in the order of their files. */
@@ -18,6 +19,8 @@ final class HelmValueFiles {
     /** The values that tell two releases apart. */
     private static final List<String> IDENTITY =
             List.of("/fullnameOverride", "/nameOverride", "/statefulSet/name", "/config/serverNamePrefix");
+
+    private static final Pattern LIST_INDEX = Pattern.compile("/\\d+(/|$)");
 
     /** A plain values file, which may be one of several for a release. */
     private record Layer(String file, JsonNode document) {}
@@ -153,10 +156,10 @@ final class HelmValueFiles {
             return List.of();
         }
         String file = given.get(given.size() - 1).file();
-        ParentChart parent = ParentChart.beside(given.get(0).file(), context);
+        LocalChart chart = LocalChart.beside(given.get(0).file(), context);
         var layers = new ArrayList<>(given);
-        if (given.stream().noneMatch(layer -> layer.file().equals(parent.valuesFile()))) {
-            parent.values().ifPresent(values -> layers.add(0, new Layer(parent.valuesFile(), values)));
+        if (given.stream().noneMatch(layer -> layer.file().equals(chart.valuesFile()))) {
+            chart.values().ifPresent(values -> layers.add(0, new Layer(chart.valuesFile(), values)));
         }
         ObjectNode merged = JsonNodeFactory.instance.objectNode();
         layers.forEach(layer -> ChartValues.merge(merged, layer.document()));
@@ -170,7 +173,15 @@ final class HelmValueFiles {
                         "the values have `enabled: false`, so the parent chart may not install these servers",
                         HelmChart.RENDER_FIX);
             }
-            String chartName = parent.chartNameAt(values.getKey());
+            if (LIST_INDEX.matcher(values.getKey()).find()) {
+                context.addUnverified(
+                        file,
+                        "the values stand in a list, as in a helmfile, whose other entries may change them",
+                        HelmChart.RENDER_FIX);
+            }
+            chart.findDifferenceAt(values.getKey())
+                    .ifPresent(problem -> context.addUnverified(file, problem, HelmChart.RENDER_FIX));
+            String chartName = chart.chartNameAt(values.getKey());
             result.add(naming.toRelease(new HelmRelease(file, values.getValue(), chartName, "", ""), context));
         }
         if (!result.isEmpty() && layers.size() > 1) {

@@ -23,6 +23,7 @@ public final class ReadContext {
     private final Map<String, String> originalsByCopy = new HashMap<>();
     private long expandedCharacters;
     private long servers;
+    private @Nullable String assumedReleaseName;
 
     /**
      * Creates a context.
@@ -72,6 +73,18 @@ public final class ReadContext {
 
     public List<UnverifiedPart> unverified() {
         return List.copyOf(unverified);
+    }
+
+    /** Records that the servers depend on the name of a Helm release, which nothing states. */
+    void assumeReleaseName(String name) {
+        assumedReleaseName = name;
+        addNote(Messages.format(
+                "Warning: the names of the servers assume that the Helm release is `%s`. If it is not, pass `--helm-release NAME`.",
+                name));
+    }
+
+    public @Nullable String assumedReleaseName() {
+        return assumedReleaseName;
     }
 
     /** Records a sentence about how the files were read. */

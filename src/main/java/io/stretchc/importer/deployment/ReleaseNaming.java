@@ -1,7 +1,6 @@
 package io.stretchc.importer.deployment;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.stretchc.platform.text.Messages;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -25,20 +24,20 @@ public record ReleaseNaming(
     /** Completes a release, whose name is empty if its file does not state it. */
     HelmRelease toRelease(HelmRelease found, ReadContext context) {
         JsonNode values = found.values();
-        boolean hasOwnClusterName = Stream.of("/config/cluster/merge/name", "/config/merge/cluster/name")
-                .anyMatch(p -> !values.at(p).isMissingNode());
+        boolean hasOwnClusterName = Stream.of(
+                        "/config/cluster/merge/name",
+                        "/config/merge/cluster/name",
+                        "/statefulSet/name",
+                        "/fullnameOverride")
+                .anyMatch(path -> ChartValues.isTrue(values.at(path)));
         Optional<String> known = Stream.of(
                         release, found.name(), findStatefulSet(values), hasOwnClusterName ? null : cluster)
                 .filter(name -> name != null && !name.isEmpty())
                 .findFirst();
         var named = new HelmRelease(
                 found.file(), values, found.chartName(), known.orElse(HelmRelease.CHART_NAME), found.namespace());
-        if (known.isEmpty()
-                && Stream.of("/fullnameOverride", "/statefulSet/name")
-                        .noneMatch(p -> ChartValues.isTrue(values.at(p)))) {
-            context.addNote(Messages.format(
-                    "Warning: the names of the servers assume that the Helm release is `%s`. If it is not, pass `--helm-release NAME`.",
-                    named.name()));
+        if (known.isEmpty() && named.dependsOnName()) {
+            context.assumeReleaseName(named.name());
         }
         return named;
     }

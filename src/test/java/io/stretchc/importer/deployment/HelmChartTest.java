@@ -103,4 +103,56 @@ class HelmChartTest {
 
         assertThat(files.unverified()).anyMatch(problem -> problem.contains(cause));
     }
+
+    @Test
+    void copyOfTheChartSuppliesItsOwnValues() throws Exception {
+        files.write("Chart.yaml", "name: nats");
+        files.write("files/config/config.yaml", "");
+        files.write(VALUES, CLUSTER);
+        files.write("prod.yaml", "config: { cluster: { replicas: 2 } }");
+
+        assertThat(files.servers("prod.yaml")).hasSize(2);
+        assertThat(files.unverified()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            name: shop                                                            | in this directory
+            dependencies: [{ name: nats, version: 0.19.17 }]                      | 0.19.17
+            dependencies: [{ name: nats, repository: "oci://hub/bitnamicharts" }] | Bitnami
+            dependencies: [{ name: app, alias: nats }]                            | `app`
+            """)
+    void valuesOfAnotherLocalChartAreReported(String chart, String cause) throws Exception {
+        files.write("Chart.yaml", chart);
+        files.write(VALUES, "nats:\n  " + CLUSTER);
+
+        files.servers(VALUES);
+
+        assertThat(files.unverified()).singleElement().asString().contains(cause);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            { chart: { spec: { chart: shop } }, values: { natsBox: {} } }                         | `shop`
+            { chart: { spec: { chart: nats, version: 0.19.x } }, values: { natsBox: {} } }        | 0.19.x
+            { source: { path: charts/nats, helm: { valuesObject: { natsBox: {} } } } }            | directory
+            { values: { bus: { natsBox: {} } } }                                                  | parent chart
+            { chart: nats/nats, valuesSecrets: [a], values: { natsBox: {} } }                     | valuesSecrets
+            """)
+    void resourceThatMayInstallAnotherChartOrOtherValuesIsReported(String spec, String cause) throws Exception {
+        files.write(VALUES, "apiVersion: v1\nkind: Any\nspec: " + spec);
+
+        files.servers(VALUES);
+
+        assertThat(files.unverified()).singleElement().asString().contains(cause);
+    }
+
+    @Test
+    void helmfileIsReported() throws Exception {
+        files.write(VALUES, "releases: [{ name: shop, values: [other.yaml, { natsBox: {} }] }]");
+
+        files.servers(VALUES);
+
+        assertThat(files.unverified()).singleElement().asString().contains("helmfile");
+    }
 }
