@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -155,6 +156,14 @@ public record ServerConf(
     /** Returns whether the server has routes or gateways, even if its cluster has no name. */
     public boolean isClustered() {
         return settings.containsKey("cluster") || settings.containsKey("gateway");
+    }
+
+    /** Returns whether others know the server by its name: its JetStream peers, or the hub of a leaf node. */
+    public boolean isKnownByName() {
+        boolean hasPeers = Stream.of("cluster", "gateway")
+                .anyMatch(name -> settings.block(name).containsKey("listen"));
+        return (hasPeers && settings.containsKey("jetstream"))
+                || settings.block("leafnodes").containsKey("remotes");
     }
 
     /** Returns the environment variables that the configuration reads. */

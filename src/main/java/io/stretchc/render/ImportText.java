@@ -38,6 +38,7 @@ public final class ImportText {
      * @param changes the differences between the imported configurations and those that the topology compiles to
      * @param streamDifferences a sentence for each difference in streams and consumers
      * @param unverified the parts of the input that could not be compared
+     * @param assumedRelease the name that was assumed for a Helm release; null if none was needed
      * @param secrets the files and variables that the servers read besides their configurations
      * @param secretsDirectory where the files with secrets were written, or null if they were not
      */
@@ -45,6 +46,7 @@ public final class ImportText {
             List<ServerChange> changes,
             List<String> streamDifferences,
             List<UnverifiedPart> unverified,
+            @Nullable String assumedRelease,
             List<ServerConf> servers,
             TopologyImporter.Imported imported,
             SecretFiles secrets,
@@ -64,9 +66,22 @@ public final class ImportText {
         report.addUnverified(unverified);
         report.addStreamDifferences(streamDifferences);
         if (differences.isEmpty() && unverified.isEmpty() && streamDifferences.isEmpty()) {
-            report.text.add("\nThe compiled configurations are equivalent to " + source + ".\n");
+            report.addConclusion(source, assumedRelease, servers);
         }
         return screen.wrapLines(report.text.toString());
+    }
+
+    private void addConclusion(String source, @Nullable String assumedRelease, List<ServerConf> servers) {
+        if (assumedRelease != null) {
+            text.add("\nThe topology fits only a Helm release named " + Messages.quote(assumedRelease)
+                    + ": under another name, the servers have other names and routes, and are other JetStream peers."
+                    + " Check the name with `helm list`, and import again with `--helm-release NAME`.\n");
+            return;
+        }
+        text.add("\nThe compiled configurations are equivalent to " + source + ".\n");
+        if (!servers.stream().allMatch(ServerConf::hasExplicitName)) {
+            text.add("They add `server_name`, which replaces a name that nats-server generates at each start.\n");
+        }
     }
 
     /** Renders the report for files that define streams, but no servers. */
@@ -206,7 +221,7 @@ public final class ImportText {
             return "No action needed if the old routes reach all servers. The compiled configuration lists each server.";
         }
         if (isChangeOf(change, "cluster.routes", SettingChange.How.ADDED)) {
-            return "Remove `--routes` from the command line of the servers. The compiled configurations contain the routes.";
+            return "No action needed, unless the server is started with `--routes`: remove that option, because the compiled configuration lists each server.";
         }
         if (VARIABLE_REFERENCE.matcher(change.before()).matches()) {
             return "Set this environment variable, and import again. The topology needs its value.";
@@ -221,7 +236,7 @@ public final class ImportText {
                 suggestFixForClusterWideSetting(difference, serverCount);
             default ->
                 change.how() == SettingChange.How.REMOVED
-                        ? "Check `--server-version`: settings that this version does not support are omitted."
+                        ? "Check the value and `--server-version`: a value of the wrong type, such as a size in quotes, and a setting that this version does not support are omitted."
                         : "Set the value that you want in the topology.";
         };
     }

@@ -352,4 +352,136 @@ class ImportMeaningTest {
 
         assertThat(InputLimit.values()).allMatch(limit -> manual.contains(Messages.formatNumber(limit.maximum())));
     }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "jetstream: enabled\ncluster { name: C, port: 6222 }",
+                "leafnodes { remotes: [{ url: 'nats://hub:7422' }] }"
+            })
+    void missingNameIsReportedIfOthersKnowTheServerByIt(String configuration) throws IOException {
+        assertReported(importAll(write("n1.conf", configuration)), "there is no `server_name`");
+    }
+
+    @Test
+    void nameThatNothingDependsOnIsAddedWithARemark() throws IOException {
+        Invocation result = importAll(write("n1.conf", "jetstream { store_dir: /data }"));
+
+        assertEquivalent(result);
+        assertThat(result.err()).contains("They add `server_name`");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "statefulSet: { name: bus }",
+                "fullnameOverride: bus\ncontainer: { env: { A: { $tplYaml: '{{ .Release.Name }}' } } }"
+            })
+    void valuesAreEquivalentOnlyIfTheNameOfTheirReleaseIsKnown(String more) throws IOException {
+        String values = write("values.yaml", "config: { cluster: { enabled: true } }\n" + more);
+
+        assertThat(run("import", values).err())
+                .contains("fits only a Helm release named `nats`")
+                .doesNotContain(EQUIVALENT);
+        assertEquivalent(run("import", values, "--helm-release", "shop"));
+    }
+
+    @Test
+    void clusterNameDoesNotRevealTheReleaseIfTheValuesSetIt() throws IOException {
+        String values = write("values.yaml", "config: { cluster: { enabled: true } }\nstatefulSet: { name: bus }");
+
+        assertThat(run("import", values, "--cluster", "bus").err()).contains("fits only a Helm release");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"${hidden}", "a${hidden:-b}", "{{ hidden }}", "{{ .Values.hidden | quote }}"})
+    void placeholderOfATemplateIsReported(String password) throws IOException {
+        String file = write("n1.conf", "server_name: n1\nauthorization { user: a, password: '" + password + "' }");
+
+        assertReported(importAll(file), "`password` seems to contain a placeholder");
+    }
+
+    @Test
+    void functionOfAMappingIsNoPlaceholder() throws IOException {
+        assertThat(importAndCompile("mappings { 'a.*': 'b.{{ wildcard(1) }}' }"))
+                .contains("wildcard(1)");
+    }
+
+    /** Writes a Compose file with the servers n1 and n2, each with its own further keys. */
+    private String writeComposeCluster(String routes, String firstKeys, String secondKeys) throws IOException {
+        write("shared.conf", routes);
+        return write("compose.yaml", """
+                x-server: &server { image: "nats:2.12.15", volumes: ["./shared.conf:/n.conf"] }
+                services:
+                  n1: { <<: *server, command: -c /n.conf -n n1, %s }
+                  n2: { <<: *server, command: -c /n.conf -n n2, %s }
+                """.formatted(firstKeys, secondKeys));
+    }
+
+    @Test
+    void copyOfADeployedConfigurationIsNoFurtherServer() throws IOException {
+        writeComposeCluster(ROUTES, "", "");
+        write("copy.conf", ROUTES);
+        write("old/n1.conf", "server_name: n1\n" + ROUTES);
+
+        Invocation result = run("import", path("in"));
+
+        assertEquivalent(result);
+        assertThat(result.out()).contains("2 servers");
+    }
+
+    @Test
+    void configurationThatNoDeploymentUsesIsReported() throws IOException {
+        writeComposeCluster(ROUTES, "", "");
+        write("n3.conf", "server_name: n3\n" + ROUTES);
+
+        assertReported(importAll(path("in")), "no deployment file uses this configuration");
+    }
+
+    @Test
+    void unitMayBeNamedTogetherWithItsFiles() throws IOException {
+        String unit = write("a.service", "[Service]\nEnvironmentFile=a.env\nExecStart=nats-server -c a.conf $FLAGS");
+
+        assertEquivalent(run("import", unit, write("a.conf", "server_name: a"), write("a.env", "FLAGS=-p 1")));
+    }
+
+    @Test
+    void variablesThatNothingRefersToAreRefused() throws IOException {
+        Invocation result = run("import", write("a.conf", "server_name: $NAME"), write("prod.env", "NAME=a"));
+
+        assertThat(result.exit()).isEqualTo(1);
+        assertThat(result.err()).contains("prod.env", "Export them");
+    }
+
+    @Test
+    void copyOfAMountedConfigMapIsReadOnce() throws IOException {
+        Path target = Path.of(write("..2026_01_02_03_04_05.6/nats.conf", "server_name: a"));
+        Files.createSymbolicLink(directory.resolve("in/nats.conf"), target);
+
+        assertEquivalent(importAll(path("in")));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            a          | b          | networks: { x: { aliases: [b] } }            | networks: { x: { aliases: [a] } }
+            10.0.0.1   | 10.0.0.2   | networks: { x: { ipv4_address: 10.0.0.2 } }  | networks: { x: { ipv4_address: 10.0.0.1 } }
+            a.internal | b.internal | hostname: b                                  | hostname: a
+            """)
+    void hostIsTheOneThatTheDeploymentGivesTheServer(String ofSecond, String ofFirst, String first, String second)
+            throws IOException {
+        String routes = ROUTES.replace("n1", ofSecond).replace("n2", ofFirst);
+
+        Invocation result = run("import", writeComposeCluster(routes, first, second));
+
+        assertEquivalent(result);
+        assertThat(result.out()).contains("name: n1, host: " + ofFirst, "name: n2, host: " + ofSecond);
+    }
+
+    @Test
+    void differentVersionsAreNamed() throws IOException {
+        assertThat(run("import", writeComposeCluster(ROUTES, "", "image: 'nats:2.11.17'"))
+                        .err())
+                .contains("`2.12.15`, `2.11.17`");
+    }
 }

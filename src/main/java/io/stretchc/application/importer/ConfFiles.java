@@ -16,6 +16,7 @@ import io.stretchc.importer.deployment.Deployments.Origin;
 import io.stretchc.importer.deployment.ReadContext;
 import io.stretchc.importer.deployment.ReleaseNaming;
 import io.stretchc.platform.text.Messages;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -40,11 +41,13 @@ public final class ConfFiles {
     private static final Pattern SIGN_OF_SERVER =
             Pattern.compile("(?i)jetstream|leafnodes|nats-server|nats(-route)?://|image:.*nats|routes\\W*\\[");
 
+    private static final Pattern ENV_FILE = Pattern.compile(".*\\.env|(.*/)?\\.env\\.[^/]+");
+
     private final Console console;
     private final LocalFiles files = new LocalFiles();
     private final ReadContext context;
     private final Deployments deployments;
-    private final Set<Path> visited = new HashSet<>();
+    private final Set<URI> visited = new HashSet<>();
     private final ServerCandidates candidates;
 
     /** The files in directories that could not be parsed. */
@@ -99,7 +102,7 @@ public final class ConfFiles {
         for (String name : names) {
             if (Files.isDirectory(LocalFiles.toPath(name))) {
                 readDirectory(LocalFiles.toPath(name));
-            } else if (isFirstVisit(name)) {
+            } else if (!ENV_FILE.matcher(name).matches() && isFirstVisit(name)) {
                 readNamedFile(name, namedDeployments);
             }
         }
@@ -109,6 +112,7 @@ public final class ConfFiles {
             }
         }
         readDeployedServers();
+        rejectUnusedEnvFiles(names);
         reportUnparsableFiles();
         context.notes().forEach(console::say);
         List<ParsedServer> servers = candidates.dropFragments();
@@ -118,8 +122,21 @@ public final class ConfFiles {
         return servers;
     }
 
+    /** Nothing tells which servers a file of variables is for, unless a deployment file refers to it. */
+    private void rejectUnusedEnvFiles(List<String> names) throws ConfException {
+        for (String name : names) {
+            if (ENV_FILE.matcher(name).matches()
+                    && !Files.isDirectory(LocalFiles.toPath(name))
+                    && !files.isReferenced(name)) {
+                throw new ConfException(
+                        name,
+                        "no Compose file or systemd unit refers to these variables\n\nExport them in this shell, and run this command again without the file.");
+            }
+        }
+    }
+
     private boolean isFirstVisit(String file) {
-        return visited.add(Path.of(file).toAbsolutePath().normalize());
+        return visited.add(LocalFiles.absolute(file));
     }
 
     private void readNamedFile(String file, Map<String, String> namedDeployments) throws ConfException {

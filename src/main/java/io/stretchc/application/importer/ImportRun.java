@@ -94,6 +94,9 @@ public record ImportRun(Console console) {
             if (observed != null) {
                 ReportedServers.describeDifferences(servers, observed).forEach(console::say);
             }
+            if (version == null) {
+                warnAboutMixedVersions(servers);
+            }
             ServerVersion runningVersion =
                     version != null ? version : detectVersion(observed, servers).orElse(null);
             return write(input.get(), streams.result(), runningVersion, output, secrets);
@@ -132,6 +135,18 @@ public record ImportRun(Console console) {
                     + "\n\nEach standalone server needs its own topology. Import one file at a time.");
         }
         return Optional.empty();
+    }
+
+    private void warnAboutMixedVersions(List<ServerConf> servers) {
+        List<String> versions = servers.stream()
+                .flatMap(server -> Stream.ofNullable(server.version()))
+                .map(ServerVersion::toString)
+                .distinct()
+                .toList();
+        if (versions.size() > 1) {
+            console.say("Warning: a topology has one version, but the servers have " + Messages.quoteAll(versions)
+                    + ". Choose it with `--server-version`.");
+        }
     }
 
     /** Takes the version from the snapshot, or else from a deployment file. */
@@ -222,6 +237,7 @@ public record ImportRun(Console console) {
                         changes,
                         streamDifferences,
                         unverified,
+                        input.assumedRelease(),
                         servers,
                         imported,
                         secretFiles,

@@ -4,8 +4,10 @@ import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.conf.InputLimit;
 import io.stretchc.importer.deployment.InputFiles;
 import io.stretchc.platform.system.InputFile;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,21 +23,24 @@ final class LocalFiles implements InputFiles {
     static final int MAX_FILE_BYTES = 16 * 1024 * 1024;
     private static final int MAX_DIRECTORY_DEPTH = 8;
     private static final Pattern CANDIDATE_NAME = Pattern.compile(".*\\.(conf|cfg|config|ya?ml|service)");
+
+    /** In a copy of a mounted ConfigMap, the visible files are links into a directory whose name starts with two dots. */
+    private static final String KUBELET_COPY = "(.*/)?\\.\\.\\d[^/]*/.*";
+
     private static final String BYTE_ORDER_MARK = "\uFEFF";
 
     /** The texts of the files that other files refer to, by their absolute paths. */
-    private final Map<Path, String> referenced = new HashMap<>();
+    private final Map<URI, String> referenced = new HashMap<>();
 
     @Override
     public @Nullable String read(String path) throws ConfException {
-        Path file = toPath(path);
-        if (!Files.isRegularFile(file)) {
+        if (!Files.isRegularFile(toPath(path))) {
             return null;
         }
-        String text = referenced.get(absolute(file));
+        String text = referenced.get(absolute(path));
         if (text == null) {
             text = readText(path);
-            referenced.put(absolute(file), text);
+            referenced.put(absolute(path), text);
         }
         return text;
     }
@@ -48,7 +53,7 @@ final class LocalFiles implements InputFiles {
 
     /** Returns whether another file includes this one, or refers to it. */
     boolean isReferenced(String file) {
-        return referenced.containsKey(absolute(Path.of(file)));
+        return referenced.containsKey(absolute(file));
     }
 
     /** Returns the files below a directory that may be configurations or deployment files, in sorted order. */
@@ -64,6 +69,7 @@ final class LocalFiles implements InputFiles {
     private static List<String> listFiles(Path directory, Pattern name, int depth) throws ConfException {
         try (Stream<Path> files = Files.walk(directory, depth)) {
             List<String> candidates = files.filter(Files::isRegularFile)
+                    .filter(file -> !directory.relativize(file).toString().matches(KUBELET_COPY))
                     .map(Path::toString)
                     .filter(name.asMatchPredicate())
                     .limit(InputLimit.FILES.maximum() + 1L)
@@ -115,7 +121,8 @@ final class LocalFiles implements InputFiles {
         }
     }
 
-    private static Path absolute(Path file) {
-        return file.toAbsolutePath().normalize();
+    /** Identifies a file. Its name may come from a deployment file, and need not be a valid path. */
+    static URI absolute(String file) {
+        return new File(file).toURI().normalize();
     }
 }

@@ -7,10 +7,13 @@ import io.stretchc.importer.ServerConf;
 import io.stretchc.importer.TopologyImporter;
 import io.stretchc.importer.deployment.ReadContext;
 import io.stretchc.importer.deployment.ShellVariables;
+import io.stretchc.importer.deployment.UnverifiedPart;
 import io.stretchc.platform.text.Messages;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -46,10 +49,21 @@ final class ServerCandidates {
     /** Returns the configurations that servers run with, without included files and unused fragments. */
     List<ParsedServer> dropFragments() {
         candidates.removeIf(this::isIncludedFragment);
+        List<ServerConf> deployed = candidates.stream()
+                .filter(candidate -> candidate.evidence() == Evidence.DEPLOYED)
+                .map(candidate -> candidate.server().conf())
+                .toList();
+        Set<URI> deployedFiles =
+                deployed.stream().map(conf -> LocalFiles.absolute(conf.file())).collect(Collectors.toSet());
+        candidates.removeIf(candidate -> candidate.evidence() == Evidence.NAMED_BY_USER
+                && deployedFiles.contains(
+                        LocalFiles.absolute(candidate.server().conf().file())));
         var servers = new ArrayList<ParsedServer>();
         for (Candidate candidate : candidates) {
-            // The only file counts even without an address, since nats-server has defaults.
-            if (candidates.size() == 1 || candidate.evidence() != Evidence.NONE) {
+            if (candidate.evidence() == Evidence.TYPICAL_SETTINGS && !deployed.isEmpty()) {
+                addUndeployed(candidate.server(), deployed, servers);
+            } else if (candidates.size() == 1 || candidate.evidence() != Evidence.NONE) {
+                // The only file counts even without an address, since nats-server has defaults.
                 servers.add(candidate.server());
             } else {
                 console.say("Skipped " + candidate.server().conf().file()
@@ -57,6 +71,27 @@ final class ServerCandidates {
             }
         }
         return servers;
+    }
+
+    /** A configuration that the deployment files beside it do not use is a copy, a leftover, or that of another host. */
+    private void addUndeployed(ParsedServer server, List<ServerConf> deployed, List<ParsedServer> servers) {
+        ServerConf conf = server.conf();
+        if (deployed.stream().anyMatch(other -> isCopy(conf, other))) {
+            console.say("Skipped " + conf.file() + ": a deployment file declares this server.");
+        } else {
+            servers.add(server.with(new UnverifiedPart(
+                    conf.file(),
+                    "no deployment file uses this configuration, but it was imported as a server",
+                    "Pass the files that are in use by name.")));
+        }
+    }
+
+    private static boolean isCopy(ServerConf conf, ServerConf deployed) {
+        return conf.hasExplicitName()
+                ? conf.name().equals(deployed.name()) && Objects.equals(conf.cluster(), deployed.cluster())
+                : conf.settings()
+                        .with("server_name", "")
+                        .equals(deployed.settings().with("server_name", ""));
     }
 
     /** A file that the user names, and that names its server, is a server even if another file includes it. */
@@ -90,7 +125,8 @@ final class ServerCandidates {
                 server.unsetVariables().forEach(unset::putIfAbsent);
             }
         }
-        return new ServerInput(chosen, List.copyOf(unverified), unset, context.usedShellVariables());
+        return new ServerInput(
+                chosen, List.copyOf(unverified), unset, context.usedShellVariables(), context.assumedReleaseName());
     }
 
     /** Without a choice by the user, nothing shows that the other servers are unwanted. */
