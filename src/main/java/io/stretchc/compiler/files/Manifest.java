@@ -14,7 +14,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -27,18 +26,19 @@ import java.util.stream.Collectors;
 record Manifest(String topology, SortedMap<String, String> files, SortedSet<String> warnings) {
     static final String FILE_NAME = "manifest.json";
 
-    /** The warnings that did not exist yet in the versions of stretchc whose manifests have no {@code warnings}. */
-    private static final Set<Code> WARNINGS_ADDED_LATER = Set.of(Code.AC111, Code.PL116, Code.ST105, Code.ST106);
+    /** The warnings of the first version of stretchc. They count as known to a manifest that has no {@code warnings}. */
+    private static final Set<String> FIRST_WARNINGS = Set.of("""
+            AC101 AC106 DU101 FS103 NW103 NW107 NW108 NW201 PL102 PL106 PL110 PL111 PL112 PL113 PL115
+            QM101 QM102 QM104 QM105 QM106 QM107 ST104 TP103 TP111 TP112""".split("\\s+", -1));
 
     /** Returns a manifest with all warnings that this version of stretchc knows. */
     static Manifest of(String topology, SortedMap<String, String> files) {
-        return new Manifest(topology, files, warningCodes(c -> true));
+        return new Manifest(topology, files, warningCodes());
     }
 
-    private static SortedSet<String> warningCodes(Predicate<Code> known) {
+    private static SortedSet<String> warningCodes() {
         return Arrays.stream(Code.values())
                 .filter(c -> c.severity() == Severity.WARNING)
-                .filter(known)
                 .map(Code::name)
                 .collect(Collectors.toCollection(TreeSet::new));
     }
@@ -60,7 +60,7 @@ record Manifest(String topology, SortedMap<String, String> files, SortedSet<Stri
             return Optional.of(new Manifest(
                     root.path("topology").asText(),
                     files,
-                    root.has("warnings") ? warnings : warningCodes(c -> !WARNINGS_ADDED_LATER.contains(c))));
+                    root.has("warnings") ? warnings : new TreeSet<>(FIRST_WARNINGS)));
         } catch (JsonProcessingException entry) {
             return Optional.empty();
         }
