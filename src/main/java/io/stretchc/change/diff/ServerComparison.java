@@ -164,18 +164,23 @@ final class ServerComparison {
         if (!oldText.equals(text)) {
             ConfBlock old = SettingChanges.read(oldText, "");
             ConfBlock now = SettingChanges.read(text, "");
-            settings.addAll(ClassifiedChange.classifyAll(
-                    differences.apply(
-                            ConfComparison.withRouteAddresses(old, before),
-                            ConfComparison.withRouteAddresses(now, after)),
-                    reloads,
-                    before.version()));
+            settings.addAll(compareSettings(
+                    ConfComparison.withRouteAddresses(old, before), ConfComparison.withRouteAddresses(now, after)));
             EncryptionChanges.between(old, now).ifPresent(settings::add);
             SortedSet<String> knownVariables = SettingChanges.environmentVariables(old);
             knownVariables.addAll(accountVariables);
             settings.addAll(newVariables(now, knownVariables));
         }
         return ServerChange.ofSettings(name, after.name(), settings, accountChanges);
+    }
+
+    private List<ClassifiedChange> compareSettings(ConfBlock old, ConfBlock now) {
+        List<SettingChange> changes = differences.apply(old, now);
+        if (!changes.isEmpty() && Respelling.isOnlyDifference(old, now)) {
+            var reload = ReloadTable.Verdict.reload("only the spelling changes, and with it the digest");
+            return changes.stream().map(change -> new ClassifiedChange(change, reload)).toList();
+        }
+        return ClassifiedChange.classifyAll(changes, reloads, before.version());
     }
 
     /**

@@ -67,4 +67,23 @@ class EquivalentSettingsTest {
                 .extracting(ServerChange::effect)
                 .containsOnly(effect);
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            lame_duck_duration: 1m                        | lame_duck_duration: 60s                      | RELOAD
+            jetstream: { max_outstanding_catchup: '64M' } | jetstream: { max_outstanding_catchup: 64MB } | RELOAD
+            max_subs: 9                                   | Max_Subscriptions: 9                         | RELOAD
+            max_subs: 9                                   | max_subscriptions: 8                         | RESTART
+            lame_duck_duration: 1m                        | lame_duck_duration: 61s                      | RESTART
+            lame_duck_duration: 2m                        | ping_max: 2                                  | RESTART
+            """)
+    void anotherSpellingAloneNeedsNoRestart(String before, String after, ServerChange.Effect effect) {
+        assertThat(Diffs.comparison().servers(withDigest(before), withDigest(after)))
+                .extracting(ServerChange::effect)
+                .containsOnly(effect);
+    }
+
+    private static ResolvedTopology withDigest(String extra) {
+        return Topologies.resolve(topology("extra: { " + extra + " }").replace("2.10.27", "2.12.15"));
+    }
 }
