@@ -20,6 +20,9 @@ public final class KnownSettings {
     /** The name that stands for the top level of a configuration. */
     public static final String TOP = "top";
 
+    /** Listed in a block whose unknown settings nats-server ignores. */
+    private static final String ANY_NAME = "*";
+
     private static final Map<String, Map<String, KnownSetting>> BLOCKS = readTable();
 
     /**
@@ -48,7 +51,7 @@ public final class KnownSettings {
         }
         KnownSetting known = BLOCKS.getOrDefault(block, Map.of()).get(name);
         if (known == null) {
-            return false;
+            return BLOCKS.getOrDefault(block, Map.of()).containsKey(ANY_NAME);
         }
         return since(block, name, version)
                 .map(first -> version.compareTo(first) >= 0)
@@ -91,6 +94,41 @@ public final class KnownSettings {
     public static String canonicalName(String block, String name) {
         KnownSetting known = BLOCKS.getOrDefault(block, Map.of()).get(name);
         return known == null ? name : known.canonicalName();
+    }
+
+    /** Returns the name that stands for a setting in any case, and for its synonyms. */
+    public static String canonicalName(String block, Setting.Entry setting) {
+        return canonicalName(block, setting.name().toLowerCase(Locale.ROOT));
+    }
+
+    /** Gives the settings of a block their canonical names, at any depth. */
+    public static Setting.Block withCanonicalNames(String block, Setting.Block settings) {
+        var entries = new ArrayList<Setting.Entry>();
+        for (Setting.Entry entry : settings.entries()) {
+            String name = canonicalName(block, entry);
+            Setting value = typeOf(block, name)
+                    .map(type -> withCanonicalNames(type, entry.value()))
+                    .orElse(entry.value());
+            entries.add(new Setting.Entry(name, value));
+        }
+        return new Setting.Block(entries);
+    }
+
+    private static Setting withCanonicalNames(ValueType type, Setting value) {
+        ValueType matched = type.match(value, KnownVersions.newest()).orElse(null);
+        if (matched instanceof ValueType.ListOf list) {
+            return new Setting.Sequence(value.asList().stream()
+                    .map(item -> withCanonicalNames(list.items(), item))
+                    .toList());
+        }
+        if (matched instanceof ValueType.MapOf map && value instanceof Setting.Block block) {
+            return new Setting.Block(block.entries().stream()
+                    .map(entry -> new Setting.Entry(entry.name(), withCanonicalNames(map.values(), entry.value())))
+                    .toList());
+        }
+        return matched instanceof ValueType.Block known && value instanceof Setting.Block block
+                ? withCanonicalNames(known.name(), block)
+                : value;
     }
 
     /** Returns the type of a setting, if it is listed. The name must be in lower case. */

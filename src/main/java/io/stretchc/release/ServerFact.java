@@ -113,6 +113,12 @@ public enum ServerFact {
     EXCLUDING_TAGS,
     /** A subscription with wildcards is refused unless the allow list covers all of it. */
     WILDCARD_SUBSCRIPTIONS_COVERED,
+    /** The mapping function partition needs no wildcard numbers. */
+    PARTITION_OF_WHOLE_SUBJECT,
+    /** A server does not start with two leaf remotes that have the same URLs, account and credentials. */
+    DUPLICATE_REMOTES_REFUSED,
+    /** A server does not start with a JetStream domain that is also a token of its own subjects. */
+    RESERVED_DOMAINS,
     /** Streams have compression, first_seq, subject_transform and metadata. */
     STREAM_SETTINGS_OF_2_10;
 

@@ -63,31 +63,24 @@ public sealed interface ValueType {
         }
     }
 
-    /** A block with arbitrary keys, whose values have one type. */
-    record MapOf(ValueType values) implements ValueType {
+    /** A type whose values are blocks. */
+    sealed interface Mapping extends ValueType {
         @Override
-        public Optional<ValueType> match(Setting value, ServerVersion version) {
+        default Optional<ValueType> match(Setting value, ServerVersion version) {
             return value instanceof Setting.Block ? Optional.of(this) : Optional.empty();
         }
 
         @Override
-        public String describe(ServerVersion version) {
+        default String describe(ServerVersion version) {
             return "a mapping";
         }
     }
+
+    /** A block with arbitrary keys, whose values have one type. */
+    record MapOf(ValueType values) implements Mapping {}
 
     /** A block whose settings {@link KnownSettings} lists under this name. */
-    record Block(String name) implements ValueType {
-        @Override
-        public Optional<ValueType> match(Setting value, ServerVersion version) {
-            return value instanceof Setting.Block ? Optional.of(this) : Optional.empty();
-        }
-
-        @Override
-        public String describe(ServerVersion version) {
-            return "a mapping";
-        }
-    }
+    record Block(String name) implements Mapping {}
 
     /** A choice between types. */
     record OneOf(List<Alternative> alternatives) implements ValueType {
@@ -100,13 +93,12 @@ public sealed interface ValueType {
 
         @Override
         public String describe(ServerVersion version) {
-            return typesOf(version).map(type -> type.describe(version)).collect(Collectors.joining(", or "));
+            return typesOf(version).map(type -> type.describe(version)).distinct().collect(Collectors.joining(", or "));
         }
 
         private Stream<ValueType> typesOf(ServerVersion version) {
             return alternatives.stream()
-                    .filter(alternative ->
-                            alternative.since() == null || alternative.since().compareTo(version) <= 0)
+                    .filter(alternative -> alternative.isAcceptedBy(version))
                     .map(Alternative::type);
         }
     }
@@ -114,7 +106,12 @@ public sealed interface ValueType {
     /**
      * One type of a choice.
      *
-     * @param since the first version that accepts it; null if all do
+     * @param since the first version that accepts it; null if the oldest does
+     * @param until the first later version that refuses it; null if none does
      */
-    record Alternative(ValueType type, @Nullable ServerVersion since) {}
+    record Alternative(ValueType type, @Nullable ServerVersion since, @Nullable ServerVersion until) {
+        boolean isAcceptedBy(ServerVersion version) {
+            return (since == null || since.compareTo(version) <= 0) && (until == null || version.compareTo(until) < 0);
+        }
+    }
 }

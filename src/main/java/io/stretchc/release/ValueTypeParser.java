@@ -1,5 +1,6 @@
 package io.stretchc.release;
 
+import io.stretchc.language.jetstream.Subjects;
 import io.stretchc.language.topology.Age;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.Setting;
@@ -14,6 +15,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Parses the types of {@code settings.txt}. A type has alternatives, separated by {@code |}. Each is a name, or one of:
@@ -24,6 +26,8 @@ import java.util.regex.Pattern;
  *   <li>{@code list(TYPE)}, and {@code items(TYPE)} for a list that must not be empty
  *   <li>{@code map(TYPE)} for a block with arbitrary keys, and {@code block(NAME)} for one that the table lists
  * </ul>
+ *
+ * <p>An alternative that ends with {@code :A} is accepted from version A on, and with {@code :A..B} from A until before B.
  */
 final class ValueTypeParser {
     private static final String WHOLE_NUMBER = "-?\\d+";
@@ -42,14 +46,58 @@ final class ValueTypeParser {
         add("number", "a number", literal("-?\\d.*"));
         add("string", "a quoted string", value -> value instanceof Setting.Text);
         add("duration", "a duration in `h`, `m`, `s` or `ms`, such as `90s`", ValueTypeParser::isDuration);
+        add("unsigned_duration", "a duration that is not negative, such as `90s`", text("[^-].*").and(ValueTypeParser::isDuration));
         typesByName.put("seconds", new ValueType.Seconds());
         add("size", "a quoted size such as `\"64M\"`", text("(\\d{1,9}[KMGT])?"));
         add("percentage", "a percentage such as `50%`", text("(100|\\d{1,2})%?"));
         add("address", "an address such as `127.0.0.1:8222`", text("([^:]*|\\[.*]):(-1|\\d{1,5})"));
-        add("origin", "a URL that starts with `http://` or `https://`", text("(?i)https?://[^/\\s].*"));
         add("version", "a quoted version from `\"2.8.0\"` on", text("v?(?![01]\\.|2\\.[0-7]\\.)\\d+\\.\\d+\\.\\d+.*"));
         add("sha256", "a SHA-256 hash of 64 hexadecimal digits", text("\\p{XDigit}{64}"));
-        add("cipher_suite", "a name that `nats-server --help_tls` lists", text("TLS_[A-Z0-9_]+"));
+        add("empty", "an empty string", text(""));
+        addNetworkTypes();
+        addCipherSuites();
+        addSubjectTypes();
+        addKey("user_key", "the public nkey of a user, which starts with `U`", "U");
+        addKey("account_key", "the public nkey of an account, which starts with `A`", "A");
+        addKey("curve_key", "a public xkey, which starts with `X`", "X");
+        addKey("public_key", "a public nkey", "ACNOUX");
+        add("seed", "`{ env: NAME }` for a variable that holds the seed", text("S[A-Z2-7]+"));
+    }
+
+    private void addNetworkTypes() {
+        add("advertised", "one `host` or `host:port`, without a scheme", text("([^:\\[]*|\\[.*])(: *-?\\d+ *)?"));
+        add("url", "a URL such as `nats://hub.example:7422`", textThat(TextFormats::isUrl));
+        add(
+                "http_url",
+                "one URL that starts with `http://` or `https://`",
+                text("(?i)https?://[^/\\s].*").and(textThat(TextFormats::isUrl)));
+    }
+
+    private void addCipherSuites() {
+        String description = "a name that `nats-server --help_tls` lists";
+        String ecdhe = "TLS_ECDHE_(RSA|ECDSA)_WITH_";
+        String ciphers = "RC4_128_SHA|AES_(128|256)_CBC_SHA|AES_128_CBC_SHA256|AES_256_GCM_SHA384";
+        String common = String.join(
+                "|",
+                "TLS_(AES_128_GCM_SHA256|AES_256_GCM_SHA384|CHACHA20_POLY1305_SHA256)",
+                ecdhe + "(AES_128_GCM_SHA256|" + ciphers + ")",
+                "TLS_RSA_WITH_(" + ciphers + ")",
+                "TLS_(ECDHE_)?RSA_WITH_3DES_EDE_CBC_SHA");
+        add("common_cipher_suite", description, text(common));
+        add("old_cipher_suite", description, text(ecdhe + "CHACHA20_POLY1305"));
+        add("new_cipher_suite", description, text(ecdhe + "CHACHA20_POLY1305_SHA256|TLS_RSA_WITH_AES_128_GCM_SHA256"));
+    }
+
+    private void addSubjectTypes() {
+        Predicate<Setting> isSubject = textThat(TextFormats::isSubject);
+        add("subject", "a subject, without spaces or empty tokens", isSubject);
+        add("literal_subject", "a subject without wildcards", isSubject.and(textThat(s -> !Subjects.hasWildcard(s))));
+        add("prefix", "a subject without wildcards", textThat(s -> !Subjects.hasWildcard(s)));
+        add("queue_subscription", "a subject and a queue group", textThat(TextFormats::isQueueSubscription));
+    }
+
+    private void addKey(String name, String description, String firstLetters) {
+        add(name, description + ", copied without changes", textThat(key -> TextFormats.isPublicKey(key, firstLetters)));
     }
 
     private void add(String name, String description, Predicate<Setting> test) {
@@ -65,11 +113,15 @@ final class ValueTypeParser {
         var alternatives = new ArrayList<ValueType.Alternative>();
         for (String alternative : SEPARATOR.split(text, -1)) {
             String[] parts = alternative.split(":", -1);
-            ServerVersion since =
-                    parts.length == 1 ? null : ServerVersion.parse(parts[1]).orElseThrow();
-            alternatives.add(new ValueType.Alternative(parseAlternative(parts[0]), since));
+            String[] versions = (parts.length == 1 ? "" : parts[1]).split("\\.\\.", -1);
+            ServerVersion until = versions.length == 1 ? null : parseVersion(versions[1]);
+            alternatives.add(new ValueType.Alternative(parseAlternative(parts[0]), parseVersion(versions[0]), until));
         }
         return new ValueType.OneOf(alternatives);
+    }
+
+    private static @Nullable ServerVersion parseVersion(String text) {
+        return text.isEmpty() ? null : ServerVersion.parse(text).orElseThrow();
     }
 
     private ValueType parseAlternative(String text) {
@@ -126,8 +178,10 @@ final class ValueTypeParser {
     }
 
     private static Predicate<Setting> text(String regex) {
-        Pattern pattern = Pattern.compile(regex);
-        return value -> value instanceof Setting.Text text
-                && pattern.matcher(text.value()).matches();
+        return textThat(Pattern.compile(regex).asMatchPredicate());
+    }
+
+    private static Predicate<Setting> textThat(Predicate<String> test) {
+        return value -> value instanceof Setting.Text text && test.test(text.value());
     }
 }

@@ -66,6 +66,9 @@ class ServerFactTest {
         NO_CONNECTIONS_BELOW_ONE     2.12.4  | 2.12.5
         EXCLUDING_TAGS               2.11.99 | 2.12.0
         WILDCARD_SUBSCRIPTIONS_COVERED 2.14.10 | 2.14.11 -- 2.14.99 | 2.15.0 -- 2.15.3 | 2.15.4
+        PARTITION_OF_WHOLE_SUBJECT 2.11.99 | 2.12.0
+        DUPLICATE_REMOTES_REFUSED 2.13.99 | 2.14.0
+        RESERVED_DOMAINS 2.14.9 | 2.14.10 -- 2.14.99 | 2.15.0 -- 2.15.2 | 2.15.3
         STREAM_SETTINGS_OF_2_10      2.9.99  | 2.10.0
         """;
 

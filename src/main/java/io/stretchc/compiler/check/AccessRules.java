@@ -14,6 +14,7 @@ import io.stretchc.language.topology.Setting;
 import io.stretchc.language.topology.Tls;
 import io.stretchc.language.topology.TlsBlock;
 import io.stretchc.language.topology.UserSpec;
+import io.stretchc.release.PublicNkey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

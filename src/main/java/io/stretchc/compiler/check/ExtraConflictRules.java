@@ -4,12 +4,16 @@ import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.diag.Code;
+import io.stretchc.language.diag.Path;
 import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.topology.Access;
+import io.stretchc.language.topology.AccountName;
 import io.stretchc.language.topology.AccountSpec;
+import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.Setting;
 import io.stretchc.language.topology.UserSpec;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.release.KnownSettings;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -27,34 +31,43 @@ record ExtraConflictRules(Access access, ServerModel server) {
      *
      * @param cause a clause that follows the name of the setting
      */
-    private record Conflict(String setting, String cause, String remedy) {}
+    record Conflict(Code code, String setting, String cause, String remedy) {
+        Conflict(String setting, String cause, String remedy) {
+            this(Code.TP109, setting, cause, remedy);
+        }
+
+        void report(String server, Path path, Diagnostics diagnostics) {
+            diagnostics.add(code, path, """
+                    %s will not start: `%s` in `extra` %s.
+
+                    %s.""", server, setting, cause, remedy);
+        }
+    }
 
     static void check(ResolvedTopology topology, Diagnostics diagnostics) {
+        ServerVersion version = topology.backbone().version();
         for (ClusterModel cluster : topology.clusters()) {
             var reported = new HashSet<Conflict>();
             cluster.all()
                     .filter(server -> !server.hasSchemaErrors())
                     .forEach(server -> new ExtraConflictRules(cluster.access(), server)
-                            .findConflicts()
+                            .findConflicts(version)
                             .filter(reported::add)
-                            .forEach(conflict -> diagnostics.add(
-                                    Code.TP109,
-                                    server.path(),
-                                    """
-                                    Server `%s` will not start: `%s` in `extra` %s.
-
-                                    %s.""",
-                                    server.name(),
-                                    conflict.setting(),
-                                    conflict.cause(),
-                                    conflict.remedy())));
+                            .forEach(conflict -> conflict.report(
+                                    "Server " + Messages.quote(server.name()), server.path(), diagnostics)));
         }
     }
 
-    private Stream<Conflict> findConflicts() {
-        Setting.Block extra = server.extra();
+    private Stream<Conflict> findConflicts(@Nullable ServerVersion version) {
+        Setting.Block extra = KnownSettings.withCanonicalNames(KnownSettings.TOP, server.extra());
         var conflicts = new ArrayList<Conflict>();
-        if (server.votes() && hasAny(extra, "store_dir", "storedir")) {
+        if (version != null) {
+            conflicts.addAll(ExtraBlockRules.findConflicts(KnownSettings.TOP, extra, version));
+        }
+        if (extra.get("prof_port") instanceof Setting.Literal port && isClientOrMonitoringPort(port.value())) {
+            conflicts.add(new Conflict("prof_port", "is already in use", "Choose another port"));
+        }
+        if (server.votes() && hasAny(extra, "store_dir")) {
             conflicts.add(new Conflict(
                     "store_dir", "repeats the directory of JetStream", "Use the topology key `store_dir`"));
         }
@@ -68,8 +81,15 @@ record ExtraConflictRules(Access access, ServerModel server) {
         return conflicts.stream();
     }
 
+    /** The profiler listens on the address for clients. */
+    private boolean isClientOrMonitoringPort(String port) {
+        return port.equals(String.valueOf(server.ports().client()))
+                || (server.monitoring().listen() == null
+                        && port.equals(String.valueOf(server.ports().monitor())));
+    }
+
     private static void checkPinnedAccounts(Setting.Block cluster, List<Conflict> conflicts) {
-        List<String> pinned = texts(cluster.get("accounts"));
+        List<String> pinned = cluster.texts("accounts");
         if (pinned.stream().distinct().count() < pinned.size()) {
             conflicts.add(new Conflict("cluster.accounts", "lists an account twice", "Remove the duplicate"));
         }
@@ -104,21 +124,25 @@ record ExtraConflictRules(Access access, ServerModel server) {
             }
         }
         Setting.Block leafnodes = extra.block("leafnodes");
-        texts(leafnodes.block("authorization").get("account"))
+        Setting.Block authorization = leafnodes.block("authorization");
+        Stream.concat(Stream.of(authorization), authorization.blocks("users").stream())
+                .flatMap(user -> user.text("account").stream())
                 .forEach(name -> requireAccount("leafnodes.authorization", name, conflicts));
-        if (leafnodes.get("remotes") instanceof Setting.Sequence remotes) {
-            for (Setting remote : remotes.items()) {
-                if (remote instanceof Setting.Block block) {
-                    texts(block.get("account")).forEach(name -> requireAccount("leafnodes.remotes", name, conflicts));
-                }
-            }
-        }
+        leafnodes.blocks("remotes").stream()
+                .flatMap(remote -> remote.text("account").stream())
+                .forEach(name -> requireAccount("leafnodes.remotes", name, conflicts));
+        extra.block("authorization")
+                .block("auth_callout")
+                .texts("allowed_accounts")
+                .forEach(name -> requireAccount("authorization.auth_callout.allowed_accounts", name, conflicts));
     }
 
-    /** The names of built-in accounts start with a dollar sign. */
+    /** The global account always exists, and the default system account unless another one is declared. */
     private void requireAccount(String setting, String written, List<Conflict> conflicts) {
         String name = server.expandPlaceholders(written);
-        if (!name.isEmpty() && !name.startsWith("$") && findAccount(name).isEmpty()) {
+        boolean isBuiltIn = name.equals(AccountName.GLOBAL.text())
+                || (name.equals("$SYS") && access.systemAccountName().isEmpty());
+        if (!name.isEmpty() && !isBuiltIn && findAccount(name).isEmpty()) {
             conflicts.add(new Conflict(
                     setting, "names the unknown account " + Messages.quote(name), "Declare it under `accounts`"));
         }
@@ -127,21 +151,25 @@ record ExtraConflictRules(Access access, ServerModel server) {
     private void checkUsers(Setting.Block extra, List<Conflict> conflicts) {
         boolean hasUsers = users().findAny().isPresent();
         String remedy = "Declare the user under `accounts`";
+        String besidesUsers = "has a user or token besides the users of the accounts";
         if (hasUsers && hasSingleUser(extra.block("authorization"))) {
-            conflicts.add(
-                    new Conflict("authorization", "has a user or token besides the users of the accounts", remedy));
+            conflicts.add(new Conflict("authorization", besidesUsers, remedy));
         }
-        if (hasUsers && hasSingleUser(extra.block("websocket").block("authorization"))) {
-            conflicts.add(new Conflict(
-                    "websocket.authorization", "has a user or token besides the users of the accounts", remedy));
-        }
+        checkDistinct("authorization.users", users().map(UserSpec::id), extra.block("authorization"), conflicts);
+        Setting.Block leafAuthorization = extra.block("leafnodes").block("authorization");
+        checkDistinct("leafnodes.authorization.users", Stream.empty(), leafAuthorization, conflicts);
         for (String listener : List.of("websocket", "mqtt")) {
             Setting.Block block = extra.block(listener);
             if (!server.ports().byPurpose().containsKey(listener) && !hasAny(block, "port", "listen")) {
                 continue; // nats-server ignores the settings of a listener that is off
             }
+            if (hasUsers && hasSingleUser(block.block("authorization"))) {
+                // For MQTT this is a warning, because such topologies have always compiled.
+                Code code = listener.equals("mqtt") ? Code.AC112 : Code.TP109;
+                conflicts.add(new Conflict(code, listener + ".authorization", besidesUsers, remedy));
+            }
             if (extra.block("authorization").get("users") == null) {
-                texts(block.get("no_auth_user")).stream()
+                block.text("no_auth_user").stream()
                         .map(server::expandPlaceholders)
                         .filter(name -> !name.isEmpty()
                                 && users().noneMatch(user -> user.id().equals(name)))
@@ -149,6 +177,19 @@ record ExtraConflictRules(Access access, ServerModel server) {
                                 listener + ".no_auth_user", "names the unknown user " + Messages.quote(name), remedy)));
             }
         }
+    }
+
+    private static void checkDistinct(
+            String setting, Stream<String> otherUsers, Setting.Block authorization, List<Conflict> conflicts) {
+        if (authorization.get("users") == null) {
+            return;
+        }
+        var names = new HashSet<>(otherUsers.toList());
+        authorization.blocks("users").stream()
+                .flatMap(user -> user.text("user").or(() -> user.text("nkey")).stream())
+                .filter(name -> !names.add(name))
+                .forEach(name -> conflicts.add(
+                        new Conflict(setting, "repeats the user " + Messages.quote(name), "Remove the duplicate")));
     }
 
     private Stream<UserSpec> users() {
@@ -164,7 +205,7 @@ record ExtraConflictRules(Access access, ServerModel server) {
     }
 
     private static boolean hasSingleUser(Setting.Block authorization) {
-        return hasAny(authorization, "user", "username", "token");
+        return hasAny(authorization, "user", "token");
     }
 
     private static boolean hasAny(Setting.Block block, String... names) {
@@ -173,13 +214,5 @@ record ExtraConflictRules(Access access, ServerModel server) {
 
     private static boolean hasText(@Nullable Setting value) {
         return value instanceof Setting.Text text && !text.value().isEmpty();
-    }
-
-    /** Returns a string, or the strings of a list. */
-    private static List<String> texts(@Nullable Setting value) {
-        if (value instanceof Setting.Sequence list) {
-            return list.items().stream().flatMap(item -> texts(item).stream()).toList();
-        }
-        return value instanceof Setting.Text text ? List.of(text.value()) : List.of();
     }
 }

@@ -20,7 +20,6 @@ import io.stretchc.language.topology.UserSpec;
 import io.stretchc.release.KnownSettings;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -180,8 +179,12 @@ record ExtraRules(
     private void checkOwnedExtra(String block, Setting.Block extra, Set<String> generated, Path owner) {
         Path path = owner.child("extra");
         checkReadable(block, extra, path);
+        if (version != null) {
+            ExtraBlockRules.findConflicts(block, extra, version)
+                    .forEach(conflict -> conflict.report("nats-server", path, diagnostics));
+        }
         extra.entries().stream()
-                .filter(entry -> generated.contains(canonicalName(block, entry)))
+                .filter(entry -> generated.contains(KnownSettings.canonicalName(block, entry)))
                 .forEach(entry -> reportCollision(entry.name(), path.child(entry.name())));
     }
 
@@ -189,19 +192,15 @@ record ExtraRules(
         new ExtraSyntaxRules(diagnostics).checkSyntax(extra, path);
         if (version != null) {
             new ExtraTypeRules(diagnostics, version).checkBlock(block, extra, path);
+            new MappingRules(version, diagnostics).checkExtra(block, extra, path);
         }
-    }
-
-    /** Resolves case and synonyms to the name that the tables of settings use. */
-    private static String canonicalName(String block, Setting.Entry setting) {
-        return KnownSettings.canonicalName(block, setting.name().toLowerCase(Locale.ROOT));
     }
 
     private void checkServerExtra(ServerSettings settings, Path path) {
         Path extra = path.child("extra");
         checkReadable(KnownSettings.TOP, settings.extra(), extra);
         for (Setting.Entry entry : settings.extra().entries()) {
-            String name = canonicalName(KnownSettings.TOP, entry);
+            String name = KnownSettings.canonicalName(KnownSettings.TOP, entry);
             if (GeneratedSettings.isGenerated(KnownSettings.TOP, name)
                     && !name.equals(INCLUDE)
                     && !isLeftToExtra(name, name)) {
@@ -239,7 +238,7 @@ record ExtraRules(
                         .filter(s -> s.extra().get("mqtt") != null)
                         .noneMatch(s -> s.ports().byPurpose().containsKey("mqtt"));
         for (Setting.Entry innerEntry : inner.entries()) {
-            String name = canonicalName(block, innerEntry);
+            String name = KnownSettings.canonicalName(block, innerEntry);
             boolean notGenerated = switch (name) {
                 case "remotes" -> isLeafnodes && !remotesConflict;
                 case "authorization" -> isLeafnodes && !hasLeafAccount;

@@ -1,11 +1,13 @@
 package io.stretchc.compiler.check;
 
+import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.NameSuggester;
 import io.stretchc.language.diag.Path;
 import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.Setting;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.release.KnownSettings;
 import io.stretchc.release.ValueType;
@@ -38,7 +40,7 @@ record ExtraTypeRules(Diagnostics diagnostics, ServerVersion version) {
         if (value instanceof Setting.Variable) {
             return; // only the server knows its value
         }
-        ValueType matched = type.match(value, version).orElse(null);
+        ValueType matched = type.match(withoutPlaceholders(value), version).orElse(null);
         if (matched == null) {
             diagnostics.add(Code.TP109, path, """
                     nats-server will not start: the value of `%s` is invalid.
@@ -52,6 +54,13 @@ record ExtraTypeRules(Diagnostics diagnostics, ServerVersion version) {
         } else if (matched instanceof ValueType.Block known && value instanceof Setting.Block block) {
             checkBlock(known.name(), block, path);
         }
+    }
+
+    /** Each server replaces the placeholders with names, which are valid in hosts and subjects. */
+    private static Setting withoutPlaceholders(Setting value) {
+        return value instanceof Setting.Text text
+                ? new Setting.Text(ServerModel.expandPlaceholders(text.value(), "server", new SiteName("site")))
+                : value;
     }
 
     private void reportUnknown(String block, String name, Path path) {

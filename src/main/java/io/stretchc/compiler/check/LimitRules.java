@@ -6,6 +6,7 @@ import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Path;
 import io.stretchc.language.syntax.Diagnostics;
+import io.stretchc.language.topology.Age;
 import io.stretchc.language.topology.Bytes;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.release.ServerFact;
@@ -27,6 +28,7 @@ final class LimitRules implements Rule {
             List<ServerModel> servers =
                     cluster.all().filter(s -> !s.hasSchemaErrors()).toList();
             checkPayload(servers, diagnostics);
+            checkSyncInterval(servers, diagnostics);
             ServerVersion version = cluster.version();
             if (version != null) {
                 checkConnections(servers, version, diagnostics);
@@ -59,6 +61,18 @@ final class LimitRules implements Rule {
                 return;
             }
         }
+    }
+
+    private static void checkSyncInterval(List<ServerModel> servers, Diagnostics diagnostics) {
+        servers.stream()
+                .filter(server -> server.syncInterval() != null
+                        && !server.syncInterval().equals("always")
+                        && Age.parseServerSyntax(server.syncInterval()).isEmpty())
+                .findFirst()
+                .ifPresent(server -> diagnostics.add(Code.TP109, server.path().child("sync_interval"), """
+                        Server `%s` will not start: `sync_interval` is too long for nats-server.
+
+                        Use a duration such as `2m`, or `always`.""", server.name()));
     }
 
     private static void checkConnections(List<ServerModel> servers, ServerVersion version, Diagnostics diagnostics) {

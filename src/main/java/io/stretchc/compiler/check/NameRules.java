@@ -12,6 +12,7 @@ import io.stretchc.language.topology.ConsumerSpec;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Topology;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.release.ServerFact;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -26,6 +27,7 @@ final class NameRules implements Rule {
     private static final Pattern STREAM_NAME = Pattern.compile("[^\\s.*>/\\\\]{1,255}");
     private static final Pattern ACCOUNT_NAME =
             Pattern.compile("(?![.]{1,2}$)[^\\s*>\"'/\\\\$][^\\s*>\"'/\\\\]{0,254}");
+    private static final Pattern RESERVED_DOMAIN = Pattern.compile("ACK|EVENT|FC|SNAPSHOT");
     private static final Pattern ANY_NAME = Pattern.compile("(?s).*");
     private static final String PLAIN_NAME_REMEDY = "Use letters, digits, `_` and `-`.";
     private static final String DOTTED_NAME_REMEDY =
@@ -40,6 +42,7 @@ final class NameRules implements Rule {
         for (ClusterModel cluster : topology.clusters()) {
             clusters.register(Code.TP110, cluster.name(), cluster.path().child("name"));
             domains.register(Code.TP110, cluster.domain(), cluster.path().child("domain"));
+            checkReservedDomain(cluster, diagnostics);
             checkServers(cluster, diagnostics);
             checkAccounts(cluster, diagnostics);
         }
@@ -81,6 +84,18 @@ final class NameRules implements Rule {
                                 Code.TP101,
                                 consumer.name(),
                                 path.child(consumer.settings().keyOf(ConsumerSpec.DURABLE_NAME))));
+    }
+
+    private static void checkReservedDomain(ClusterModel cluster, Diagnostics diagnostics) {
+        if (cluster.domain() != null
+                && RESERVED_DOMAIN.matcher(cluster.domain()).matches()
+                && cluster.version() != null
+                && ServerFact.RESERVED_DOMAINS.isTrueFor(cluster.version())) {
+            diagnostics.add(Code.TP102, cluster.path().child("domain"), """
+                    nats-server %s will not start: the domain `%s` is reserved.
+
+                    Choose another name.""", cluster.version(), cluster.domain());
+        }
     }
 
     private static void checkServers(ClusterModel cluster, Diagnostics diagnostics) {

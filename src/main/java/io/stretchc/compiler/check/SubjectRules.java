@@ -4,6 +4,7 @@ import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Path;
 import io.stretchc.language.jetstream.SubjectTrie;
+import io.stretchc.language.jetstream.Subjects;
 import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.syntax.Diagnostics.Link;
 import io.stretchc.language.topology.AccountName;
@@ -29,7 +30,7 @@ final class SubjectRules implements Rule {
                 claimSubject(stream, stream.name().text(), path.child("name"), trie, diagnostics);
             }
             path.child("subjects").forEachItem(stream.config().subjects(), (subject, subjectPath) -> {
-                if (isValidSubject(subject)) {
+                if (Subjects.isValid(subject)) {
                     checkServerSubjects(stream, subject, subjectPath, diagnostics);
                     claimSubject(stream, subject, subjectPath, trie, diagnostics);
                 }
@@ -83,24 +84,6 @@ final class SubjectRules implements Rule {
         claimed.add(subject, path);
     }
 
-    /** Includes Unicode spaces: in permissions, nats-server reads the text after one as a queue group (2.9 to 2.15). */
-    private static boolean isWhitespace(int codePoint) {
-        return codePoint <= ' ' || codePoint == 0x85 || Character.isSpaceChar(codePoint);
-    }
-
-    static boolean isValidSubject(String subject) {
-        String[] tokens = subject.split("\\.", -1);
-        for (int i = 0; i < tokens.length; i++) {
-            String token = tokens[i];
-            boolean validToken = !token.isEmpty() && token.codePoints().noneMatch(SubjectRules::isWhitespace);
-            boolean misplacedFullWildcard = token.equals(">") && i < tokens.length - 1;
-            if (misplacedFullWildcard || !validToken) {
-                return false;
-            }
-        }
-        return true;
-    }
-
     /**
      * Checks the syntax of all subjects. nats-server rejects a stream with an invalid subject, and does not start with
      * one in permissions, exports or imports (2.9 to 2.15).
@@ -132,7 +115,7 @@ final class SubjectRules implements Rule {
     }
 
     private static void checkSubject(String subject, Path path, Diagnostics diagnostics) {
-        if (!isValidSubject(subject)) {
+        if (!Subjects.isValid(subject)) {
             reportInvalid(subject, "", path, diagnostics);
         }
     }
@@ -140,7 +123,7 @@ final class SubjectRules implements Rule {
     /** A subscribe permission may name a queue group after the subject, as in {@code "jobs.* workers"}. */
     private static void checkSubscription(String subscription, Path path, Diagnostics diagnostics) {
         String[] parts = subscription.split(" ", -1);
-        if (parts.length > 2 || !Stream.of(parts).allMatch(SubjectRules::isValidSubject)) {
+        if (parts.length > 2 || !Stream.of(parts).allMatch(Subjects::isValid)) {
             reportInvalid(subscription, " A queue group may follow after one space.", path, diagnostics);
         }
     }

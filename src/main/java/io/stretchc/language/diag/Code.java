@@ -56,6 +56,7 @@ public enum Code {
     AC109(ERROR, "Setting not supported by the global account"),
     AC110(ERROR, "Leaf nodes and gateways require a system account"),
     AC111(WARNING, "stretchc's credentials depend on the auth callout"),
+    AC112(WARNING, "A single MQTT user keeps the server from starting"),
     NW101(ERROR, "Port conflict"),
     NW102(ERROR, "Missing gateway or leaf port"),
     NW103(WARNING, "Too few seed routes for a safe first start"),

@@ -2,7 +2,7 @@ package io.stretchc.language.jetstream;
 
 import java.util.List;
 
-/** Compares subjects that may have wildcards. */
+/** Checks and compares subjects that may have wildcards. */
 public final class Subjects {
     private Subjects() {}
 
@@ -25,6 +25,24 @@ public final class Subjects {
 
     public static boolean hasWildcard(String subject) {
         return tokens(subject).stream().anyMatch(token -> token.equals("*") || token.equals(">"));
+    }
+
+    public static boolean isValid(String subject) {
+        String[] tokens = subject.split("\\.", -1);
+        for (int i = 0; i < tokens.length; i++) {
+            String token = tokens[i];
+            boolean validToken = !token.isEmpty() && token.codePoints().noneMatch(Subjects::isWhitespace);
+            boolean misplacedFullWildcard = token.equals(">") && i < tokens.length - 1;
+            if (misplacedFullWildcard || !validToken) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Includes Unicode spaces: in permissions, nats-server reads the text after one as a queue group (2.9 to 2.15). */
+    private static boolean isWhitespace(int codePoint) {
+        return codePoint <= ' ' || codePoint == 0x85 || Character.isSpaceChar(codePoint);
     }
 
     private static List<String> tokens(String subject) {

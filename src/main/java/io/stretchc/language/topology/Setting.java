@@ -3,12 +3,19 @@ package io.stretchc.language.topology;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The value of a free-form nats-server setting, as written under {@code extra} in the topology. */
 public sealed interface Setting {
+    /** Returns the items of a list, or else this value alone. */
+    default List<Setting> asList() {
+        return this instanceof Sequence list ? list.items() : List.of(this);
+    }
+
     /** A string. */
     record Text(String value) implements Setting {}
 
@@ -45,6 +52,31 @@ public sealed interface Setting {
         /** Returns the nested block with this name, or an empty one. */
         public Block block(String name) {
             return get(name) instanceof Block block ? block : EMPTY;
+        }
+
+        /** Returns the setting with this name, if it is a string. */
+        public Optional<String> text(String name) {
+            return get(name) instanceof Text text ? Optional.of(text.value()) : Optional.empty();
+        }
+
+        /** Returns the setting with this name {@linkplain Setting#asList as a list}, which is empty if it is missing. */
+        public List<Setting> list(String name) {
+            Setting value = get(name);
+            return value == null ? List.of() : value.asList();
+        }
+
+        /** Returns the strings in {@link #list}. */
+        public List<String> texts(String name) {
+            return itemsOfType(name, Text.class).map(Text::value).toList();
+        }
+
+        /** Returns the blocks in {@link #list}. */
+        public List<Block> blocks(String name) {
+            return itemsOfType(name, Block.class).toList();
+        }
+
+        private <T> Stream<T> itemsOfType(String name, Class<T> type) {
+            return list(name).stream().filter(type::isInstance).map(type::cast);
         }
 
         /** Merges this block over another. Nested blocks on both sides are merged; otherwise this side wins. */

@@ -3,6 +3,7 @@ package io.stretchc.compiler.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.language.jetstream.SubjectTrie;
+import io.stretchc.language.jetstream.Subjects;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -15,7 +16,7 @@ class SubjectTriePropertyTest {
     private static final List<String[]> MESSAGES = split(allSubjects(List.of("a", "b", "c"), 4));
 
     private static final List<String> SUBJECTS = allSubjects(List.of("a", "b", "*", ">"), 3).stream()
-            .filter(SubjectRules::isValidSubject)
+            .filter(Subjects::isValid)
             .toList();
 
     @Test

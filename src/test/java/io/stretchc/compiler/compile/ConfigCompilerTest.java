@@ -243,8 +243,8 @@ class ConfigCompilerTest {
                         permissions:
                           publish: { allow: [z, a, İ], deny: [m, b] }
                           subscribe: { allow: [">"], deny: [c] }
-                    exports: [{ stream: s.>, accounts: [SYS] }, { service: q.* }]
-                    imports: [{ stream: $SYS.x, account: SYS, to: events.x }]
+                    exports: [{ stream: s.>, accounts: [SYS, APP] }, { service: q.* }]
+                    imports: [{ stream: s.x, account: APP, to: events.x }]
                 """);
 
     private static String file(String yaml, String path) {

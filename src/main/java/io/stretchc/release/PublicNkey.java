@@ -1,7 +1,7 @@
-package io.stretchc.compiler.check;
+package io.stretchc.release;
 
 /** Detects mistyped public nkeys. An nkey ends with a checksum, and nats-server rejects one that does not match. */
-final class PublicNkey {
+public final class PublicNkey {
     private static final String BASE32_ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
     private static final int BITS_PER_CHARACTER = 5;
     private static final int CHECKSUM_BITS = 16;
@@ -10,7 +10,7 @@ final class PublicNkey {
     private PublicNkey() {}
 
     /** Returns whether a well-formed key has a wrong checksum: a CRC-16 (XMODEM), stored with its low byte first. */
-    static boolean hasWrongChecksum(String key) {
+    public static boolean hasWrongChecksum(String key) {
         if (!key.matches("[A-Z2-7]{56}")) {
             return false;
         }

@@ -1,0 +1,155 @@
+package io.stretchc.compiler.check;
+
+import io.stretchc.language.jetstream.Subjects;
+import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.release.KnownSettings;
+import io.stretchc.release.ServerFact;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** How a mapping or an import renames a subject. */
+record SubjectTransform(String source, String destination) {
+    private static final Pattern FUNCTION = Pattern.compile("\\{\\{ *(\\w+) *\\(([^}]*)\\) *}}");
+    private static final Pattern FUNCTION_WITHOUT_ARGUMENTS = Pattern.compile("\\{\\{[^(]+}}");
+    private static final Pattern WILDCARD_REFERENCE = Pattern.compile("\\$(\\d{1,9})");
+    private static final String NUMBER = "[-+]?\\d{1,10}";
+
+    /** A token of the destination that is computed. {@code $1} is a call of {@code wildcard}. */
+    private record Call(String writtenName, List<String> arguments) {
+        static Optional<Call> parse(String token) {
+            Matcher function = FUNCTION.matcher(token);
+            if (function.matches()) {
+                List<String> arguments = Stream.of(function.group(2).split(",", -1))
+                        .map(String::trim)
+                        .toList();
+                return Optional.of(new Call(function.group(1), arguments));
+            }
+            Matcher reference = WILDCARD_REFERENCE.matcher(token);
+            return reference.matches()
+                    ? Optional.of(new Call("wildcard", List.of(reference.group(1))))
+                    : Optional.empty();
+        }
+
+        String name() {
+            return writtenName.toLowerCase(Locale.ROOT);
+        }
+
+        /** Only the first letter of each word of a name may be a capital. */
+        boolean existsIn(ServerVersion version) {
+            return KnownSettings.has("mapping", name(), version)
+                    && writtenName.matches("[A-Za-z][a-z]*(From)?(Left|Right|left|right)?");
+        }
+
+        boolean hasValidArguments(ServerVersion version) {
+            String moreWildcards = ServerFact.PARTITION_OF_WHOLE_SUBJECT.isTrueFor(version) ? "*" : "+";
+            String expected = switch (name()) {
+                case "wildcard", "random" -> NUMBER;
+                case "partition" -> NUMBER + "(," + NUMBER + ")" + moreWildcards;
+                case "split" -> NUMBER + ",[^,]*";
+                case "left", "right", "splitfromleft", "splitfromright", "slicefromleft", "slicefromright" ->
+                    NUMBER + "," + NUMBER;
+                default -> ".*"; // a function of a version that is newer than the known ones
+            };
+            return String.join(",", arguments).matches(expected);
+        }
+
+        /** Returns the numbers of the wildcards that it reads. An invalid one is out of every range. */
+        Stream<Long> wildcards() {
+            List<String> references = switch (name()) {
+                case "random" -> List.of();
+                case "partition" -> arguments.subList(1, arguments.size());
+                default -> arguments.subList(0, 1);
+            };
+            return references.stream().map(number -> number.matches("\\d{1,9}") ? Long.parseLong(number) : Long.MAX_VALUE);
+        }
+    }
+
+    /** Returns the transform of an import, in whose local subject each {@code *} stands for the next wildcard. */
+    static SubjectTransform ofImport(String subject, String localSubject) {
+        var tokens = new ArrayList<String>();
+        int wildcards = 0;
+        for (String token : tokens(localSubject)) {
+            tokens.add(token.equals("*") ? "$" + ++wildcards : token);
+        }
+        return new SubjectTransform(subject, String.join(".", tokens));
+    }
+
+    /** Returns why nats-server rejects the destination of a mapping. */
+    Optional<String> findMappingError(ServerVersion version) {
+        // The versions without mappings per cluster also require every wildcard to be used.
+        boolean lacksWildcards = !ServerFact.MAPPINGS_PER_CLUSTER.isTrueFor(version) && dropsWildcard();
+        return findError(version)
+                .or(() -> lacksWildcards
+                        ? Optional.of("nats-server " + version + " requires the destination to use every `*`")
+                        : Optional.empty());
+    }
+
+    /** Returns why nats-server rejects the local subject of an import. It must be able to reverse the transform. */
+    Optional<String> findImportError(ServerVersion version) {
+        Optional<String> error = findError(version);
+        if (error.isPresent()) {
+            return error;
+        }
+        if (ServerFact.MAPPINGS_PER_CLUSTER.isTrueFor(version)
+                && calls().anyMatch(call -> !call.name().equals("wildcard"))) {
+            return Optional.of("an import supports no other function than `wildcard`");
+        }
+        return dropsWildcard() ? Optional.of("an import must use every `*`") : Optional.empty();
+    }
+
+    private Optional<String> findError(ServerVersion version) {
+        List<String> to = tokens(destination);
+        if (to.contains("*")) {
+            return Optional.of("the destination cannot contain `*`");
+        }
+        if (!Subjects.isValid(FUNCTION.matcher(destination).replaceAll("x"))) {
+            return Optional.of("the destination is not a valid subject");
+        }
+        if (tokens(source).contains(">") != to.contains(">")) {
+            return Optional.of("only one of them ends with `>`");
+        }
+        if (to.stream().anyMatch(FUNCTION_WITHOUT_ARGUMENTS.asMatchPredicate())) {
+            return Optional.of("a mapping function needs arguments in parentheses");
+        }
+        for (Call call : calls().toList()) {
+            if (!call.existsIn(version)) {
+                return Optional.of(
+                        "nats-server " + version + " has no mapping function " + Messages.quote(call.writtenName()));
+            }
+            if (!call.hasValidArguments(version)) {
+                return Optional.of("the arguments of " + Messages.quote(call.writtenName()) + " are invalid");
+            }
+        }
+        TreeSet<Long> used = usedWildcards();
+        return !used.isEmpty() && used.last() > countWildcards()
+                ? Optional.of("the subject has no wildcard number " + used.last())
+                : Optional.empty();
+    }
+
+    private boolean dropsWildcard() {
+        return usedWildcards().size() < countWildcards();
+    }
+
+    private TreeSet<Long> usedWildcards() {
+        return new TreeSet<>(calls().flatMap(Call::wildcards).toList());
+    }
+
+    private long countWildcards() {
+        return tokens(source).stream().filter("*"::equals).count();
+    }
+
+    private Stream<Call> calls() {
+        return tokens(destination).stream().flatMap(token -> Call.parse(token).stream());
+    }
+
+    private static List<String> tokens(String subject) {
+        return List.of(subject.split("\\.", -1));
+    }
+}
