@@ -33,7 +33,7 @@ defaults: &settings
     debug: true
     connect_error_reports: 7
     mqtt: { js_domain: walrus, authorization: { password: { env: MQTT_PASSWORD } } }
-    ocsp_cache: { birds: [penguin, { deep: ocelot }] }
+    authorization: { users: [{ user: penguin, permissions: { publish: [ocelot] } }] }
     cluster: { compression: s2_auto }
     jetstream: { max_outstanding_catchup: 32000000 }
     leafnodes: { reconnect: 3s }
