@@ -88,6 +88,8 @@ class SpellingsTest {
             strings = {
                 "replicas: 1.5",
                 "max_msgs: 1e19",
+                "max_msgs: 1e30",
+                "max_msgs: 1e999999999",
                 "max_msgs: 1_000",
                 "max_bytes: 9999999999TB",
                 "max_age: 300y",

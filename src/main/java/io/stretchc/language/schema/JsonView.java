@@ -61,11 +61,21 @@ public final class JsonView {
                 case NULL -> JSON.nullNode();
                 case BOOLEAN -> JSON.booleanNode(text.equals("true"));
                 case INTEGER -> JSON.numberNode(new BigInteger(text));
-                case DECIMAL -> JSON.numberNode(new BigDecimal(text));
+                case DECIMAL -> convertDecimal(text);
                 case TEXT -> JSON.textNode(text);
             };
         } catch (NumberFormatException entry) {
             return JSON.textNode(text); // the exponent is out of range
         }
+    }
+
+    /** The validator compares a decimal with the range of an integer by its lowest 64 bits, which lets 1e30 pass. */
+    private static JsonNode convertDecimal(String text) {
+        var number = new BigDecimal(text);
+        if (number.abs().compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) <= 0) {
+            return JSON.numberNode(number);
+        }
+        long digits = (long) number.precision() - number.scale();
+        return digits <= MAX_NUMBER_LENGTH ? JSON.numberNode(number.toBigInteger()) : JSON.textNode(text);
     }
 }
