@@ -168,25 +168,35 @@ record ExtraConflictRules(Access access, ServerModel server) {
                 Code code = listener.equals("mqtt") ? Code.AC112 : Code.TP109;
                 conflicts.add(new Conflict(code, listener + ".authorization", besidesUsers, remedy));
             }
-            if (extra.block("authorization").get("users") == null) {
-                block.text("no_auth_user").stream()
-                        .map(server::expandPlaceholders)
-                        .filter(name -> !name.isEmpty()
-                                && users().noneMatch(user -> user.id().equals(name)))
-                        .forEach(name -> conflicts.add(new Conflict(
-                                listener + ".no_auth_user", "names the unknown user " + Messages.quote(name), remedy)));
-            }
+            block.text("no_auth_user")
+                    .map(server::expandPlaceholders)
+                    .filter(name -> !name.isEmpty() && !mayHaveUser(name, extra.block("authorization")))
+                    .ifPresent(name -> conflicts.add(new Conflict(
+                            listener + ".no_auth_user", "names the unknown user " + Messages.quote(name), remedy)));
         }
     }
 
-    private static void checkDistinct(
+    /** A variable among the users in {@code extra} may stand for any name. */
+    private boolean mayHaveUser(String name, Setting.Block authorization) {
+        List<String> extraUsers = userNames(authorization).toList();
+        return extraUsers.size() < authorization.list("users").size()
+                || extraUsers.contains(name)
+                || users().anyMatch(user -> user.id().equals(name));
+    }
+
+    private Stream<String> userNames(Setting.Block authorization) {
+        return authorization.blocks("users").stream()
+                .flatMap(user -> user.text("user").or(() -> user.text("nkey")).stream())
+                .map(server::expandPlaceholders);
+    }
+
+    private void checkDistinct(
             String setting, Stream<String> otherUsers, Setting.Block authorization, List<Conflict> conflicts) {
         if (authorization.get("users") == null) {
             return;
         }
         var names = new HashSet<>(otherUsers.toList());
-        authorization.blocks("users").stream()
-                .flatMap(user -> user.text("user").or(() -> user.text("nkey")).stream())
+        userNames(authorization)
                 .filter(name -> !names.add(name))
                 .forEach(name -> conflicts.add(
                         new Conflict(setting, "repeats the user " + Messages.quote(name), "Remove the duplicate")));

@@ -37,7 +37,7 @@ record ImportRules(Map<String, SharedSubjects> accounts, ServerVersion version, 
     }
 
     private void checkAccount(SharedSubjects importer) {
-        importer.exports().forEach(export -> export.accounts().forEach(name -> checkDeclared(name, export.path())));
+        importer.exports().forEach(this::checkExport);
         var firstImports = new HashMap<List<Object>, Import>();
         for (Import entry : importer.imports()) {
             checkDeclared(entry.account(), entry.path());
@@ -58,6 +58,22 @@ record ImportRules(Map<String, SharedSubjects> accounts, ServerVersion version, 
                         Remove one of the two imports.""", importer.account(), entry.kind().key(), identity, entry.account());
             }
         }
+    }
+
+    private void checkExport(Export export) {
+        export.accounts().forEach(name -> checkDeclared(name, export.path()));
+        if (export.accountToken() > 0 && !hasTokenAt(export.subject(), export.accountToken(), "*")) {
+            diagnostics.add(Code.AC104, export.path(), """
+                    nats-server will not start: token %s of the exported subject `%s` is not `*`.
+
+                    Set `account_token_position` to the position of a `*`.""", export.accountToken(), export.subject());
+        }
+    }
+
+    /** Positions start at 1. */
+    private static boolean hasTokenAt(String subject, int position, String token) {
+        String[] tokens = subject.split("\\.", -1);
+        return position <= tokens.length && tokens[position - 1].equals(token);
     }
 
     private static boolean hasPlaceholder(Import entry) {
@@ -112,8 +128,7 @@ record ImportRules(Map<String, SharedSubjects> accounts, ServerVersion version, 
     private static boolean admits(List<Export> exports, String importer, String subject) {
         int accountToken = exports.get(exports.size() - 1).accountToken();
         if (accountToken > 0) {
-            String[] tokens = subject.split("\\.", -1);
-            return accountToken <= tokens.length && tokens[accountToken - 1].equals(importer);
+            return hasTokenAt(subject, accountToken, importer);
         }
         return exports.stream().allMatch(export -> export.accounts().isEmpty())
                 || exports.stream().anyMatch(export -> export.accounts().contains(importer));

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * The exports and imports of an account, whether the topology declares them with its keys or in {@code extra}. Malformed
  * entries, which other rules report, are left out.
  *
- * @param hasUnknownExports whether a variable, an included file or a malformed entry may stand for more exports
+ * @param hasUnknownExports whether a variable, a placeholder, an included file or a malformed entry may hide exports
  */
 record SharedSubjects(String account, List<Export> exports, List<Import> imports, boolean hasUnknownExports) {
     enum Kind {
@@ -66,7 +66,9 @@ record SharedSubjects(String account, List<Export> exports, List<Import> imports
                 .child("imports")
                 .forEachItem(extra.list("imports"), (entry, at) -> readImport(entry, at).ifPresent(imports::add));
         int writtenExports = account.exports().size() + extra.list("exports").size();
-        boolean hasUnknownExports = exports.size() != writtenExports || extra.get("include") != null;
+        boolean hasUnknownExports = exports.size() != writtenExports
+ || exports.stream().anyMatch(export -> export.subject().contains("{{"))
+ || extra.get("include") != null;
         return new SharedSubjects(account.name().text(), exports, imports, hasUnknownExports);
     }
 

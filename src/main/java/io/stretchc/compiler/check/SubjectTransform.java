@@ -19,7 +19,7 @@ record SubjectTransform(String source, String destination) {
     private static final Pattern FUNCTION = Pattern.compile("\\{\\{ *(\\w+) *\\(([^}]*)\\) *}}");
     private static final Pattern FUNCTION_WITHOUT_ARGUMENTS = Pattern.compile("\\{\\{[^(]+}}");
     private static final Pattern WILDCARD_REFERENCE = Pattern.compile("\\$(\\d{1,9})");
-    private static final String NUMBER = "[-+]?\\d{1,10}";
+    private static final Pattern NUMBER = Pattern.compile("[-+]?\\d{1,10}");
 
     /** A token of the destination that is computed. {@code $1} is a call of {@code wildcard}. */
     private record Call(String writtenName, List<String> arguments) {
@@ -48,16 +48,17 @@ record SubjectTransform(String source, String destination) {
         }
 
         boolean hasValidArguments(ServerVersion version) {
-            String moreWildcards = ServerFact.PARTITION_OF_WHOLE_SUBJECT.isTrueFor(version) ? "*" : "+";
-            String expected = switch (name()) {
-                case "wildcard", "random" -> NUMBER;
-                case "partition" -> NUMBER + "(," + NUMBER + ")" + moreWildcards;
-                case "split" -> NUMBER + ",[^,]*";
+            int count = arguments.size();
+            boolean areNumbers = arguments.stream().allMatch(NUMBER.asMatchPredicate());
+            return switch (name()) {
+                case "wildcard", "random" -> areNumbers && count == 1;
+                case "partition" ->
+                    areNumbers && (count > 1 || ServerFact.PARTITION_OF_WHOLE_SUBJECT.isTrueFor(version));
+                case "split" -> NUMBER.matcher(arguments.get(0)).matches() && count == 2;
                 case "left", "right", "splitfromleft", "splitfromright", "slicefromleft", "slicefromright" ->
-                    NUMBER + "," + NUMBER;
-                default -> ".*"; // a function of a version that is newer than the known ones
+                    areNumbers && count == 2;
+                default -> true; // a function of a version that is newer than the known ones
             };
-            return String.join(",", arguments).matches(expected);
         }
 
         /** Returns the numbers of the wildcards that it reads. An invalid one is out of every range. */
