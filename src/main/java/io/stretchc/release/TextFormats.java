@@ -24,7 +24,8 @@ public final class TextFormats {
         if (url.group("host") != null) {
             return URL_HOST.matcher(url.group("host")).matches();
         }
-        return url.group("scheme") != null || !url.group("path").split("/", -1)[0].contains(":");
+        return url.group("scheme") != null
+                || !url.group("path").split("/", -1)[0].contains(":");
     }
 
     /** Returns whether the text is a subject, a space, and the name of a queue group. */

@@ -93,7 +93,10 @@ public sealed interface ValueType {
 
         @Override
         public String describe(ServerVersion version) {
-            return typesOf(version).map(type -> type.describe(version)).distinct().collect(Collectors.joining(", or "));
+            return typesOf(version)
+                    .map(type -> type.describe(version))
+                    .distinct()
+                    .collect(Collectors.joining(", or "));
         }
 
         private Stream<ValueType> typesOf(ServerVersion version) {
@@ -109,7 +112,10 @@ public sealed interface ValueType {
      * @param since the first version that accepts it; null if the oldest does
      * @param until the first later version that refuses it; null if none does
      */
-    record Alternative(ValueType type, @Nullable ServerVersion since, @Nullable ServerVersion until) {
+    record Alternative(
+            ValueType type,
+            @Nullable ServerVersion since,
+            @Nullable ServerVersion until) {
         boolean isAcceptedBy(ServerVersion version) {
             return (since == null || since.compareTo(version) <= 0) && (until == null || version.compareTo(until) < 0);
         }

@@ -46,7 +46,10 @@ final class ValueTypeParser {
         add("number", "a number", literal("-?\\d.*"));
         add("string", "a quoted string", value -> value instanceof Setting.Text);
         add("duration", "a duration in `h`, `m`, `s` or `ms`, such as `90s`", ValueTypeParser::isDuration);
-        add("unsigned_duration", "a duration that is not negative, such as `90s`", text("[^-].*").and(ValueTypeParser::isDuration));
+        add(
+                "unsigned_duration",
+                "a duration that is not negative, such as `90s`",
+                text("[^-].*").and(ValueTypeParser::isDuration));
         typesByName.put("seconds", new ValueType.Seconds());
         add("size", "a quoted size such as `\"64M\"`", text("(\\d{1,9}[KMGT])?"));
         add("percentage", "a percentage such as `50%`", text("(100|\\d{1,2})%?"));
@@ -97,7 +100,10 @@ final class ValueTypeParser {
     }
 
     private void addKey(String name, String description, String firstLetters) {
-        add(name, description + ", copied without changes", textThat(key -> TextFormats.isPublicKey(key, firstLetters)));
+        add(
+                name,
+                description + ", copied without changes",
+                textThat(key -> TextFormats.isPublicKey(key, firstLetters)));
     }
 
     private void add(String name, String description, Predicate<Setting> test) {

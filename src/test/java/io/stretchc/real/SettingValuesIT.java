@@ -34,9 +34,9 @@ final class SettingValuesIT {
             "{}", Setting.Block.EMPTY);
 
     /** Settings whose value must also refer to something, such as a file or a key, or must not be empty. */
-    private static final Pattern CONTENT_IS_CHECKED = Pattern.compile(
-            ".*[.]nkey|authorization.auth_callout|tls.(ca_file|cert_file|key_file|cert_store|cert_match_by)"
-                    + "|tls.verify_cert_and_check_known_urls|top.(operator|resolver|trusted|trusted_keys|allowed_algorithms)");
+    private static final Pattern CONTENT_IS_CHECKED = Pattern.compile(".*[.]nkey|export.latency|import.(stream|service)"
+            + "|authorization.auth_callout|tls.(ca_file|cert_file|key_file|cert_store|cert_match_by)"
+            + "|tls.verify_cert_and_check_known_urls|top.(operator|resolver|trusted|trusted_keys|allowed_algorithms)");
 
     /** Settings of which {@code -t} accepts more: the server checks them only when it starts, or ignores a wrong value. */
     private static final Pattern NOT_CHECKED_BY_TEST_MODE = Pattern.compile(

@@ -44,7 +44,14 @@ final class StartupIT {
     private static final Path PROBES = Path.of("src/test/resources/io/stretchc/real/startup-probes.txt");
     private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{(\\w+)}");
     private static final List<String> PORTS = List.of(
-            "CLIENT_PORT", "ROUTE_PORT", "MONITOR_PORT", "LEAF_PORT", "GATEWAY_PORT", "WS_PORT", "MQTT_PORT", "SPARE_PORT");
+            "CLIENT_PORT",
+            "ROUTE_PORT",
+            "MONITOR_PORT",
+            "LEAF_PORT",
+            "GATEWAY_PORT",
+            "WS_PORT",
+            "MQTT_PORT",
+            "SPARE_PORT");
 
     /** Only {@code s1} is started. Its route leads to a socket of the test. */
     private static final String TOPOLOGY = """
@@ -95,13 +102,19 @@ final class StartupIT {
                 String text = expand(expand(TOPOLOGY, Map.of(probe.place(), probe.text())), values);
                 CheckedTopology checked = CheckedTopology.of(Topologies::schema, "topology.yaml", text, null);
                 Optional<Diagnostic> error = checked.diagnostics().stream()
-                        .filter(diagnostic -> diagnostic.severity() == Severity.ERROR || diagnostic.code() == Code.AC112)
+                        .filter(diagnostic ->
+                                diagnostic.severity() == Severity.ERROR || diagnostic.code() == Code.AC112)
                         .findFirst();
                 ResolvedTopology topology = Objects.requireNonNull(checked.topology(), probe.text());
-                Optional<String> refusal = start(version, write(compiler, topology, home), home, topology.backbone().servers().get(0).ports().cluster());
+                Optional<String> refusal = start(
+                        version,
+                        write(compiler, topology, home),
+                        home,
+                        topology.backbone().servers().get(0).ports().cluster());
                 if (error.isPresent() != refusal.isPresent()) {
                     disagreements.add(probe.text() + " -> "
-                            + refusal.orElseGet(() -> "starts despite " + error.orElseThrow().code()));
+                            + refusal.orElseGet(() ->
+                                    "starts despite " + error.orElseThrow().code()));
                 }
             }
         }
@@ -161,7 +174,8 @@ final class StartupIT {
 
     /** Writes the files of the first server, and returns the path of its configuration. */
     private static Path write(ConfigCompiler compiler, ResolvedTopology topology, Path home) throws IOException {
-        ConfigFile server = compiler.servers(topology.backbone(), s -> s.name().text().equals("s1"))
+        ConfigFile server = compiler.servers(
+                        topology.backbone(), s -> s.name().text().equals("s1"))
                 .get(0);
         for (ConfigFile file : List.of(server, compiler.accounts(topology.backbone()))) {
             Files.createDirectories(home.resolve(file.path()).getParent());
@@ -171,7 +185,8 @@ final class StartupIT {
     }
 
     /** Starts a server and stops it again. Returns its last words if it did not become ready. */
-    private static Optional<String> start(String version, Path configuration, Path home, int routePort) throws Exception {
+    private static Optional<String> start(String version, Path configuration, Path home, int routePort)
+            throws Exception {
         var builder = new ProcessBuilder(Binaries.of(version).toString(), "-c", configuration.toString())
                 .directory(Files.createTempDirectory(home, "run").toFile())
                 .redirectErrorStream(true);
@@ -195,7 +210,9 @@ final class StartupIT {
 
     /** A server logs that it is ready before it starts to listen for routes, which can still fail. */
     private static boolean opensRoutePort(Process server, int port) {
-        await().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(2)).until(() -> !server.isAlive() || greets(port));
+        await().pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(2))
+                .until(() -> !server.isAlive() || greets(port));
         return server.isAlive();
     }
 

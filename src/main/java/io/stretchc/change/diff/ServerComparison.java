@@ -178,7 +178,9 @@ final class ServerComparison {
         List<SettingChange> changes = differences.apply(old, now);
         if (!changes.isEmpty() && Respelling.isOnlyDifference(old, now)) {
             var reload = ReloadTable.Verdict.reload("only the spelling changes, and with it the digest");
-            return changes.stream().map(change -> new ClassifiedChange(change, reload)).toList();
+            return changes.stream()
+                    .map(change -> new ClassifiedChange(change, reload))
+                    .toList();
         }
         return ClassifiedChange.classifyAll(changes, reloads, before.version());
     }

@@ -115,15 +115,19 @@ final class ExtraBlockRules {
     private void checkThresholds() {
         String mode = settings.text("mode").orElse("");
         boolean isAutomatic = AUTOMATIC_MODE.matcher(mode).matches()
-                || (prefix.startsWith("leafnodes.") && DEFAULT_MODE.matcher(mode).matches());
+                || (prefix.startsWith("leafnodes.")
+                        && DEFAULT_MODE.matcher(mode).matches());
         List<BigDecimal> thresholds = settings.texts("rtt_thresholds").stream()
                 .flatMap(text -> Age.parseServerSyntax(text).stream())
                 .map(Age::nanoseconds)
                 .toList();
-        if (!isAutomatic || thresholds.isEmpty() || thresholds.size() < settings.list("rtt_thresholds").size()) {
+        if (!isAutomatic
+                || thresholds.isEmpty()
+                || thresholds.size() < settings.list("rtt_thresholds").size()) {
             return;
         }
-        List<BigDecimal> used = thresholds.stream().filter(nanos -> nanos.signum() > 0).toList();
+        List<BigDecimal> used =
+                thresholds.stream().filter(nanos -> nanos.signum() > 0).toList();
         if (used.isEmpty()
                 || !used.equals(used.stream().sorted().toList())
                 || thresholds.stream().skip(MAX_RTT_THRESHOLDS).anyMatch(used::contains)) {

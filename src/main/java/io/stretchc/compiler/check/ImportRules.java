@@ -52,10 +52,18 @@ record ImportRules(Map<String, SharedSubjects> accounts, ServerVersion version, 
             String identity = entry.kind() == Kind.STREAM ? entry.subject() : entry.localSubject();
             Import first = firstImports.putIfAbsent(List.of(entry.kind(), entry.account(), identity), entry);
             if (first != null) {
-                diagnostics.add(Code.AC104, entry.path(), new Link(first.path(), "first import"), """
+                diagnostics.add(
+                        Code.AC104,
+                        entry.path(),
+                        new Link(first.path(), "first import"),
+                        """
                         nats-server will not start: account `%s` imports the %s `%s` from `%s` twice.
 
-                        Remove one of the two imports.""", importer.account(), entry.kind().key(), identity, entry.account());
+                        Remove one of the two imports.""",
+                        importer.account(),
+                        entry.kind().key(),
+                        identity,
+                        entry.account());
             }
         }
     }
@@ -96,25 +104,40 @@ record ImportRules(Map<String, SharedSubjects> accounts, ServerVersion version, 
         }
         List<Export> covering = findCoveringExports(entry, exporter);
         if (covering.isEmpty()) {
-            diagnostics.add(Code.AC104, entry.path(), """
+            diagnostics.add(
+                    Code.AC104,
+                    entry.path(),
+                    """
                     nats-server will not start: account `%s` imports the %s `%s`, which `%s` does not export.
 
                     Add it to the `exports` of `%s`, or remove the import.""",
-                    importer.account(), entry.kind().key(), entry.subject(), entry.account(), entry.account());
+                    importer.account(),
+                    entry.kind().key(),
+                    entry.subject(),
+                    entry.account(),
+                    entry.account());
         } else if (covering.stream().collect(groupingBy(Export::subject)).values().stream()
                 .noneMatch(exports -> admits(exports, importer.account(), entry.subject()))) {
-            diagnostics.add(Code.AC104, entry.path(), new Link(covering.get(0).path(), "export"), """
+            diagnostics.add(
+                    Code.AC104,
+                    entry.path(),
+                    new Link(covering.get(0).path(), "export"),
+                    """
                     nats-server will not start: account `%s` does not export the %s `%s` to `%s`.
 
                     Allow that account in the export, or remove the import.""",
-                    entry.account(), entry.kind().key(), entry.subject(), importer.account());
+                    entry.account(),
+                    entry.kind().key(),
+                    entry.subject(),
+                    importer.account());
         }
     }
 
     /** An export of exactly the imported subject hides those with wildcards. */
     private static List<Export> findCoveringExports(Import entry, SharedSubjects exporter) {
         List<Export> exact = exporter.exports().stream()
-                .filter(export -> export.kind() == entry.kind() && export.subject().equals(entry.subject()))
+                .filter(export ->
+                        export.kind() == entry.kind() && export.subject().equals(entry.subject()))
                 .toList();
         if (!exact.isEmpty()) {
             return exact;
@@ -138,7 +161,8 @@ record ImportRules(Map<String, SharedSubjects> accounts, ServerVersion version, 
         if (Subjects.hasWildcard(entry.subject()) && Subjects.isValid(entry.localSubject())) {
             SubjectTransform.ofImport(entry.subject(), entry.localSubject())
                     .findImportError(version)
-                    .ifPresent(error -> diagnostics.add(Code.AC104, entry.path(), """
+                    .ifPresent(error -> diagnostics.add(
+                            Code.AC104, entry.path(), """
                             nats-server will not start: `%s` cannot be imported as `%s`: %s.
 
                             Give both subjects the same wildcards.""", entry.subject(), entry.localSubject(), error));
@@ -154,11 +178,17 @@ record ImportRules(Map<String, SharedSubjects> accounts, ServerVersion version, 
                 .filter(other -> other.kind() == entry.kind() && other.account().equals(importer.account()))
                 .filter(other -> feeds(entry, other) && feeds(other, entry))
                 .findFirst()
-                .ifPresent(other -> diagnostics.add(Code.AC104, entry.path(), new Link(other.path(), "other import"), """
+                .ifPresent(other -> diagnostics.add(
+                        Code.AC104,
+                        entry.path(),
+                        new Link(other.path(), "other import"),
+                        """
                         nats-server will not start: accounts `%s` and `%s` import `%s` from each other.
 
                         Remove one of the two imports, or give it another subject with `to`.""",
-                        importer.account(), exporter.account(), entry.subject()));
+                        importer.account(),
+                        exporter.account(),
+                        entry.subject()));
     }
 
     private static boolean feeds(Import first, Import second) {

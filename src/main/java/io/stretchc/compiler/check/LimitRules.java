@@ -69,7 +69,8 @@ final class LimitRules implements Rule {
                         && !server.syncInterval().equals("always")
                         && Age.parseServerSyntax(server.syncInterval()).isEmpty())
                 .findFirst()
-                .ifPresent(server -> diagnostics.add(Code.TP109, server.path().child("sync_interval"), """
+                .ifPresent(server ->
+                        diagnostics.add(Code.TP109, server.path().child("sync_interval"), """
                         Server `%s` will not start: `sync_interval` is too long for nats-server.
 
                         Use a duration such as `2m`, or `always`.""", server.name()));

@@ -103,7 +103,8 @@ record MappingRules(ServerVersion version, Diagnostics diagnostics) {
             }
             new SubjectTransform(mapping.subject(), mapping.to())
                     .findMappingError(version)
-                    .ifPresent(error -> diagnostics.add(Code.ST102, at.to(), """
+                    .ifPresent(
+                            error -> diagnostics.add(Code.ST102, at.to(), """
                             Subject `%s` cannot be mapped to `%s`: %s.
 
                             Use `{{wildcard(1)}}` for the token that matches the first `*`. End both subjects with `>`,

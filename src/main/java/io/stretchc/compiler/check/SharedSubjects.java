@@ -61,14 +61,18 @@ record SharedSubjects(String account, List<Export> exports, List<Import> imports
         Path extraPath = path.child("extra");
         extraPath
                 .child("exports")
-                .forEachItem(extra.list("exports"), (entry, at) -> readExport(entry, at).ifPresent(exports::add));
+                .forEachItem(
+                        extra.list("exports"),
+                        (entry, at) -> readExport(entry, at).ifPresent(exports::add));
         extraPath
                 .child("imports")
-                .forEachItem(extra.list("imports"), (entry, at) -> readImport(entry, at).ifPresent(imports::add));
+                .forEachItem(
+                        extra.list("imports"),
+                        (entry, at) -> readImport(entry, at).ifPresent(imports::add));
         int writtenExports = account.exports().size() + extra.list("exports").size();
         boolean hasUnknownExports = exports.size() != writtenExports
- || exports.stream().anyMatch(export -> export.subject().contains("{{"))
- || extra.get("include") != null;
+                || exports.stream().anyMatch(export -> export.subject().contains("{{"))
+                || extra.get("include") != null;
         return new SharedSubjects(account.name().text(), exports, imports, hasUnknownExports);
     }
 

@@ -68,7 +68,8 @@ record SubjectTransform(String source, String destination) {
                 case "partition" -> arguments.subList(1, arguments.size());
                 default -> arguments.subList(0, 1);
             };
-            return references.stream().map(number -> number.matches("\\d{1,9}") ? Long.parseLong(number) : Long.MAX_VALUE);
+            return references.stream()
+                    .map(number -> number.matches("\\d{1,9}") ? Long.parseLong(number) : Long.MAX_VALUE);
         }
     }
 
