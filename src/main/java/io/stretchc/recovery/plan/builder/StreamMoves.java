@@ -137,7 +137,12 @@ public final class StreamMoves {
         steps.scale(stream, replicas, context.filterUnreachable(peersToLeave)).addWithReason(reason + change);
         steps.awaitReplication(stream, peersToLeave).addWithReason(AWAIT_REASON);
         boolean growsFromOne = oldReplicas == 1 && replicas > 1;
-        if (growsFromOne && CopyingStreams.hasOrigin(stream.state()) && !keepsCopyingWhenScaledUp()) {
+        // An earlier step of the plan may give the stream its first source.
+        boolean hasOrigin = CopyingStreams.hasOrigin(stream.state())
+                || context.declarationOf(stream)
+                        .filter(spec -> !spec.config().origins().isEmpty())
+                        .isPresent();
+        if (growsFromOne && hasOrigin && !keepsCopyingWhenScaledUp()) {
             steps.addResumeAfterScaleUp(stream);
         }
     }

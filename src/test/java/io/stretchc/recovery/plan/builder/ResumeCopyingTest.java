@@ -93,6 +93,20 @@ class ResumeCopyingTest {
                 .isEmpty();
     }
 
+    @Test
+    void aStreamThatGetsASourceAndMoreReplicasStepsDown() {
+        var single = new World.Stream("us_1");
+        single.replicas = 1;
+        World world = World.healthy().with("foo", single);
+        String topology =
+                Topologies.STRETCH.replace("placement: ha1 }", "placement: ha1, sources: [{ name: other }] }");
+
+        Plan plan = LostSite.planned(
+                LostSite.result(world, Topologies.resolve(topology), LostSite.change(List.of(), List.of()), null));
+
+        assertThat(LostSite.ids(plan)).containsSubsequence("edit-APP-foo", "scale-APP-foo", "resume-APP-foo");
+    }
+
     @ParameterizedTest
     @CsvSource({"2.10.14, false", "2.10.27, true", "2.15.2, true", "2.15.3, false"})
     void copyingStreamStepsDownAfterGettingSecondReplica(String version, boolean needed) {
