@@ -52,6 +52,10 @@ public enum ServerFact {
     MIRRORS_PROMOTED,
     /** The max_consumers of a stream can change. */
     CONSUMER_LIMIT_CHANGES,
+    /** A consumer with ack_policy flow_control may have a heartbeat of up to a minute. */
+    FLOW_CONTROL_HEARTBEAT_VARIES,
+    /** The filters of a consumer may overlap, unless one covers another. */
+    CONSUMER_FILTERS_OVERLAP,
     /** The republish of a stream can change. */
     REPUBLISH_CHANGES,
     /** A request to JetStream with an unknown field is refused. */

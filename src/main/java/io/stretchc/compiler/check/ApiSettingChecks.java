@@ -1,5 +1,6 @@
 package io.stretchc.compiler.check;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Path;
 import io.stretchc.language.jetstream.ApiSetting;
@@ -7,11 +8,13 @@ import io.stretchc.language.jetstream.ApiValues;
 import io.stretchc.language.jetstream.DeclaredSettings;
 import io.stretchc.language.jetstream.SettingConstraint;
 import io.stretchc.language.jetstream.SettingTable;
+import io.stretchc.language.jetstream.Subjects;
 import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.topology.Age;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.release.KnownVersions;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -25,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  * @param path the mapping of the settings in the topology
  */
 record ApiSettingChecks(String subject, DeclaredSettings settings, Path path, Diagnostics diagnostics) {
+    private static final int MAX_DESCRIPTION_BYTES = 4 * 1024;
+    private static final int MAX_METADATA_BYTES = 128 * 1024;
     private static final Pattern FIELD_NAME = Pattern.compile("\\w{1,64}");
 
     /** Fields of the API that a topology has under other keys, or that only the server sets. */
@@ -99,6 +104,46 @@ record ApiSettingChecks(String subject, DeclaredSettings settings, Path path, Di
                     Messages.format("`%s` is below `%s`", settings.keyOf(setting), minimum),
                     "Raise it, or remove it.");
         }
+    }
+
+    /** Checks a block with {@code src} and {@code dest}. Without a destination, it only filters. */
+    void checkTransform(String setting, JsonNode transform, ServerVersion version) {
+        String source = transform.path("src").asText(">");
+        String destination = transform.path("dest").asText();
+        if (!Subjects.isValid(source)) {
+            reject(
+                    setting,
+                    Messages.format("`%s` is not a valid subject", source),
+                    "Separate tokens with dots, without spaces.");
+        } else if (!destination.isEmpty()) {
+            new SubjectTransform(source, destination)
+                    .findMappingError(version)
+                    .ifPresent(
+                            error -> reject(
+                                    setting,
+                                    Messages.format(
+                                            "`%s` cannot be transformed to `%s`, because %s",
+                                            source, destination, error),
+                                    "Use `{{wildcard(1)}}` for the token that matches the first `*`. End both subjects with `>`, or neither."));
+        }
+    }
+
+    /** nats-server limits texts in bytes, whereas the schema counts characters. */
+    void checkTextSizes() {
+        if (countBytes(settings.text("description")) > MAX_DESCRIPTION_BYTES) {
+            reject("description", "its description is longer than 4 KiB", "Shorten it.");
+        }
+        long metadataBytes = settings.get("metadata")
+                .propertyStream()
+                .mapToLong(entry -> countBytes(entry.getKey() + entry.getValue().asText()))
+                .sum();
+        if (metadataBytes > MAX_METADATA_BYTES) {
+            reject("metadata", "its metadata is larger than 128 KiB", "Remove some of it.");
+        }
+    }
+
+    private static int countBytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8).length;
     }
 
     void checkTimes(SettingTable table) {

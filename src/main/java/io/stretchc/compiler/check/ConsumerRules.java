@@ -18,13 +18,19 @@ import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.release.KnownVersions;
+import io.stretchc.release.ServerFact;
+import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.BiPredicate;
 
 /** Checks for settings of consumers that nats-server rejects or overrides, by themselves or on their stream. */
 final class ConsumerRules implements Rule {
     @Override
     public void check(ResolvedTopology topology, Diagnostics diagnostics) {
-        ServerVersion version = topology.source().cluster().version();
+        ServerVersion version =
+                Objects.requireNonNullElse(topology.source().cluster().version(), KnownVersions.newest());
         topology.source().streamsByPath().forEach((streamPath, stream) -> {
             var workQueueFilters = new WorkQueueFilters();
             streamPath.child("consumers").forEachItem(stream.consumers(), (consumer, path) -> {
@@ -38,8 +44,10 @@ final class ConsumerRules implements Rule {
                 checks.checkExtra(SettingTable.CONSUMER, version);
                 checks.checkMinimum("idle_heartbeat", "100ms");
                 checks.checkMinimum("max_expires", "1ms");
-                checkFilters(consumer, checks);
+                checkFilters(consumer, version, checks);
+                checks.checkTextSizes();
                 checkBackoff(checks);
+                checkFlowControlAcks(version, checks);
                 checkDelivery(stream, consumer, checks);
                 checkReplicas(stream, checks);
                 checkStreamLimits(stream, checks);
@@ -51,24 +59,42 @@ final class ConsumerRules implements Rule {
         });
     }
 
-    private static void checkFilters(ConsumerSpec consumer, ApiSettingChecks checks) {
+    private static void checkFilters(ConsumerSpec consumer, ServerVersion version, ApiSettingChecks checks) {
         List<String> filters = consumer.filters();
         if (filters.isEmpty() && consumer.settings().text("deliver_policy").equals("last_per_subject")) {
             checks.reject(
                     "deliver_policy", "`last_per_subject` requires a filter", "Set `filter_subject`, such as `>`.");
         }
         List<String> listed = JsonText.texts(consumer.settings().get("filter_subjects"));
-        for (int wide = 0; wide < listed.size(); wide++) {
-            for (int narrow = 0; narrow < listed.size(); narrow++) {
-                if (wide != narrow && Subjects.covers(listed.get(wide), listed.get(narrow))) {
-                    checks.reject(
-                            "filter_subjects",
-                            Messages.format(
-                                    "its filter `%s` already covers `%s`", listed.get(wide), listed.get(narrow)),
-                            "Remove the narrower filter.");
-                    return;
-                }
-            }
+        BiPredicate<String, String> conflicts =
+                ServerFact.CONSUMER_FILTERS_OVERLAP.isTrueFor(version) ? Subjects::covers : Subjects::overlap;
+        Subjects.findPair(listed, conflicts)
+                .ifPresent(pair -> checks.reject(
+                        "filter_subjects",
+                        Messages.format("its filters `%s` and `%s` overlap", pair.get(0), pair.get(1)),
+                        "Let each subject match only one filter."));
+    }
+
+    private static void checkFlowControlAcks(ServerVersion version, ApiSettingChecks checks) {
+        DeclaredSettings settings = checks.settings();
+        if (!settings.text("ack_policy").equals("flow_control")) {
+            return;
+        }
+        if (settings.number("max_ack_pending") < 0) {
+            checks.reject(
+                    "max_ack_pending",
+                    "`ack_policy: flow_control` requires a limit on pending acks",
+                    "Remove `max_ack_pending`.");
+        }
+        Duration heartbeat = Duration.ofNanos(settings.number("idle_heartbeat"));
+        Duration longest = ServerFact.FLOW_CONTROL_HEARTBEAT_VARIES.isTrueFor(version)
+                ? Duration.ofMinutes(1)
+                : Duration.ofSeconds(1);
+        if (heartbeat.toSeconds() < 1 || heartbeat.compareTo(longest) > 0) {
+            checks.reject(
+                    "idle_heartbeat",
+                    "this version does not allow that heartbeat with `ack_policy: flow_control`",
+                    "Remove `idle_heartbeat`, which then is `1s`.");
         }
     }
 
@@ -81,7 +107,12 @@ final class ConsumerRules implements Rule {
         if (settings.isSet("max_deliver") && backoff.size() > settings.number("max_deliver")) {
             checks.reject("backoff", "it has more delays than `max_deliver` allows deliveries", "Raise `max_deliver`.");
         }
-        if (settings.isSet("ack_wait")
+        if (backoff.get(0).asLong() == 0) {
+            checks.reject(
+                    "backoff",
+                    "its first delay is zero, but it also serves as `ack_wait`",
+                    "Use a longer first delay.");
+        } else if (settings.isSet("ack_wait")
                 && settings.number("ack_wait") != backoff.get(0).asLong()) {
             checks.reject(
                     "ack_wait",

@@ -1,5 +1,6 @@
 package io.stretchc.compiler.check;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.conf.ConfNormalizer;
 import io.stretchc.compiler.resolve.ResolvedTopology;
@@ -8,22 +9,25 @@ import io.stretchc.language.diag.Path;
 import io.stretchc.language.jetstream.DeclaredSettings;
 import io.stretchc.language.jetstream.SettingConstraint;
 import io.stretchc.language.jetstream.SettingTable;
+import io.stretchc.language.jetstream.Subjects;
 import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.syntax.Diagnostics.Link;
 import io.stretchc.language.topology.Access;
 import io.stretchc.language.topology.AccountName;
+import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Topology;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.platform.text.StreamPath;
-import java.util.List;
+import io.stretchc.release.KnownVersions;
+import java.util.Objects;
 
 /** Checks for combinations of stream settings that nats-server rejects or that lose messages. */
 final class StreamRules implements Rule {
     @Override
     public void check(ResolvedTopology topology, Diagnostics diagnostics) {
         Topology source = topology.source();
-        List<StreamSpec> streams = source.streams();
+        ServerVersion version = Objects.requireNonNullElse(source.cluster().version(), KnownVersions.newest());
+        var origins = new OriginRules(source.streams(), version, diagnostics);
         source.streamsByPath().forEach((path, stream) -> {
             if (stream.account().equals(AccountName.GLOBAL)) {
                 checkGlobalAccountHasJetStream(source.access(), path.child("account"), diagnostics);
@@ -38,11 +42,12 @@ final class StreamRules implements Rule {
             checkRanges(stream, checks);
             checkPlacementCluster(source.cluster().name(), checks);
             checkDuplicateWindow(checks);
-            checkOrigins(stream.config(), path, diagnostics);
+            checks.checkTextSizes();
+            checkTransforms(stream, version, checks);
             if (!topology.doubts().hasErrorAt(path.child("subjects"))) {
                 checkBucketSubjects(stream, path, diagnostics);
             }
-            checkMirroredWorkQueue(stream, streams, path, diagnostics);
+            origins.check(stream, path);
         });
     }
 
@@ -75,43 +80,27 @@ final class StreamRules implements Rule {
         }
     }
 
-    private static void checkOrigins(StreamSpec.Config config, Path path, Diagnostics diagnostics) {
-        StreamSpec.Origin mirror = config.mirror();
-        if (mirror != null) {
-            checkOrigin(mirror, path.child("mirror"), diagnostics);
+    private static void checkTransforms(StreamSpec stream, ServerVersion version, ApiSettingChecks checks) {
+        DeclaredSettings settings = checks.settings();
+        if (settings.isSet("subject_transform")) {
+            checks.checkTransform("subject_transform", settings.get("subject_transform"), version);
         }
-        path.child("sources").forEachItem(config.sources(), (source, at) -> checkOrigin(source, at, diagnostics));
+        if (settings.isSet("republish")) {
+            checkRepublish(stream, checks);
+        }
     }
 
-    private static void checkOrigin(StreamSpec.Origin origin, Path path, Diagnostics diagnostics) {
-        var checks = new ApiSettingChecks(
-                "The mirror or source " + Messages.quote(origin.name()), origin.settings(), path, diagnostics);
-        checks.checkConstraints(SettingConstraint.OF_ORIGINS);
-        checks.checkTimes(SettingTable.ORIGIN);
-    }
-
-    /** A work queue deletes the messages that a mirror has read, as if a worker had consumed them (2.10.27, 2.15.3). */
-    private static void checkMirroredWorkQueue(
-            StreamSpec stream, List<StreamSpec> streams, Path path, Diagnostics diagnostics) {
-        StreamSpec.Origin mirrored = stream.config().mirror();
-        if (mirrored == null || !mirrored.isLocal()) {
-            return;
-        }
-        boolean mirrorsWorkQueue = streams.stream()
-                .anyMatch(s -> s.account().equals(stream.account())
-                        && s.name().text().equals(mirrored.name())
-                        && s.config().retention().equals("workqueue"));
-        if (mirrorsWorkQueue) {
-            diagnostics.add(
-                    Code.ST109,
-                    path.child("mirror"),
-                    """
-                    Workers of the work queue `%s` will miss messages: its mirror `%s` consumes them.
-
-                    Publish to a stream with `retention: limits`, let the work queue source from it, and mirror that
-                    stream instead.""",
-                    StreamPath.of(stream.account().text(), mirrored.name()),
-                    stream.qualifiedName());
+    /** nats-server checks the names of functions only in other transforms, so some work here in earlier versions. */
+    private static void checkRepublish(StreamSpec stream, ApiSettingChecks checks) {
+        JsonNode republish = checks.settings().get("republish");
+        String destination = republish.path("dest").asText();
+        if (stream.config().subjects().stream().anyMatch(stored -> Subjects.overlap(stored, destination))) {
+            checks.reject(
+                    "republish",
+                    "it would store the messages that it republishes",
+                    "Republish to a subject outside the subjects of the stream.");
+        } else {
+            checks.checkTransform("republish", republish, KnownVersions.newest());
         }
     }
 

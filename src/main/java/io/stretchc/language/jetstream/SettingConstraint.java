@@ -26,6 +26,7 @@ public record SettingConstraint(Term first, Relation relation, Term second) {
             excludes("storage: memory", "persist_mode: async"),
             excludes("allow_atomic", "persist_mode: async"),
             excludes("sealed", "max_age"),
+            requires("mirror_direct", "mirror"),
             requires("discard_new_per_subject", "discard: new"),
             requires("discard_new_per_subject", "max_msgs_per_subject"),
             requires("subject_delete_marker_ttl", "allow_msg_ttl"),

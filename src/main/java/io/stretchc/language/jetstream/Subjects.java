@@ -1,6 +1,8 @@
 package io.stretchc.language.jetstream;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BiPredicate;
 
 /** Checks and compares subjects that may have wildcards. */
 public final class Subjects {
@@ -21,6 +23,25 @@ public final class Subjects {
             }
         }
         return wideTokens.size() == narrowTokens.size();
+    }
+
+    /** Returns whether some subject matches both patterns. */
+    public static boolean overlap(String first, String second) {
+        var trie = new SubjectTrie<String>();
+        trie.add(first, first);
+        return trie.findOverlap(second) != null;
+    }
+
+    /** Returns the first two subjects of a list that are in a relation, such as {@link #covers}. */
+    public static Optional<List<String>> findPair(List<String> subjects, BiPredicate<String, String> relation) {
+        for (int first = 0; first < subjects.size(); first++) {
+            for (int second = 0; second < subjects.size(); second++) {
+                if (first != second && relation.test(subjects.get(first), subjects.get(second))) {
+                    return Optional.of(List.of(subjects.get(first), subjects.get(second)));
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     public static boolean hasWildcard(String subject) {

@@ -38,6 +38,9 @@ class StreamSettingRulesTest {
                 "name: S, sources: [{ name: A, consumer: { name: feed, deliver_subject: in } }]",
                 "kv: B, limit_marker_ttl: 1m, max_value_size: 1KB, allow_direct: false, sources: [{ name: KV_A }]",
                 "kv: B, mirror: { name: KV_A }",
+                "name: S, subjects: [s], sources: [{ name: T, filter_subject: t }] }, { name: T, account: APP, subjects: [t], sources: [{ name: S, filter_subject: s }]",
+                "name: S, sources: [{ name: S, domain: leaf }, { name: A, subject_transforms: [{ src: a.*.c }, { src: a.b.* }] }]",
+                "name: S, subjects: [s.*], republish: { src: s.*, dest: 'out.{{wildcard(1)}}' }, subject_transform: { dest: in.> }",
                 "object: B, sealed: true",
                 "name: S, consumers: [{ durable_name: c, ack_policy: flow_control, deliver_subject: out }]",
                 "name: S, consumers: [{ name: c, backoff: [1s, 1m], ack_wait: 1000ms, max_deliver: 2, sample_freq: 10 }]",
@@ -76,6 +79,21 @@ class StreamSettingRulesTest {
                 "retention: workqueue, consumers: [{ name: c, ack_policy: all }]",
                 "retention: workqueue, consumers: [{ name: a, filter_subject: x }, { name: b }]",
                 "consumer_limits: { max_ack_pending: 5 }, consumers: [{ name: c, max_ack_pending: 6 }]",
+                "subject_transform: { src: S.>, dest: t }",
+                "subject_transform: { src: S.*, dest: 't.{{unknown(1)}}' }",
+                "republish: { src: S.*, dest: 'out.{{wildcard(2)}}' }",
+                "subjects: [S.>], republish: { src: S.>, dest: S.again.> }",
+                "mirror: { name: S }",
+                "mirror_direct: true",
+                "consumers: [{ name: c, backoff: [0, 1s] }]",
+                "mirror: { name: A, subject_transforms: [{ src: a.*.c }, { src: a.b.* }] }",
+                "mirror: { name: A, external: { api: p.* } }",
+                "sources: [{ name: A }, { name: A }]",
+                "sources: [{ name: A, subject_transforms: [{ src: a..b }] }]",
+                "sources: [{ name: A, subject_transforms: [{ src: a.> }, { src: a.b, dest: c }] }]",
+                "max_msg_size: 1KB, mirror: { name: A } }, { name: A, account: APP, max_msg_size: 2KB",
+                "consumers: [{ name: c, ack_policy: flow_control, deliver_subject: out, idle_heartbeat: 5s }]",
+                "consumers: [{ name: c, ack_policy: flow_control, deliver_subject: out, max_ack_pending: -1 }]",
                 "max_consumers: 1, consumers: [{ name: a }, { name: b }]"
             })
     void rejectedSettingsAreOneError(String settings) {
@@ -103,6 +121,27 @@ class StreamSettingRulesTest {
     void aNewerSettingAtItsDefaultNeedsNoNewerVersion() {
         assertThat(errors("2.9.25", "name: S, allow_msg_ttl: false, persist_mode: default, compression: none"))
                 .isEmpty();
+    }
+
+    @Test
+    void eachStreamOfACycleIsAnError() {
+        assertThat(errors("2.15.3", "name: S, sources: [{ name: T }] }, { name: T, account: APP, mirror: { name: S }"))
+                .containsExactly(Code.ST101, Code.ST101);
+    }
+
+    @Test
+    void aDescriptionIsLimitedInBytes() {
+        assertThat(errors("2.15.3", "name: S, description: " + "é".repeat(2048)))
+                .isEmpty();
+        assertThat(errors("2.15.3", "name: S, description: " + "é".repeat(2049)))
+                .containsExactly(Code.ST101);
+    }
+
+    @Test
+    void olderVersionsRejectFiltersThatOverlapInPart() {
+        String settings = "name: S, consumers: [{ name: c, filter_subjects: [a.*.c, a.b.*] }]";
+        assertThat(errors("2.12.4", settings)).containsExactly(Code.ST101);
+        assertThat(errors("2.12.5", settings)).isEmpty();
     }
 
     @Test
