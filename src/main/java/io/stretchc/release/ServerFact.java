@@ -56,6 +56,8 @@ public enum ServerFact {
     FLOW_CONTROL_HEARTBEAT_VARIES,
     /** The filters of a consumer may overlap, unless one covers another. */
     CONSUMER_FILTERS_OVERLAP,
+    /** An update of consumer_limits does not compare consumers with a limit that is not set. */
+    UNSET_CONSUMER_LIMITS_IGNORED,
     /** The republish of a stream can change. */
     REPUBLISH_CHANGES,
     /** A request to JetStream with an unknown field is refused. */

@@ -1,7 +1,7 @@
 package io.stretchc.compiler.check;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.compiler.compile.StreamRequest;
+import io.stretchc.compiler.compile.StreamUpdateRules;
 import io.stretchc.compiler.conf.ConfNormalizer;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.diag.Code;
@@ -9,7 +9,6 @@ import io.stretchc.language.diag.Path;
 import io.stretchc.language.jetstream.DeclaredSettings;
 import io.stretchc.language.jetstream.SettingConstraint;
 import io.stretchc.language.jetstream.SettingTable;
-import io.stretchc.language.jetstream.Subjects;
 import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.syntax.Diagnostics.Link;
 import io.stretchc.language.topology.Access;
@@ -43,7 +42,7 @@ final class StreamRules implements Rule {
             checkPlacementCluster(source.cluster().name(), checks);
             checkDuplicateWindow(checks);
             checks.checkTextSizes();
-            checkTransforms(stream, version, checks);
+            checkTransforms(version, checks);
             if (!topology.doubts().hasErrorAt(path.child("subjects"))) {
                 checkBucketSubjects(stream, path, diagnostics);
             }
@@ -80,27 +79,25 @@ final class StreamRules implements Rule {
         }
     }
 
-    private static void checkTransforms(StreamSpec stream, ServerVersion version, ApiSettingChecks checks) {
+    private static void checkTransforms(ServerVersion version, ApiSettingChecks checks) {
         DeclaredSettings settings = checks.settings();
         if (settings.isSet("subject_transform")) {
             checks.checkTransform("subject_transform", settings.get("subject_transform"), version);
         }
         if (settings.isSet("republish")) {
-            checkRepublish(stream, checks);
+            checkRepublish(checks);
         }
     }
 
     /** nats-server checks the names of functions only in other transforms, so some work here in earlier versions. */
-    private static void checkRepublish(StreamSpec stream, ApiSettingChecks checks) {
-        JsonNode republish = checks.settings().get("republish");
-        String destination = republish.path("dest").asText();
-        if (stream.config().subjects().stream().anyMatch(stored -> Subjects.overlap(stored, destination))) {
+    private static void checkRepublish(ApiSettingChecks checks) {
+        if (StreamUpdateRules.storesWhatItRepublishes(checks.settings()::get)) {
             checks.reject(
                     "republish",
                     "it would store the messages that it republishes",
                     "Republish to a subject outside the subjects of the stream.");
         } else {
-            checks.checkTransform("republish", republish, KnownVersions.newest());
+            checks.checkTransform("republish", checks.settings().get("republish"), KnownVersions.newest());
         }
     }
 

@@ -20,4 +20,12 @@ public final class ConsumerLimits {
                         && consumer.apply(setting).asLong() > stream.config().consumerLimit(setting))
                 .toList();
     }
+
+    /** Returns the settings that a consumer has, and for which its stream has no limit. */
+    public static List<String> findUnlimited(StreamSpec stream, Function<String, JsonNode> consumer) {
+        return FIELDS.stream()
+                .filter(setting -> stream.config().consumerLimit(setting) <= 0
+                        && consumer.apply(setting).asLong() > 0)
+                .toList();
+    }
 }

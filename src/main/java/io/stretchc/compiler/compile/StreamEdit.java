@@ -224,13 +224,17 @@ public final class StreamEdit {
         }
     }
 
-    /** nats-server rejects a duplicate window above {@code max_age}, so an undeclared window shrinks with it. */
+    /**
+     * nats-server rejects a duplicate window above {@code max_age}, so an undeclared window shrinks with it. A cluster
+     * discards the window of a mirror (2.10 to 2.15).
+     */
     private void mergeDuplicateWindow() {
-        if (declared.has(DUPLICATE_WINDOW)) {
+        boolean isMirror = spec.config().mirror() != null;
+        if (declared.has(DUPLICATE_WINDOW) && !isMirror) {
             targets.set(DUPLICATE_WINDOW, declared.get(DUPLICATE_WINDOW));
             return;
         }
-        if (targets.isManaged(DUPLICATE_WINDOW) && current.has(DUPLICATE_WINDOW)) {
+        if (targets.isManaged(DUPLICATE_WINDOW) && current.has(DUPLICATE_WINDOW) && !isMirror) {
             targets.set(DUPLICATE_WINDOW, LongNode.valueOf(DEFAULT_DUPLICATE_WINDOW));
         }
         StreamSettings target = targets.target();

@@ -4,12 +4,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.language.jetstream.ApiSetting;
 import io.stretchc.language.jetstream.SettingConstraint;
 import io.stretchc.language.jetstream.SettingTable;
+import io.stretchc.language.jetstream.Subjects;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Function;
 
 /** What {@code STREAM.UPDATE} accepts, and what it does to the messages of a stream. */
 public final class StreamUpdateRules {
@@ -73,7 +76,18 @@ public final class StreamUpdateRules {
                         });
             }
         }
+        if ((changed.contains("republish") || changed.contains("subjects")) && storesWhatItRepublishes(result::get)) {
+            reasons.add("the destination of `republish` overlaps `subjects`");
+        }
         return reasons;
+    }
+
+    /** Returns whether a configuration, given as the value of each setting, republishes to one of its own subjects. */
+    public static boolean storesWhatItRepublishes(Function<String, JsonNode> settings) {
+        JsonNode destination = settings.apply("republish").path("dest");
+        return destination.isTextual()
+                && JsonText.texts(settings.apply("subjects")).stream()
+                        .anyMatch(subject -> Subjects.overlap(subject, destination.asText()));
     }
 
     private static String describe(StreamSettings settings, String field) {

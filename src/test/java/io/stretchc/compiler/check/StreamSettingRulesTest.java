@@ -41,6 +41,7 @@ class StreamSettingRulesTest {
                 "name: S, subjects: [s], sources: [{ name: T, filter_subject: t }] }, { name: T, account: APP, subjects: [t], sources: [{ name: S, filter_subject: s }]",
                 "name: S, sources: [{ name: S, domain: leaf }, { name: A, subject_transforms: [{ src: a.*.c }, { src: a.b.* }] }]",
                 "name: S, subjects: [s.*], republish: { src: s.*, dest: 'out.{{wildcard(1)}}' }, subject_transform: { dest: in.> }",
+                "name: S, description: '', sources: [{ name: A, filter_subject: '' }], consumers: [{ name: c, filter_subject: '', filter_subjects: [a], deliver_subject: '' }]",
                 "object: B, sealed: true",
                 "name: S, consumers: [{ durable_name: c, ack_policy: flow_control, deliver_subject: out }]",
                 "name: S, consumers: [{ name: c, backoff: [1s, 1m], ack_wait: 1000ms, max_deliver: 2, sample_freq: 10 }]",

@@ -43,6 +43,7 @@ class StreamEditTest {
             'max_msgs':5 | max_msgs: -1 | max_msgs 5 => -1
             'max_msgs':5 | replicas: 1 | max_msgs 5 =>
             'duplicate_window':120000000000 | max_age: 30s | duplicate_window 120000000000 => 30000000000; max_age  => 30000000000
+            'mirror':{'name':'A'} | mirror: { name: A }, duplicate_window: 1h, max_msgs: 5 | max_msgs  => 5
             'metadata':{'a':'1','b':'2'} | metadata: { a: "3" } | metadata.a '1' => '3'
             'metadata':{'token':'old'} | metadata: { token: new } | metadata.token '(a secret, not shown)' => 'new'
             'sources':[{'name':'A'},{'name':'B'}] | sources: [{ name: A }] | sources.B {'name':'B'} =>

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan.change;
 
+import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.StreamConfig;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.compile.ConsumerLimits;
@@ -27,6 +28,7 @@ import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.KnownVersions;
+import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -86,12 +88,23 @@ final class StreamEditPlanner {
         if (changes.stream().noneMatch(change -> change.setting().equals(ConsumerLimits.SETTING))) {
             return Stream.empty();
         }
-        return stream.state().consumers().stream()
-                .flatMap(consumer ->
-                        ConsumerLimits.findExceeded(spec, new StreamSettings(consumer.json())::get).stream()
-                                .map(setting -> Messages.format(
-                                        "`%s` of consumer `%s` exceeds `consumer_limits`; lower it in an earlier change",
-                                        setting, consumer.name())));
+        return stream.state().consumers().stream().flatMap(this::findExceededLimits);
+    }
+
+    private Stream<String> findExceededLimits(ConsumerState consumer) {
+        var settings = new StreamSettings(consumer.json());
+        Stream<String> exceeded = ConsumerLimits.findExceeded(spec, settings::get).stream()
+                .map(setting -> Messages.format(
+                        "`%s` of consumer `%s` exceeds `consumer_limits`; lower it in an earlier change",
+                        setting, consumer.name()));
+        if (ServerFact.UNSET_CONSUMER_LIMITS_IGNORED.isTrueFor(context.version())) {
+            return exceeded;
+        }
+        Stream<String> unlimited = ConsumerLimits.findUnlimited(spec, settings::get).stream()
+                .map(setting -> Messages.format(
+                        "nats-server %s changes `consumer_limits` only if they also cover `%s` of consumer `%s`",
+                        context.version(), setting, consumer.name()));
+        return Stream.concat(exceeded, unlimited);
     }
 
     private Refusal refuseUnsupported(SettingChange change) {

@@ -66,6 +66,16 @@ class ConsumerPlanTest {
     }
 
     @Test
+    void limitsThatTheServerWouldRejectForAConsumerAreRefused() {
+        world.stream("foo").consumerConfig = "{\"durable_name\":\"dur\",\"max_ack_pending\":1000}";
+
+        assertThat(result("consumer_limits: { max_ack_pending: 999 }")).isInstanceOf(PlanResult.Refused.class);
+        assertThat(result("consumer_limits: { inactive_threshold: 1h }")).isInstanceOf(PlanResult.Refused.class);
+        assertThat(result("consumer_limits: { inactive_threshold: 1h, max_ack_pending: 1000 }"))
+                .isInstanceOf(PlanResult.Planned.class);
+    }
+
+    @Test
     void consumersAreDeletedBeforeOthersAreCreated() {
         Plan plan = provedPlan("consumers: [{ name: next }, { name: dur, state: absent }]");
 
