@@ -97,6 +97,9 @@ public record ConfigChangeGoal(Console console, @Nullable String from, List<Stri
             LiveTopology topology, ClusterSnapshot snapshot, ResolvedTopology target) {
         ResolvedTopology applied = readAppliedTopology(console, topology);
         if (applied != null) {
+            if (from != null) {
+                console.say("`--from` is ignored: a lab compares with the topology that was last applied to it.");
+            }
             return new PreviousConfiguration.AppliedTopology(applied);
         }
         if (from == null) {
