@@ -181,6 +181,15 @@ final class StreamEditIT {
     }
 
     @Test
+    void aDeclaredNumberOfReplicasStaysWhenTheStreamIsNoLongerDeclared() throws IOException {
+        cluster.createStream("{\"name\":\"HANDED\",\"num_replicas\":3}");
+        assertSucceeds(
+                cluster.apply(cluster.plan(cluster.writeTopology("{ name: HANDED, account: APP, replicas: 1 }"))));
+
+        assertThat(cluster.streamConfig("HANDED").toString()).doesNotContain("stretchc.");
+    }
+
+    @Test
     void theManualCommandsKeepWhatWasChangedAfterThePlan() throws Exception {
         assumeTrue(NatsCli.find().isPresent(), "the nats CLI is installed");
         var cli = new NatsCli(NatsCli.find().orElseThrow(), cluster.home());

@@ -23,6 +23,8 @@ import java.util.function.BiPredicate;
 public final class OriginalPlacement {
     static final String ORIGINAL_PREFIX = "stretchc.former_";
     private static final String ASSIGNED_PREFIX = "stretchc.given_";
+    static final List<String> REPLICA_KEYS = List.of(ORIGINAL_PREFIX + "replicas", ASSIGNED_PREFIX + "replicas");
+
     /** The prefix of the metadata keys that nats-server writes itself (2.11 and later). */
     private static final String SERVER_PREFIX = "_nats.";
 

@@ -100,6 +100,15 @@ public final class StreamRequest {
         return JsonText.toLine(config);
     }
 
+    /** Returns the body of the update to the declared number of replicas, which no later plan must undo. */
+    public static String withDeclaredReplicas(String currentConfig, int replicas) {
+        ObjectNode config = parse(currentConfig).put(REPLICAS, replicas);
+        if (config.path("metadata") instanceof ObjectNode metadata) {
+            metadata.remove(OriginalPlacement.REPLICA_KEYS);
+        }
+        return JsonText.toLine(config);
+    }
+
     private static void recordOriginal(ObjectNode config, String currentConfig, List<String> tags, int replicas) {
         config.remove("metadata");
         OriginalPlacement.metadataAfterChange(currentConfig, tags, replicas)

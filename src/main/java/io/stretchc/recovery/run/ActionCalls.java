@@ -387,12 +387,18 @@ record ActionCalls(
 
     @Override
     public Optional<Call> scaleStream(ScaleStream action) {
+        int replicas = action.replicas();
+        boolean isDeclared = findDeclared(action.stream())
+                .filter(spec -> spec.replicas() == replicas)
+                .isPresent();
         return updater()
                 .update(
                         action.stream(),
-                        "replicas " + action.replicas(),
-                        config -> StreamRequest.withReplicas(
-                                config, action.replicas(), recordsFormerPlacement(action.stream())));
+                        "replicas " + replicas,
+                        config -> isDeclared
+                                ? StreamRequest.withDeclaredReplicas(config, replicas)
+                                : StreamRequest.withReplicas(
+                                        config, replicas, recordsFormerPlacement(action.stream())));
     }
 
     private boolean recordsFormerPlacement(StreamId stream) {
