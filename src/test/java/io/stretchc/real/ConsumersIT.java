@@ -166,6 +166,45 @@ final class ConsumersIT {
         assertThat(cluster.consumerNames("STAYS")).containsExactly("b");
     }
 
+    @Test
+    void aNarrowerFilterOnAnInterestStreamNeedsApprovalAndCountsTheMessages() throws Exception {
+        String stream =
+                "{ name: WANTED, account: APP, retention: interest, subjects: [wanted.*], consumers: [{ name: c, filter_subjects: %s }] }";
+        applyAndExpectNoDrift(stream.formatted("[wanted.a, wanted.b]"));
+        cluster.connection().jetStream().publish("wanted.b", new byte[0]);
+
+        String plan = cluster.plan(cluster.writeTopology(stream.formatted("[wanted.a]")));
+
+        assertThat(cluster.showAsJson(plan).at("/losses/0/deleted/messages").asInt())
+                .isEqualTo(1);
+        assertRefused(cluster.stretchc("apply", plan, "--yes"), "--approve");
+    }
+
+    @Test
+    void subjectsAndWorkQueueFiltersAreReleasedBeforeOthersTakeThem() throws IOException {
+        String queue =
+                "{ name: JOBS, account: APP, retention: workqueue, subjects: [%s], consumers: [{ name: w1, filter_subject: %s }, { name: w2, filter_subject: %s }] }";
+        applyAndExpectNoDrift(queue.formatted("jobs.*, spare", "jobs.a", "jobs.b"));
+        String exchanged = cluster.writeTopology(queue.formatted("jobs.*, spare", "jobs.b", "jobs.a"));
+        assertRefused(cluster.stretchc("plan", exchanged, "-o", cluster.newFile()), "`w1`, `w2`");
+
+        String shifted = cluster.writeTopology(
+                queue.formatted("jobs.*", "jobs.b", "jobs.c") + ", { name: HEIR, account: APP, subjects: [spare] }");
+        assertSucceeds(cluster.apply(cluster.plan(shifted), "--moves", "1"));
+        assertSucceeds(cluster.stretchc("drift", shifted));
+    }
+
+    @Test
+    void aDeletionIsRefusedIfTheStreamWasReplaced() throws IOException {
+        applyAndExpectNoDrift("{ name: REPLACED, account: APP, subjects: [before] }");
+        String plan = cluster.plan(cluster.writeTopology("{ name: REPLACED, account: APP, state: absent }"));
+        cluster.request("STREAM.DELETE.REPLACED", "");
+        cluster.createStream("{\"name\":\"REPLACED\",\"subjects\":[\"after\"]}");
+
+        assertRefused(cluster.apply(plan), "`before`", "`after`");
+        assertThat(cluster.streamNames()).contains("REPLACED");
+    }
+
     private static String stream(String name, String consumers) {
         return "{ name: %s, account: APP, replicas: 3, consumers: [%s] }".formatted(name, consumers);
     }

@@ -10,6 +10,7 @@ import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.RouteAuthorization;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.release.KnownVersions;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,9 +18,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the warnings that a reviewer must read before a change is applied. */
@@ -53,6 +56,7 @@ final class ChangeWarnings {
         collector.checkLimits(servers, accounts);
         collector.checkPermissions(accounts);
         collector.checkStreams(streams, after.backbone().version());
+        collector.checkInterest(streams, after);
         return collector.warnings;
     }
 
@@ -66,6 +70,7 @@ final class ChangeWarnings {
         }
         collector.checkMembership(servers);
         collector.checkStreams(streams, snapshot.oldestVersion().orElse(null));
+        collector.checkInterest(streams, after);
         return collector.warnings;
     }
 
@@ -92,6 +97,21 @@ final class ChangeWarnings {
         }
         streamsByDeletingChanges.forEach((changes, names) -> add(new DataLoss.StreamLimitsLowered(names, changes)));
         checkDeletions(streams);
+    }
+
+    private void checkInterest(List<StreamChange> streams, ResolvedTopology after) {
+        Set<String> interestStreams = after.source().streams().stream()
+                .filter(stream -> stream.config().retention().equals("interest"))
+                .map(StreamSpec::qualifiedName)
+                .collect(Collectors.toSet());
+        for (StreamChange stream : streams) {
+            List<ConsumerChange> narrowed = stream.consumers().stream()
+                    .filter(ConsumerChange::narrowsFilter)
+                    .toList();
+            if (!narrowed.isEmpty() && interestStreams.contains(stream.path())) {
+                add(new DataLoss.InterestNarrowed(stream.path(), narrowed));
+            }
+        }
     }
 
     private void checkDeletions(List<StreamChange> streams) {

@@ -215,11 +215,48 @@ public sealed interface DataLoss extends CriticalCause {
 
         @Override
         public List<?> facts() {
-            return List.of(
-                    stream,
-                    consumers.stream()
-                            .map(consumer -> List.of(consumer.name(), consumer.kind(), consumer.settings()))
-                            .toList());
+            return List.of(stream, ConsumerChange.facts(consumers));
+        }
+
+        @Override
+        public Set<String> causingKeys() {
+            return Set.of("consumers");
+        }
+
+        @Override
+        public List<String> streams() {
+            return List.of(stream);
+        }
+    }
+
+    /** Consumers of an interest stream, which is given as {@code account/name}, get narrower filters. */
+    record InterestNarrowed(String stream, List<ConsumerChange> consumers) implements DataLoss {
+        @Override
+        public Kind kind() {
+            return Kind.LIMITS;
+        }
+
+        @Override
+        public String impact() {
+            return Messages.format("Messages of stream `%s` may be permanently deleted.", stream);
+        }
+
+        @Override
+        public String detail() {
+            return Messages.format(
+                    """
+        The stream keeps only messages that a consumer needs, and %s [loses|lose] subjects. To keep the messages, let
+        them be processed first.""", consumers.stream().map(ConsumerChange::name).toList());
+        }
+
+        @Override
+        public String idPrefix() {
+            return "message-deletion";
+        }
+
+        @Override
+        public List<?> facts() {
+            return List.of(stream, ConsumerChange.facts(consumers));
         }
 
         @Override

@@ -8,9 +8,11 @@ import io.stretchc.language.jetstream.SettingTable;
 import io.stretchc.language.jetstream.Subjects;
 import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.language.topology.StreamName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.platform.text.StreamPath;
+import io.stretchc.release.ServerFact;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -48,6 +50,7 @@ final class OriginRules {
             ApiSettingChecks checks = checksOf(source, sourcePath);
             checkOrigin(stream, source, checks);
             checkOverlap(Subjects::covers, checks);
+            checkBucketSource(stream, source, sourcePath);
             if (!selections.add(selectionOf(source))) {
                 checks.reject(
                         "name",
@@ -151,6 +154,29 @@ final class OriginRules {
 
                         Publish to a stream with `retention: limits`, let the work queue source from it, and mirror that
                         stream instead.""", origin.qualifiedName(), stream.qualifiedName()));
+    }
+
+    /** Clients find only the keys under the subjects of their bucket. */
+    private void checkBucketSource(StreamSpec stream, StreamSpec.Origin source, Path path) {
+        String name = stream.name().text();
+        boolean areDifferentBuckets =
+                name.startsWith("KV_") && source.name().startsWith("KV_") && !name.equals(source.name());
+        boolean isTransformed = source.settings().isSet(TRANSFORMS)
+                || stream.config().settings().isSet("subject_transform");
+        if (areDifferentBuckets && !isTransformed && ServerFact.STREAM_SETTINGS_OF_2_10.isTrueFor(version)) {
+            diagnostics.add(
+                    Code.ST106,
+                    path,
+                    """
+        Clients of bucket `%s` will not find the keys that it copies from `%s`: they keep their subjects.
+
+        Add `subject_transforms: [{ src: "%s", dest: "%s" }]` to the source.""",
+                    stream.qualifiedName(),
+                    source.name(),
+                    Messages.sanitize(
+                            new StreamName(source.name()).bucketSubjects().get(0)),
+                    Messages.sanitize(stream.name().bucketSubjects().get(0)));
+        }
     }
 
     private Optional<StreamSpec> findDeclared(StreamSpec stream, StreamSpec.Origin origin) {

@@ -21,7 +21,7 @@ public final class ConsumerEdit {
 
     private static final String DELIVER_SUBJECT = "deliver_subject";
     private static final String MAX_ACK_PENDING = "max_ack_pending";
-    private static final List<String> FILTERS = List.of("filter_subject", "filter_subjects");
+    public static final List<String> FILTERS = List.of("filter_subject", "filter_subjects");
 
     private ConsumerEdit() {}
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.compiler.compile.SettingChange.How;
 import io.stretchc.language.jetstream.ApiSetting;
 import io.stretchc.language.jetstream.SettingTable;
+import io.stretchc.language.jetstream.Subjects;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.json.Stored;
 import io.stretchc.platform.text.Messages;
@@ -44,6 +45,16 @@ public record StreamSettingChange(
         return JsonText.texts(newValue());
     }
 
+    /** The old value; a missing node if the setting was absent. */
+    public JsonNode oldValue() {
+        return JsonText.parseOrMissing(before);
+    }
+
+    /** Returns the subjects that a change of {@code subjects} no longer covers completely; none for other settings. */
+    public List<String> droppedSubjects() {
+        return setting.equals("subjects") ? Subjects.findUncovered(JsonText.texts(oldValue()), newTexts()) : List.of();
+    }
+
     /** Returns whether a configuration has the new value. */
     public boolean isAppliedIn(String config) {
         return StreamSettings.areEquivalent(setting, new StreamSettings(config).get(setting), newValue());
@@ -55,7 +66,7 @@ public record StreamSettingChange(
      */
     public Optional<String> conflictIn(String config) {
         JsonNode current = redacted(setting, new StreamSettings(config).get(setting));
-        JsonNode expected = JsonText.parseOrMissing(before);
+        JsonNode expected = oldValue();
         if (isAppliedIn(config) || StreamSettings.areEquivalent(setting, current, expected)) {
             return Optional.empty();
         }
@@ -65,7 +76,7 @@ public record StreamSettingChange(
 
     /** Describes the old value, as in {@code `max_age` is `1h`}. */
     public String describeOldValue() {
-        return Messages.quote(setting) + " is " + quoted(JsonText.parseOrMissing(before));
+        return Messages.quote(setting) + " is " + quoted(oldValue());
     }
 
     /**
@@ -73,7 +84,7 @@ public record StreamSettingChange(
      * block.
      */
     public List<SettingChange> details() {
-        JsonNode old = JsonText.parseOrMissing(before);
+        JsonNode old = oldValue();
         JsonNode wanted = newValue();
         String kind = field().equals(StreamSettings.SOURCES) ? StreamSettings.SOURCES + ".*" : setting;
         // Each consumer limit stands by itself, whereas another block is added or removed as a whole.

@@ -25,6 +25,13 @@ public final class Subjects {
         return wideTokens.size() == narrowTokens.size();
     }
 
+    /** Returns the subjects that none of the patterns covers completely. */
+    public static List<String> findUncovered(List<String> subjects, List<String> patterns) {
+        return subjects.stream()
+                .filter(subject -> patterns.stream().noneMatch(pattern -> covers(pattern, subject)))
+                .toList();
+    }
+
     /** Returns whether some subject matches both patterns. */
     public static boolean overlap(String first, String second) {
         var trie = new SubjectTrie<String>();

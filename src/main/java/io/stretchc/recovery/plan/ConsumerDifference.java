@@ -1,15 +1,20 @@
 package io.stretchc.recovery.plan;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.compile.ConsumerEdit;
 import io.stretchc.compiler.compile.StreamSettingChange;
+import io.stretchc.language.jetstream.Subjects;
 import io.stretchc.language.topology.ConsumerSpec;
 import io.stretchc.language.topology.Presence;
 import io.stretchc.language.topology.StreamSpec;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * What must happen to a declared consumer. {@code plan}, {@code drift} and {@code diff} all use it.
@@ -40,6 +45,21 @@ public record ConsumerDifference(ConsumerSpec declared, Kind kind, List<StreamSe
 
     public String name() {
         return declared.name();
+    }
+
+    /** Returns whether an update takes subjects from the consumer. An interest stream then deletes their messages. */
+    public boolean narrowsFilter() {
+        Map<String, JsonNode> oldValues =
+                changes.stream().collect(Collectors.toMap(StreamSettingChange::setting, StreamSettingChange::oldValue));
+        if (kind != Kind.UPDATE
+                || declared.filters().isEmpty()
+                || ConsumerEdit.FILTERS.stream().noneMatch(oldValues::containsKey)) {
+            return false;
+        }
+        List<String> before =
+                ConsumerSpec.filtersOf(setting -> oldValues.getOrDefault(setting, MissingNode.getInstance()));
+        return !Subjects.findUncovered(before.isEmpty() ? List.of(">") : before, declared.filters())
+                .isEmpty();
     }
 
     /**

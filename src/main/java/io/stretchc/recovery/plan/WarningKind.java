@@ -18,6 +18,10 @@ public enum WarningKind {
 
     /** A stream whose sources change can store messages a second time. */
     SOURCED_MESSAGES_REPEATED,
+    /** A consumer gets a time after which nats-server deletes it if it is idle. */
+    CONSUMER_MAY_EXPIRE,
+    /** The subject of a push consumer changes, which nats-server rejects while it has subscribers. */
+    SUBSCRIBERS_MUST_STOP,
     /** A stream no longer takes all of its former subjects. */
     SUBJECTS_DROPPED,
     /** A declared stream is created empty, after which no backup can be restored. */

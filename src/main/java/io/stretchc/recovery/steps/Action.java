@@ -270,7 +270,7 @@ public sealed interface Action permits ClusterAction, HostAction, Action.OnServe
     enum Phase {
         /** Steps that do not concern a stream. */
         CLUSTER,
-        /** Steps that delete a stream, and so free its subjects and its storage for others. */
+        /** Steps that delete a stream or some of its subjects, and so free them for others. */
         DELETE,
         /** Steps that need no order among streams. They run in the group of the step before them. */
         ANY,

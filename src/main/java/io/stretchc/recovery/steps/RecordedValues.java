@@ -58,6 +58,8 @@ public final class RecordedValues {
         for (Step step : steps) {
             if (step.action() instanceof EditStream edit) {
                 conflicts.addAll(edit.describeConflicts(stream.config().json()));
+            } else if (step.action() instanceof DeleteStream deletion) {
+                deletion.describeConflict(stream).ifPresent(conflicts::add);
             } else if (step.action() instanceof ConsumerAction action) {
                 stream.consumer(action.consumer())
                         .filter(consumer -> !consumer.isListedOnly())

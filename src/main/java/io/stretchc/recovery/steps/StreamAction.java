@@ -215,6 +215,13 @@ public sealed interface StreamAction extends Action
             return EnumSet.of(NEVER_SKIPPED, Trait.NEEDS_SUCCESSFUL_REPLY);
         }
 
+        @Override
+        public Phase phase() {
+            boolean releasesSubjects = settingChanges.stream()
+                    .anyMatch(change -> !change.droppedSubjects().isEmpty());
+            return releasesSubjects ? Phase.DELETE : Phase.MOVE;
+        }
+
         /** Returns no command if {@code nats stream edit} lacks an option for one of the changes. */
         @Override
         public List<NatsCommand> commands() {

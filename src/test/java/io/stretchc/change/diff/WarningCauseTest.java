@@ -46,7 +46,13 @@ class WarningCauseTest {
                 new DataLoss.EncryptionKeyLost(servers),
                 new DataLoss.StreamsDeleted(List.of("APP/foo")),
                 new DataLoss.ConsumerPositionsLost(
-                        "APP/foo", List.of(new ConsumerChange("billing", ConsumerDifference.Kind.DELETE, List.of()))),
+                        "APP/foo",
+                        List.of(new ConsumerChange(
+                                "billing", ConsumerDifference.Kind.DELETE, List.of(), /* narrowsFilter= */ false))),
+                new DataLoss.InterestNarrowed(
+                        "APP/foo",
+                        List.of(new ConsumerChange(
+                                "billing", ConsumerDifference.Kind.UPDATE, List.of(), /* narrowsFilter= */ true))),
                 new IncompleteComparison.EncryptionKeyUnverified(servers),
                 new DataLoss.ClusterRenamed("A", "B"),
                 new SettingCause.DomainChanged("", "hub"),

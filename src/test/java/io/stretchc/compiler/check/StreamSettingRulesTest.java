@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What nats-server would reject in a stream or consumer does not validate. */
 class StreamSettingRulesTest {
-    private static List<Code> errors(String version, String settings) {
+    private static List<Diagnostic> findings(String version, String settings) {
         String topology = """
                 format: 1
                 cluster: { name: C, server_version: %s }
@@ -22,7 +22,11 @@ class StreamSettingRulesTest {
                 accounts: [{ name: APP }]
                 streams: [{ account: APP, %s }]
                 """.formatted(version, settings);
-        return Topologies.check(topology).stream()
+        return Topologies.check(topology);
+    }
+
+    private static List<Code> errors(String version, String settings) {
+        return findings(version, settings).stream()
                 .filter(finding -> finding.severity() == Severity.ERROR)
                 .map(Diagnostic::code)
                 .toList();
@@ -143,6 +147,18 @@ class StreamSettingRulesTest {
         String settings = "name: S, consumers: [{ name: c, filter_subjects: [a.*.c, a.b.*] }]";
         assertThat(errors("2.12.4", settings)).containsExactly(Code.ST101);
         assertThat(errors("2.12.5", settings)).isEmpty();
+    }
+
+    @Test
+    void aBucketNeedsATransformToCopyAnotherOne() {
+        assertThat(findings("2.15.3", "kv: B, sources: [{ name: KV_A }]"))
+                .extracting(Diagnostic::code)
+                .contains(Code.ST106);
+        assertThat(findings(
+                        "2.15.3",
+                        "kv: B, sources: [{ name: KV_A, subject_transforms: [{ src: $KV.A.>, dest: $KV.B.> }] }]"))
+                .extracting(Diagnostic::code)
+                .doesNotContain(Code.ST106);
     }
 
     @Test

@@ -134,7 +134,7 @@ public final class LossReport {
     public static LossEntry forDeletedInterest(StreamAssessment stream, List<String> consumers, long unacknowledged) {
         long deleted = Math.min(unacknowledged, storedMessages(stream));
         String reason = Messages.format("""
-                The stream keeps only messages that a consumer still needs. Deleting %s deletes up to %s of those that are
+                The stream keeps only messages that a consumer still needs. The changes of %s delete up to %s of those that are
                 stored now.""", consumers, Messages.formatCount(deleted, "message"));
         return deletionEntry(
                 stream,

@@ -1,6 +1,7 @@
 package io.stretchc.recovery.plan.builder;
 
 import com.google.errorprone.annotations.CheckReturnValue;
+import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.snapshot.StreamState.Replica;
 import io.stretchc.compiler.compile.OriginalPlacement;
 import io.stretchc.compiler.compile.SettingChange;
@@ -10,6 +11,7 @@ import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.language.topology.Tag;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.manual.CliCommands;
 import io.stretchc.recovery.plan.context.Lists;
@@ -350,8 +352,9 @@ public final class StreamSteps {
                 .addWithReason("The topology declares the stream sealed. " + SEALING_IS_PERMANENT);
     }
 
-    public StepDraft delete(StreamId stream) {
-        return draft("delete", new DeleteStream(stream))
+    public StepDraft delete(StreamState state) {
+        var stream = StreamId.of(state);
+        return draft("delete", new DeleteStream(stream, state.config().subjects()))
                 .requires(new MetaLeaderElected())
                 .ensures(new StreamAbsent(stream))
                 .irreversible()
@@ -503,7 +506,11 @@ public final class StreamSteps {
         String config =
                 editedConfigs.getOrDefault(stream.id(), stream.state().config().json());
         boolean recordsHome = OriginalPlacement.isRecorded(context.hasDeclaredPlacement(stream), context.version());
-        if (config.isEmpty() || !recordsHome) {
+        boolean isAsDeclared = Tag.areEquivalent(projected.effectiveTags(stream), stream.tags())
+                && context.declarationOf(stream)
+                        .filter(spec -> spec.replicas() == projected.replicas(stream))
+                        .isPresent();
+        if (config.isEmpty() || !recordsHome || isAsDeclared) {
             return ManualUpdate.preserving(config);
         }
         return ManualUpdate.recordingHome(config, projected.effectiveTags(stream), projected.replicas(stream));

@@ -6,6 +6,7 @@ import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.compiler.compile.StreamSettings;
+import io.stretchc.compiler.conf.ConfNormalizer;
 import io.stretchc.language.jetstream.DeclaredSettings;
 import io.stretchc.language.jetstream.WorkQueueFilters;
 import io.stretchc.language.topology.ConsumerSpec;
@@ -15,6 +16,7 @@ import io.stretchc.recovery.plan.ConsumerDifference;
 import io.stretchc.recovery.plan.ConsumerLoss;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.Refusal;
+import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.LossReport;
 import io.stretchc.recovery.plan.builder.PlanBuilder;
 import io.stretchc.recovery.plan.builder.PlanFindings;
@@ -34,9 +36,15 @@ import java.util.stream.Stream;
  * a stream can limit the number of its consumers, and a work queue rejects overlapping filters.
  */
 final class ConsumerPlanner {
+    private static final String DELIVER_SUBJECT = "deliver_subject";
+    private static final String INACTIVE_THRESHOLD = "inactive_threshold";
+    private static final List<String> DISRUPTIVE_SETTINGS =
+            List.of(DELIVER_SUBJECT, INACTIVE_THRESHOLD, ConsumerEdit.PAUSE_UNTIL, StreamRequest.REPLICAS);
+
     private final StreamAssessment stream;
     private final StreamSpec spec;
     private final List<ConsumerDifference> differences;
+    private final List<String> deadlocked;
 
     /**
      * Compares the consumers of a stream with their declarations.
@@ -46,14 +54,23 @@ final class ConsumerPlanner {
     ConsumerPlanner(StreamAssessment stream, StreamSpec spec, List<String> droppedSettings) {
         this.stream = stream;
         this.spec = spec;
-        differences = ConsumerDifference.findAll(stream.state(), spec, droppedSettings).stream()
+        List<ConsumerDifference> byKind = ConsumerDifference.findAll(stream.state(), spec, droppedSettings).stream()
                 .sorted(Comparator.comparing(ConsumerDifference::kind))
                 .toList();
+        var order = spec.config().retention().equals("workqueue")
+                ? ConsumerOrder.ofWorkQueue(stream.state(), byKind)
+                : new ConsumerOrder(byKind, List.of());
+        differences = order.differences();
+        deadlocked = order.deadlocked();
     }
 
     /** Returns what {@code validate} cannot find, because it depends on the consumers that run. */
     List<Refusal> findRefusals() {
-        return Stream.of(refuseUnknownSettings(), refuseTooManyConsumers().stream(), refuseOverlappingFilters())
+        return Stream.of(
+                        refuseUnknownSettings(),
+                        refuseTooManyConsumers().stream(),
+                        refuseOverlappingFilters(),
+                        refuseDeadlock().stream())
                 .flatMap(refusals -> refusals)
                 .toList();
     }
@@ -69,6 +86,15 @@ final class ConsumerPlanner {
                 Stream `%s` cannot get its new consumers: with the undeclared ones, it would have %s, but allows %s.
 
                 Raise its `max_consumers`, or declare other consumers absent.""", stream.id(), total, limit));
+    }
+
+    private Optional<Refusal> refuseDeadlock() {
+        return deadlocked.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Refusal.of(Refusal.Reason.UNSUPPORTED_CHANGE, """
+        Work queue `%s` would reject the new filters of %s: each overlaps the old filter of another.
+
+        Apply two separate changes: first give one of them a filter that no other has.""", stream.id(), deadlocked));
     }
 
     private long count(ConsumerDifference.Kind kind) {
@@ -120,7 +146,7 @@ final class ConsumerPlanner {
         for (ConsumerDifference difference : differences) {
             switch (difference.kind()) {
                 case DELETE -> addDeletion(difference, steps, findings);
-                case UPDATE -> addUpdate(difference, steps);
+                case UPDATE -> addUpdate(difference, steps, findings);
                 case RECREATE -> addRecreation(difference, steps, findings);
                 case CREATE ->
                     steps.consumers()
@@ -138,22 +164,53 @@ final class ConsumerPlanner {
         findings.addLoss(toLoss(difference, ConsumerLoss.Outcome.DELETED, reason));
     }
 
-    private void addUpdate(ConsumerDifference difference, PlanBuilder steps) {
+    private void addUpdate(ConsumerDifference difference, PlanBuilder steps, PlanFindings findings) {
         StepDraft step = steps.consumers().edit(stream.id(), difference.name(), difference.changes());
         String undo = "restore the previous settings";
         Set<String> settings =
                 difference.changes().stream().map(StreamSettingChange::setting).collect(Collectors.toSet());
         String reason = describe(difference.changes()) + " The consumer keeps its position.";
-        if (settings.contains("filter_subject") || settings.contains("filter_subjects")) {
+        warnOfUpdate(difference, settings, findings);
+        if (deletesMessages(difference)) {
+            step.irreversible()
+                    .addWithReason(reason + " The stream deletes the messages that only the old filter needs.");
+        } else if (ConsumerEdit.FILTERS.stream().anyMatch(settings::contains)) {
             step.disruptive(undo).addWithReason(reason + " The new filter applies from there on.");
-        } else if (settings.contains("deliver_subject")) {
-            step.disruptive(undo)
-                    .addWithReason(reason + " nats-server rejects the change while the old subject has subscribers.");
-        } else if (settings.contains(ConsumerEdit.PAUSE_UNTIL) || settings.contains(StreamRequest.REPLICAS)) {
+        } else if (DISRUPTIVE_SETTINGS.stream().anyMatch(settings::contains)) {
             step.disruptive(undo).addWithReason(reason);
         } else {
             step.safe(undo).addWithReason(reason);
         }
+    }
+
+    private void warnOfUpdate(ConsumerDifference difference, Set<String> settings, PlanFindings findings) {
+        if (settings.contains(DELIVER_SUBJECT)) {
+            findings.warn(WarningKind.SUBSCRIBERS_MUST_STOP, """
+        Stop the subscribers of consumer `%s` of stream `%s` before you apply this plan. nats-server rejects a new
+        `deliver_subject` while the old one has subscribers.""", difference.name(), stream.id());
+        }
+        long threshold = difference.declared().settings().number(INACTIVE_THRESHOLD);
+        if (settings.contains(INACTIVE_THRESHOLD) && threshold > 0) {
+            String messages = hasInterestRetention() ? " and the messages that only it needs" : "";
+            findings.warn(
+                    WarningKind.CONSUMER_MAY_EXPIRE,
+                    """
+        Consumer `%s` of stream `%s` will be deleted, with its position%s, once no client has used it for %s. Check
+        that its clients run.""",
+                    difference.name(),
+                    stream.id(),
+                    messages,
+                    ConfNormalizer.formatNanos(threshold));
+        }
+    }
+
+    private boolean deletesMessages(ConsumerDifference difference) {
+        return hasInterestRetention() && (difference.kind().losesPosition() || difference.narrowsFilter());
+    }
+
+    /** The edit of the stream comes first, and may change its retention. */
+    private boolean hasInterestRetention() {
+        return spec.config().retention().equals("interest");
     }
 
     private void addRecreation(ConsumerDifference difference, PlanBuilder steps, PlanFindings findings) {
@@ -194,10 +251,10 @@ final class ConsumerPlanner {
     /** An interest stream deletes the messages that no remaining consumer needs, also during a recreation. */
     private Optional<LossEntry> findDeletedMessages() {
         List<ConsumerState> deleted = differences.stream()
-                .filter(difference -> difference.kind().losesPosition())
+                .filter(this::deletesMessages)
                 .map(this::stateOf)
                 .toList();
-        if (deleted.isEmpty() || !stream.state().config().hasInterestRetention()) {
+        if (deleted.isEmpty()) {
             return Optional.empty();
         }
         long unacknowledged = deleted.stream()

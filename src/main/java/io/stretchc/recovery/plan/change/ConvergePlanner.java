@@ -53,7 +53,7 @@ import java.util.stream.Collectors;
  *   <li>Start the new servers, and cordon those that will leave so that they get no new replicas.
  *   <li>Reload, then restart, the servers whose configuration changes. A reload may tell a server the new address of
  *       one that restarts. A server keeps a tag that it is to lose as long as a stream's placement has it.
- *   <li>Create the missing streams, origins before their mirrors, and edit the settings of the others.
+ *   <li>Edit the streams that give up subjects, create the missing ones, origins before their mirrors, and edit the others.
  *   <li>Move the streams whose placement changes, and then remove the tags that were kept for them.
  *   <li>Scale the other streams, and take them off servers that leave or no longer match. Then change their consumers.
  *   <li>Remove and stop the servers that leave.
@@ -137,6 +137,14 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         }
     }
 
+    /** Returns the declared streams that this plan creates, origins before their mirrors. */
+    private List<StreamSpec> findMissingStreams() {
+        return context.missingStreams().stream()
+                .filter(spec -> change.changes(StreamId.of(spec)))
+                .sorted(Comparator.comparing(spec -> !spec.config().origins().isEmpty()))
+                .toList();
+    }
+
     // Refusals
 
     @Override
@@ -150,6 +158,11 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         context.streams().forEach(this::checkPartialChangeHasEnoughServers);
         streamEdits.forEach(edit -> edit.findRefusals().forEach(findings::addRefusal));
         consumerChanges.forEach(consumers -> consumers.findRefusals().forEach(findings::addRefusal));
+        new SubjectClaims(context, streamEdits)
+                .findRefusals(findMissingStreams())
+                .forEach(findings::addRefusal);
+        findMissingStreams()
+                .forEach(spec -> MirrorDirect.refuseCreation(context, spec).ifPresent(findings::addRefusal));
         checkAccountLimits();
     }
 
@@ -157,8 +170,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         context.streams(stream -> finalReplicas(stream) != stream.replicas())
                 .forEach(stream -> limits.reserveScaling(stream.state(), finalReplicas(stream))
                         .ifPresent(excess -> refuseForLimit(stream.id(), "scaled", excess)));
-        context.missingStreams().stream()
-                .filter(spec -> change.changes(StreamId.of(spec)))
+        findMissingStreams()
                 .forEach(spec -> limits.reserveStream(spec)
                         .ifPresent(excess -> refuseForLimit(StreamId.of(spec), "created", excess)));
     }
@@ -254,13 +266,11 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         leavingMembers.forEach(steps.servers()::addCordon);
         reloadAndRestartServers();
 
-        List<StreamSpec> missingStreams = context.missingStreams().stream()
-                .filter(spec -> change.changes(StreamId.of(spec)))
-                .sorted(Comparator.comparing(spec -> !spec.config().origins().isEmpty()))
-                .toList();
+        streamEdits.stream().filter(StreamEditPlanner::releasesSubjects).forEach(edit -> edit.addStep(steps, findings));
+        List<StreamSpec> missingStreams = findMissingStreams();
         missingStreams.forEach(this::createStream);
         warnAboutEmptyStreams(missingStreams);
-        streamEdits.forEach(edit -> edit.addStep(steps, findings));
+        streamEdits.stream().filter(edit -> !edit.releasesSubjects()).forEach(edit -> edit.addStep(steps, findings));
         context.streams(stream -> !keepsPlacement(stream) && !stream.isDegraded() && isInScope(stream))
                 .forEach(this::moveToGoal);
         retainedTags.forEach(this::removeRetainedTags);
@@ -279,7 +289,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
     private void deleteStream(StreamAssessment stream) {
         LossEntry loss = LossReport.forDeletedStream(stream);
         findings.addLoss(loss);
-        steps.streams().delete(stream.id()).addWithReason(loss.reason());
+        steps.streams().delete(stream.state()).addWithReason(loss.reason());
         List<StreamId> copies = context.streams(other -> other.account().equals(stream.account()))
                 .filter(other -> CopyingStreams.originsOf(other.state()).contains(stream.name()))
                 .map(StreamAssessment::id)

@@ -10,7 +10,6 @@ import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.compiler.compile.StreamSettings;
 import io.stretchc.compiler.compile.StreamUpdateRules;
-import io.stretchc.language.jetstream.Subjects;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.LossEntry;
@@ -130,21 +129,12 @@ final class StreamEditPlanner {
                 Correct them in the topology. `nats stream info %s` shows the current settings.""", stream.id().path(), conflict, ShellWord.quote(stream.name()));
     }
 
-    /**
-     * If the origin is local, nats-server ignores an update's {@code mirror_direct} and uses its {@code allow_direct}.
-     */
     private Optional<String> findMirrorDirectConflict() {
-        StreamSpec.Origin mirror = spec.config().mirror();
-        if (mirror == null
-                || !mirror.isLocal()
-                || changes.stream().noneMatch(change -> change.setting().equals("mirror_direct"))) {
+        if (changes.stream().noneMatch(change -> change.setting().equals(MirrorDirect.SETTING))) {
             return Optional.empty();
         }
-        return new StreamId(stream.account(), mirror.name())
-                .in(context.snapshot())
-                .filter(origin -> origin.config().parsed().allowsDirect()
-                        != spec.config().settings().isSet("mirror_direct"))
-                .map(origin -> "`mirror_direct` follows `allow_direct` of the origin " + Messages.quote(origin.name())
+        return MirrorDirect.findContradictingOrigin(context, spec)
+                .map(origin -> "`mirror_direct` follows `allow_direct` of the origin " + Messages.quote(origin)
                         + "; change the origin first, with `--target`");
     }
 
@@ -233,12 +223,24 @@ final class StreamEditPlanner {
 
     /** Returns the current subjects that no new subject covers completely. */
     private List<String> findUncoveredSubjects() {
-        List<String> oldSubjects = stream.state().config().subjects();
+        return changes.stream()
+                .flatMap(change -> change.droppedSubjects().stream())
+                .toList();
+    }
+
+    boolean releasesSubjects() {
+        return !findUncoveredSubjects().isEmpty();
+    }
+
+    StreamId streamId() {
+        return stream.id();
+    }
+
+    /** Returns the subjects of the stream after the step; empty if they do not change. */
+    Optional<List<String>> newSubjects() {
         return changes.stream()
                 .filter(change -> change.setting().equals("subjects"))
                 .map(StreamSettingChange::newTexts)
-                .flatMap(newSubjects -> oldSubjects.stream()
-                        .filter(old -> newSubjects.stream().noneMatch(subject -> Subjects.covers(subject, old))))
-                .toList();
+                .findFirst();
     }
 }

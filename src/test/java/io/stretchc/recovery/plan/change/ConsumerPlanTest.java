@@ -15,7 +15,10 @@ import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.WarningKind;
+import io.stretchc.recovery.plan.Warnings;
 import io.stretchc.recovery.simulate.Proof;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.steps.Risk;
@@ -73,6 +76,45 @@ class ConsumerPlanTest {
         assertThat(result("consumer_limits: { inactive_threshold: 1h }")).isInstanceOf(PlanResult.Refused.class);
         assertThat(result("consumer_limits: { inactive_threshold: 1h, max_ack_pending: 1000 }"))
                 .isInstanceOf(PlanResult.Planned.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{ name: thief, account: APP, subjects: [foo.a] }",
+                "{ name: copy, account: APP, mirror: { name: foo }, mirror_direct: true }",
+                "{ name: origin, account: APP, allow_direct: true }, { name: copy, account: APP, mirror: { name: origin }, mirror_direct: false }"
+            })
+    void aStreamThatTheServerWouldRejectOrAlterIsNotCreated(String streams) {
+        String topology =
+                Topologies.STRETCH.replaceAll("(?m)^streams:\n  - \\{ name: foo.*$", "streams: [" + streams + "]");
+
+        assertThat(LostSite.result(world, Topologies.resolve(topology), LostSite.change(List.of(), List.of()), null))
+                .isInstanceOfSatisfying(
+                        PlanResult.Refused.class,
+                        refused -> assertThat(refused.reasons())
+                                .extracting(Refusal::reason)
+                                .containsExactly(Refusal.Reason.UNSUPPORTED_CHANGE));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"interest, foo.a, 1", "interest, foo.>, 0", "limits, foo.a, 0"})
+    void aReviewMustAcknowledgeANarrowerFilterOfAnInterestStream(String retention, String filter, int findings) {
+        String settings = "retention: " + retention + ", consumers: [{ name: dur, filter_subject: %s }]";
+
+        TopologyDiff diff =
+                Diffs.of(topologyWith(settings.formatted("foo.*")), topologyWith(settings.formatted(filter)), null);
+
+        assertThat(diff.warnings(Warning.Severity.CRITICAL)).hasSize(findings);
+    }
+
+    @Test
+    void aConsumerThatMayExpireIsNamedInAWarning() {
+        assertThat(Warnings.texts(
+                        result("consumers: [{ name: dur, inactive_threshold: 3s }]"), WarningKind.CONSUMER_MAY_EXPIRE))
+                .singleElement()
+                .asString()
+                .contains("`dur`", "3s");
     }
 
     @Test

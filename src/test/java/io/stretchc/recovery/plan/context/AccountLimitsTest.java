@@ -43,6 +43,7 @@ class AccountLimitsTest {
     void creatingAStreamBeyondTheLimitIsRefused() {
         World world =
                 Tenants.healthy("2.10.27").without("foo").with("other", new World.Stream("emea_1", "us_1", "us_2"));
+        world.stream("other").subjects = List.of("other");
 
         LostSite.refusedFor(Refusal.Reason.ACCOUNT_LIMIT, result(world, CHANGE, tier(3, 1)));
         assertThat(LostSite.ids(LostSite.planned(result(world, CHANGE, tier(3, 2)))))
