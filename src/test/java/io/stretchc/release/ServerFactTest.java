@@ -37,6 +37,9 @@ class ServerFactTest {
         RETENTION_CHANGES            2.10.13 | 2.10.14
         MIRRORS_PROMOTED             2.11.99 | 2.12.0
         CONSUMER_LIMIT_CHANGES       2.12.4  | 2.12.5
+        FLOW_CONTROL_HEARTBEAT_VARIES 2.14.10 | 2.14.11 -- 2.14.99 | 2.15.0 -- 2.15.3 | 2.15.4
+        CONSUMER_FILTERS_OVERLAP     2.12.4  | 2.12.5
+        UNSET_CONSUMER_LIMITS_IGNORED 2.12.11 | 2.12.12 -- 2.13.99 | 2.14.0 -- 2.14.2 | 2.14.3
         REPUBLISH_CHANGES            2.9.99  | 2.10.0
         UNKNOWN_FIELDS_REFUSED       2.11.99 | 2.12.0
         API_LEVEL_1                  2.10.99 | 2.11.0
