@@ -344,14 +344,13 @@ final class LabIT {
 
     @Test
     void aServerThatFailsToStartIsReportedWithTheEndOfItsLog() throws IOException {
-        Path topology = home.resolve("broken.yaml");
-        Files.writeString(
-                topology,
-                Files.readString(Path.of(STRETCH))
-                        .replace("  http_base_path: /nats/dashboard", "  extra: { ocsp_cache: { type: unknown } }"));
-        CommandRun up = lab("up", topology.toString(), "--ports", "19200");
-        assertThat(up.code()).isEqualTo(6);
-        assertThat(up.err()).contains("OCSP peer cache");
+        assertThat(up("--no-streams").code()).isZero();
+        assertChanged(lab("kill", "us_1"), "us_1");
+        Path store = home.resolve("lab/STRETCH/stores/STRETCH/servers/us_1");
+        Files.move(store, home.resolve("moved-store"));
+        Files.createFile(store);
+
+        assertFails(up("--no-streams"), 6, "us_1", "not a directory");
         assertThat(lab("down").code()).isZero();
     }
 }
