@@ -75,7 +75,7 @@ final class ExtraBlockRules {
             case "export" -> exclude("stream", "service", "response_type", "response_threshold", "latency");
             case "import" -> exclude("service", "stream", "allow_trace");
             case "leaf_authorization" -> exclude("users", "user", "nkey");
-            case "proxy" -> requireTogether("username", "password");
+            case "proxy" -> checkProxy();
             case "remote" -> exclude("nkey", "credentials");
             case "user" -> checkUser();
             case "tls" -> checkTls();
@@ -92,6 +92,15 @@ final class ExtraBlockRules {
             require("user");
         }
         exclude("nkey", "user", "password");
+    }
+
+    /** The versions that support TLS to a proxy also reject its settings without a URL. Earlier ones ignore them. */
+    private void checkProxy() {
+        requireTogether("username", "password");
+        if (KnownSettings.has("proxy", "tls", version)
+                && Stream.of("username", "password", "timeout", "tls").anyMatch(this::has)) {
+            require("url");
+        }
     }
 
     private void checkTls() {

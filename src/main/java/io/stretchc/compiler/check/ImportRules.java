@@ -32,6 +32,7 @@ record ImportRules(Map<String, SharedSubjects> accounts, ServerVersion version, 
                         cluster.access().accounts(),
                         (account, at) -> accounts.putIfAbsent(account.name().text(), SharedSubjects.of(account, at)));
                 accounts.values().forEach(new ImportRules(accounts, version, diagnostics)::checkAccount);
+                ImportCycles.check(accounts, diagnostics);
             }
         }
     }
@@ -42,13 +43,11 @@ record ImportRules(Map<String, SharedSubjects> accounts, ServerVersion version, 
         for (Import entry : importer.imports()) {
             checkDeclared(entry.account(), entry.path());
             SharedSubjects exporter = accounts.get(entry.account());
-            // From 2.15, nats-server replaces placeholders such as {{account-hash()}} before it compares subjects.
-            if (exporter == null || !Subjects.isValid(entry.subject()) || hasPlaceholder(entry)) {
+            if (exporter == null || !entry.hasKnownSubjects()) {
                 continue;
             }
             checkExported(entry, importer, exporter);
             checkLocalSubject(entry);
-            checkCycle(entry, importer, exporter);
             String identity = entry.kind() == Kind.STREAM ? entry.subject() : entry.localSubject();
             Import first = firstImports.putIfAbsent(List.of(entry.kind(), entry.account(), identity), entry);
             if (first != null) {
@@ -82,10 +81,6 @@ record ImportRules(Map<String, SharedSubjects> accounts, ServerVersion version, 
     private static boolean hasTokenAt(String subject, int position, String token) {
         String[] tokens = subject.split("\\.", -1);
         return position <= tokens.length && tokens[position - 1].equals(token);
-    }
-
-    private static boolean hasPlaceholder(Import entry) {
-        return entry.subject().contains("{{") || entry.localSubject().matches("(?i).*\\{\\{ *account-.*");
     }
 
     /** {@link ReferenceRules} checks the names outside {@code extra}. */
@@ -167,32 +162,5 @@ record ImportRules(Map<String, SharedSubjects> accounts, ServerVersion version, 
 
                             Give both subjects the same wildcards.""", entry.subject(), entry.localSubject(), error));
         }
-    }
-
-    /** Finds two accounts that import a subject from each other. Longer cycles are not found. */
-    private void checkCycle(Import entry, SharedSubjects importer, SharedSubjects exporter) {
-        if (importer.account().compareTo(exporter.account()) <= 0) {
-            return; // The other account reports the pair, and an account may import from itself.
-        }
-        exporter.imports().stream()
-                .filter(other -> other.kind() == entry.kind() && other.account().equals(importer.account()))
-                .filter(other -> feeds(entry, other) && feeds(other, entry))
-                .findFirst()
-                .ifPresent(other -> diagnostics.add(
-                        Code.AC104,
-                        entry.path(),
-                        new Link(other.path(), "other import"),
-                        """
-                        nats-server will not start: accounts `%s` and `%s` import `%s` from each other.
-
-                        Remove one of the two imports, or give it another subject with `to`.""",
-                        importer.account(),
-                        exporter.account(),
-                        entry.subject()));
-    }
-
-    private static boolean feeds(Import first, Import second) {
-        return Subjects.covers(first.localSubject(), second.subject())
-                || Subjects.covers(second.subject(), first.localSubject());
     }
 }

@@ -1,6 +1,7 @@
 package io.stretchc.compiler.check;
 
 import io.stretchc.language.diag.Path;
+import io.stretchc.language.jetstream.Subjects;
 import io.stretchc.language.topology.AccountSpec;
 import io.stretchc.language.topology.Setting;
 import java.util.ArrayList;
@@ -39,7 +40,14 @@ record SharedSubjects(String account, List<Export> exports, List<Import> imports
      * @param account the account that exports it
      * @param localSubject the subject in the importing account
      */
-    record Import(Kind kind, String account, String subject, String localSubject, Path path) {}
+    record Import(Kind kind, String account, String subject, String localSubject, Path path) {
+        /** From 2.15, nats-server replaces placeholders such as {{account-hash()}} before it compares subjects. */
+        boolean hasKnownSubjects() {
+            return Subjects.isValid(subject)
+                    && !subject.contains("{{")
+                    && !localSubject.matches("(?i).*\\{\\{ *account-.*");
+        }
+    }
 
     static SharedSubjects of(AccountSpec account, Path path) {
         var exports = new ArrayList<Export>();
