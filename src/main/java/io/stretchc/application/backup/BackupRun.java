@@ -10,6 +10,7 @@ import io.stretchc.backups.store.StreamBackups.Target;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.DisplayedGaps;
+import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerVersion;
@@ -38,8 +39,9 @@ public record BackupRun(Console console, String outputDirectory, int parallel, i
             ClusterSnapshot snapshot, LiveAccounts accounts, List<String> onlyAccounts, List<String> onlyStreams)
             throws QueryFault, BackupException {
         List<StreamState> selected = select(snapshot, onlyAccounts, onlyStreams);
-        DisplayedGaps.describe(snapshot, snapshot.gaps())
-                .forEach(gap -> console.say("Warning: could not check " + gap));
+        List<Gap> gaps =
+                snapshot.gaps().stream().filter(gap -> !gap.isRedaction()).toList();
+        DisplayedGaps.describe(snapshot, gaps).forEach(gap -> console.say("Warning: could not check " + gap));
         var lines = new ArrayList<StreamResult>();
         var possible = new ArrayList<StreamState>();
         for (StreamState stream : selected) {

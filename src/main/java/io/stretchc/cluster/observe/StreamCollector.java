@@ -171,10 +171,7 @@ final class StreamCollector {
                         "more than one server claims to be its leader: " + join(entry.leaders)));
             }
             if (entry.containsSecret()) {
-                gaps.add(Gap.ofStream(
-                        key.account(),
-                        key.stream(),
-                        "a value in its configuration appears to be a secret, and is redacted in output"));
+                gaps.add(Gap.ofRedaction(key.account(), key.stream()));
             }
         });
         return gaps;

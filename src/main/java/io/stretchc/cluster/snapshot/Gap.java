@@ -22,6 +22,9 @@ public record Gap(
     /** How earlier versions began that reason. */
     private static final String FORMER_MISSING_CREDENTIALS = "No credentials for account ";
 
+    private static final String REDACTION =
+            "a value in its configuration appears to be a secret, and is redacted in output";
+
     /** The kind of object that a gap is about. */
     public enum Kind {
         SERVER("server "),
@@ -59,6 +62,11 @@ public record Gap(
         return new Gap(Kind.STREAM.prefix + account + "/" + stream, reason);
     }
 
+    /** Creates the gap of a stream that was inspected, but whose configuration is not written out in full. */
+    public static Gap ofRedaction(String account, String stream) {
+        return ofStream(account, stream, REDACTION);
+    }
+
     /** Creates a gap in the discovery of servers that cannot be attributed to any one of them. */
     public static Gap ofCensus(String reason) {
         return new Gap("discovery", reason);
@@ -82,6 +90,11 @@ public record Gap(
     public boolean isMissingCredentials() {
         return kind() == Kind.ACCOUNT
                 && (reason.startsWith(MISSING_CREDENTIALS) || reason.startsWith(FORMER_MISSING_CREDENTIALS));
+    }
+
+    /** Returns whether only the output is incomplete. Updates and backups use the real configuration. */
+    public boolean isRedaction() {
+        return kind() == Kind.STREAM && reason.equals(REDACTION);
     }
 
     /** Returns the subject, with the name of its account in place of the id. */

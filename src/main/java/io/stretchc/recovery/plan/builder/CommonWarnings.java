@@ -99,6 +99,7 @@ final class CommonWarnings {
     /** No account can be listed without a meta leader. The operator cannot fix that, and a failover says what it means. */
     private void warnAboutObservationGaps(List<ServerName> expectedToBeDown) {
         List<Gap> gaps = context.snapshot().gaps().stream()
+                .filter(gap -> !gap.isRedaction())
                 .filter(gap -> context.hasMetaLeader() || gap.kind() != Gap.Kind.ACCOUNT)
                 .filter(gap -> gap.account()
                         .filter(account ->

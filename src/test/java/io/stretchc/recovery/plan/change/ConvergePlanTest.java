@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.Topologies;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.status.CheckContext;
 import io.stretchc.cluster.status.ConfigComparison;
@@ -414,6 +415,17 @@ class ConvergePlanTest {
         assertThat(Warnings.only(ChangedTopology.result(world, "", ""), WarningKind.OBSERVATION_GAPS))
                 .contains("is slow")
                 .doesNotContainPattern("\\d");
+    }
+
+    @Test
+    void streamWithRedactedValueIsNotReportedAsGap() {
+        Gap redaction = Gap.ofRedaction("APP", "ORDERS");
+        World world = ChangedTopology.cluster("2.12.15").gap(redaction.subject(), redaction.reason());
+
+        assertThat(Warnings.kinds(ChangedTopology.result(world, "", ""))).doesNotContain(WarningKind.OBSERVATION_GAPS);
+        world.gap(redaction.subject(), "has two leaders");
+        assertThat(Warnings.only(ChangedTopology.result(world, "", ""), WarningKind.OBSERVATION_GAPS))
+                .contains("has two leaders");
     }
 
     @Test
