@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.stretchc.application.session.ExitCode;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.steps.HostAction.FenceServers;
+import io.stretchc.recovery.steps.MetaCondition;
 import io.stretchc.recovery.steps.Step;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -152,6 +155,7 @@ final class SshOperationsIT extends OnSystemdHosts {
     @Test
     void survivorsOfAPowerFailureStartWithoutTheLostSiteOnlyOnAttestation() throws Exception {
         deploy("2.12.15");
+        awaitMetaSnapshots();
         hosts.cutPower(SystemdHosts.concat(PARIS, MADRID));
         hosts.boot(MADRID);
 
@@ -163,5 +167,16 @@ final class SshOperationsIT extends OnSystemdHosts {
 
         assertThat(operator.plan("--lost", "paris").scenario().recovers()).isTrue();
         operator.apply(ATTEST_PARIS);
+    }
+
+    /** Without them, the survivors forget the peers of a new stream, and the failover is refused. */
+    private void awaitMetaSnapshots() {
+        await().pollInSameThread().until(() -> {
+            ClusterSnapshot snapshot =
+                    operator.run("observe", Operator.TOPOLOGY).snapshot();
+            List<ServerName> servers =
+                    snapshot.servers().stream().map(ServerState::name).toList();
+            return new MetaCondition.MetaSnapshotSaved(servers).holds(snapshot);
+        });
     }
 }
