@@ -5,6 +5,8 @@ import io.stretchc.binary.BinaryFinder;
 import io.stretchc.binary.WantedVersion;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
@@ -26,10 +28,22 @@ public final class Binaries {
     private static Path find(String version) {
         try {
             var finder = new BinaryFinder(
-                    System.getenv(), line -> LOG.log(System.Logger.Level.INFO, line), InstantSource.system());
+                    withToolchainDownloads(System.getenv()),
+                    line -> LOG.log(System.Logger.Level.INFO, line),
+                    InstantSource.system());
             return finder.fetch(WantedVersion.parse(version).orElseThrow()).executable();
         } catch (BinaryException e) {
             throw new IllegalStateException(e.getMessage(), e);
         }
+    }
+
+    /**
+     * Lets Go download the newer toolchain that a build from source may need, which some distributions turn off. A
+     * {@code GOTOOLCHAIN} in the environment is kept.
+     */
+    private static Map<String, String> withToolchainDownloads(Map<String, String> environment) {
+        var result = new TreeMap<>(environment);
+        result.merge("GOTOOLCHAIN", "auto", (chosen, auto) -> chosen.isEmpty() ? auto : chosen);
+        return result;
     }
 }
