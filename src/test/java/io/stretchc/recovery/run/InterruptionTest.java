@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.plan.PlannedScenario;
-import io.stretchc.recovery.run.SimulatedCluster.Fault;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
@@ -55,7 +54,7 @@ class InterruptionTest {
     }
 
     /** There is no temporary failover on versions that need stand-ins, and no upgrade from the newest version. */
-    private static boolean hasPlan(String scenario, String version) {
+    static boolean hasPlan(String scenario, String version) {
         return switch (scenario) {
             case "bridge" -> !List.of("2.12.15", "2.14.10").contains(version);
             case "upgrade" -> !version.equals("2.15.3");
@@ -171,9 +170,9 @@ class InterruptionTest {
             var uninterrupted = SimulatedRun.of(scenario, version);
             uninterrupted.runToEnd();
 
-            for (Fault loss : List.of(Fault.REQUESTS_ARE_LOST, Fault.REPLIES_ARE_LOST)) {
+            for (Network.Loss loss : List.of(Network.Loss.REQUEST, Network.Loss.REPLY)) {
                 var run = new SimulatedRun(uninterrupted.scenario());
-                run.cluster().injectFault(loss);
+                run.cluster().network = Network.losingOnce(loss);
                 assertSameEnd(uninterrupted, run, loss.toString());
             }
         }
@@ -293,7 +292,7 @@ class InterruptionTest {
 
     @Test
     void theTestDetectsARemovalThatIsNotIdempotent() {
-        assertFaultIsDetected("recover", "2.10.27", run -> run.cluster().injectFault(Fault.A_REMOVAL_TAKES_ANOTHER));
+        assertFaultIsDetected("recover", "2.10.27", run -> run.cluster().removesAnotherServer = true);
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
+import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.PlannedScenario;
@@ -75,7 +76,11 @@ final class SimulatedRun {
         cluster.killAt(Integer.MAX_VALUE);
         cluster.journal.clear();
         cluster.journal.addAll(ObservedProgress.reconstruct(
-                scenario.plan(), scenario.topology().backbone(), cluster.look(), endCheck(), cluster.now()));
+                scenario.plan(),
+                scenario.topology().backbone(),
+                cluster.look(),
+                endCheck(scenario.plan()),
+                cluster.now()));
     }
 
     /** Returns whether the journal shows a backup that is being restored. */
@@ -117,8 +122,13 @@ final class SimulatedRun {
     }
 
     Engine.Setup setup() {
+        return setup(scenario.plan());
+    }
+
+    /** Returns the setup for any plan of the scenario. */
+    Engine.Setup setup(Plan plan) {
         return new Engine.Setup(
-                scenario.plan(),
+                plan,
                 scenario.topology(),
                 cluster,
                 cluster.driver,
@@ -135,19 +145,19 @@ final class SimulatedRun {
                         waitMessages.add(what);
                     }
                 },
-                endCheck(),
+                endCheck(plan),
                 new Consent("id", "somebody", new TreeMap<>(), copies),
                 moves,
                 movingBytes,
                 recoveringGroups);
     }
 
-    private EndCheck endCheck() {
+    private EndCheck endCheck(Plan plan) {
         return new EndCheck() {
             @Override
             public List<String> broken(
                     ClusterSnapshot snapshot, @Nullable ClusterSnapshot earlier, @Nullable SiteName without) {
-                return findViolations(snapshot, earlier, without);
+                return findViolations(plan, snapshot, earlier, without);
             }
 
             @Override
@@ -158,11 +168,11 @@ final class SimulatedRun {
     }
 
     private List<String> findViolations(
-            ClusterSnapshot snapshot, @Nullable ClusterSnapshot earlier, @Nullable SiteName without) {
+            Plan plan, ClusterSnapshot snapshot, @Nullable ClusterSnapshot earlier, @Nullable SiteName without) {
         if (reportedViolations != null) {
             return reportedViolations;
         }
-        return new PlannedEnd(scenario.topology(), scenario.plan())
+        return new PlannedEnd(scenario.topology(), plan)
                 .broken(snapshot, earlier, without).stream()
                         .filter(b -> !b.startsWith("IV107")) // the topology of these tests declares one version
                         .toList();
