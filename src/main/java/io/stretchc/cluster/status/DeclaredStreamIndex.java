@@ -1,5 +1,7 @@
 package io.stretchc.cluster.status;
 
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
@@ -10,10 +12,12 @@ import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.language.topology.Topology;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -89,5 +93,33 @@ public final class DeclaredStreamIndex {
     /** Returns the options of {@code nats stream edit} that set the given placement tags. */
     public static String toTagOptions(List<String> tags) {
         return tags.stream().map(t -> "--tag=" + DisplayedArgument.quote(t)).collect(Collectors.joining(" "));
+    }
+
+    /**
+     * Returns the declared streams that a snapshot lacks, although they may exist on unreachable servers. A stream does
+     * not exist if the meta leader has listed its account without it, or if every peer of the meta group is up.
+     */
+    public List<StreamSpec> findPossiblyLost(ClusterSnapshot snapshot) {
+        Set<String> listedAccounts = snapshot.streams().stream()
+                .filter(stream -> Boolean.TRUE.equals(stream.now().listed()))
+                .map(StreamState::account)
+                .collect(Collectors.toCollection(HashSet::new));
+        snapshot.gaps().forEach(gap -> gap.account().ifPresent(listedAccounts::remove));
+        boolean hasLeader = snapshot.meta().now().leader() != null;
+        if (snapshot.hasNoMetaGroup() || (hasLeader && areAllPeersUp(snapshot))) {
+            return List.of();
+        }
+        return all().stream()
+                .filter(spec -> snapshot.stream(
+                                spec.account().text(), spec.name().text())
+                        .isEmpty())
+                .filter(spec ->
+                        !hasLeader || !listedAccounts.contains(spec.account().text()))
+                .toList();
+    }
+
+    private static boolean areAllPeersUp(ClusterSnapshot snapshot) {
+        List<String> running = snapshot.voters().stream().map(ServerState::peer).toList();
+        return snapshot.meta().members().stream().allMatch(member -> running.contains(member.peer()));
     }
 }

@@ -14,7 +14,7 @@ import java.util.Optional;
  * Distinguishes standby servers from regular ones by name and tags. It also recognises the arbiters and stand-ins that
  * a failover derived, which the topology does not declare.
  */
-record StandbyClassifier(ClusterModel cluster) {
+public record StandbyClassifier(ClusterModel cluster) {
     /** Finds the regular server or replacement with the given name. */
     Optional<ServerModel> findRegular(ServerName name) {
         return cluster.all()
@@ -28,7 +28,7 @@ record StandbyClassifier(ClusterModel cluster) {
                 .isPresent();
     }
 
-    boolean isStandIn(ServerState server) {
+    public boolean isStandIn(ServerState server) {
         return isStandIn(server.name(), server.tags());
     }
 

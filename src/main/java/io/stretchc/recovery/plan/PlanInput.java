@@ -43,7 +43,7 @@ public record PlanInput(
         SortedSet<String> accountsWithoutCredentials,
         @Nullable ClusterSnapshot earlierSnapshot) {
 
-    /** Creates an input with the credentials of all accounts, and without an earlier snapshot. */
+    /** Creates an input with all credentials and no earlier snapshot, and adds running derived standbys to the topology. */
     public PlanInput(
             ResolvedTopology topology,
             Plan.Source source,
@@ -52,7 +52,16 @@ public record PlanInput(
             @Nullable Technique technique,
             SortedMap<StreamId, Backup> backups,
             List<String> unusableBackupReasons) {
-        this(topology, source, snapshot, fingerprint, technique, backups, unusableBackupReasons, new TreeSet<>(), null);
+        this(
+                RunningStandbys.addTo(topology, snapshot),
+                source,
+                snapshot,
+                fingerprint,
+                technique,
+                backups,
+                unusableBackupReasons,
+                new TreeSet<>(),
+                null);
     }
 
     /** Returns this input with the usable backups, and the reasons why others are not. */
@@ -188,21 +197,14 @@ public record PlanInput(
         return snapshot.metaMembers(ServerModel.names(servers)).isPresent();
     }
 
-    /** Creates an input without backups, and adds running derived standbys to the topology. */
+    /** Creates an input without backups. */
     public PlanInput(
             ResolvedTopology topology,
             Plan.Source source,
             ClusterSnapshot snapshot,
             String fingerprint,
             @Nullable Technique technique) {
-        this(
-                RunningStandbys.addTo(topology, snapshot),
-                source,
-                snapshot,
-                fingerprint,
-                technique,
-                new TreeMap<>(),
-                List.of());
+        this(topology, source, snapshot, fingerprint, technique, new TreeMap<>(), List.of());
     }
 
     /** @deprecated Use {@link #withFailureScope}. */

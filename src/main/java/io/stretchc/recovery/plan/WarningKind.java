@@ -145,6 +145,8 @@ public enum WarningKind {
     TOPOLOGY_UPDATE_NEEDED,
     /** A later plan ends the temporary state that this one creates. */
     FOLLOW_UP_PLAN,
+    /** A part of the topology is left to a later plan. */
+    CHANGE_DEFERRED,
     /** Configurations may still have routes to purged servers. */
     STALE_ROUTES_REMAIN,
 

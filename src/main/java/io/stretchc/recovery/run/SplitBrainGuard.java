@@ -3,6 +3,7 @@ package io.stretchc.recovery.run;
 import io.stretchc.cluster.snapshot.Census;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.cluster.status.StandbyClassifier;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
@@ -33,6 +34,7 @@ final class SplitBrainGuard {
     private final String clusterName;
 
     private final boolean isStandalone;
+    private final StandbyClassifier standbys;
     private final SortedSet<ServerName> lostServers = new TreeSet<>();
     private final SortedMap<ServerName, StepId> startSteps = new TreeMap<>();
     private final SortedMap<ServerName, StepId> removalSteps = new TreeMap<>();
@@ -41,6 +43,7 @@ final class SplitBrainGuard {
     SplitBrainGuard(Plan plan, ClusterModel model) {
         clusterName = plan.cluster();
         isStandalone = model.isStandalone();
+        standbys = new StandbyClassifier(model);
         for (Step step : plan.steps()) {
             Action action = step.action();
             lostSites.addAll(action.lostSites());
@@ -84,6 +87,7 @@ final class SplitBrainGuard {
 
     private void checkLostServersStayDown(ClusterSnapshot snapshot, Progress progress) throws ApplyFailure {
         List<ServerName> returned = snapshot.servers().stream()
+                .filter(server -> !standbys.isStandIn(server))
                 .map(ServerState::name)
                 .filter(server -> lostServers.contains(server) && !wasStartedByPlan(server, progress))
                 .toList();
@@ -120,7 +124,7 @@ final class SplitBrainGuard {
                     instead, follow `stretchc status`.""", cause, rejoinNote);
     }
 
-    /** A stand-in that the plan starts has the name of a lost server. */
+    /** A stand-in that the plan has just started has the name of a lost server, and may not report its tags yet. */
     private boolean wasStartedByPlan(ServerName server, Progress progress) {
         StepId start = startSteps.get(server);
         return start != null && progress.wasCalled(start);

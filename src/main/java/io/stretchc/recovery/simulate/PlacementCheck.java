@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -117,13 +118,23 @@ final class PlacementCheck extends SafetyCheck {
                 wanted, start.replicasWithData(trace.start().reachableServers()).size());
         if (current == null || current.replicasWithData(end.reachableServers()).size() < requiredReplicas) {
             reportOnce(ViolationCause.FEWER_REPLICAS, start.id(), start.id() + " ends with fewer replicas");
-        } else if (countSites(end, current) < countSites(trace.start(), start)
+        } else if (countSites(end, current) < countSites(trace.start(), afterMove(start))
                 && !trace.losses().containsKey(start.id())) {
             reportOnce(
                     ViolationCause.FEWER_SITES,
                     start.id(),
                     start.id() + " ends in fewer sites, but the loss report does not say so");
         }
+    }
+
+    /** A stream that is moving when the plan begins leaves its former sites whatever the plan does. */
+    private StreamGroup afterMove(StreamGroup stream) {
+        if (stream.peers().size() <= stream.replicas()) {
+            return stream;
+        }
+        var staying = new TreeMap<>(stream.peers());
+        staying.keySet().retainAll(trace.start().choosePeers(staying.keySet(), stream.tags(), stream.replicas()));
+        return stream.withPeers(staying, stream.leader(), stream.change());
     }
 
     private static long countSites(World world, StreamGroup stream) {

@@ -1,7 +1,6 @@
 package io.stretchc.recovery.simulate;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.ServerState.JetStream;
@@ -85,12 +84,7 @@ final class WorldReader {
                 cuts.add(site);
             }
         }
-        // A meta leader lists all streams of the accounts that could be queried.
-        boolean areAllStreamsListed = snapshot.meta().now().leader() != null
-                && !snapshot.hasGap(Gap.Kind.ACCOUNT)
-                && snapshot.streams().stream()
-                        .anyMatch(s -> Boolean.TRUE.equals(s.now().listed()));
-        if (!cuts.isEmpty() && !areAllStreamsListed) {
+        if (!cuts.isEmpty()) {
             addUnreportedStreams(streams);
         }
         var declaredServers = new TreeSet<ServerName>();
@@ -177,7 +171,7 @@ final class WorldReader {
 
     /** Adds the declared streams that no reachable server reports. Without a meta leader, they may exist unlisted. */
     private void addUnreportedStreams(Map<StreamId, StreamGroup> streams) {
-        for (StreamSpec spec : declared.all()) {
+        for (StreamSpec spec : declared.findPossiblyLost(snapshot)) {
             var id = StreamId.of(spec);
             List<String> tags = declared.placementTags(spec);
             streams.putIfAbsent(

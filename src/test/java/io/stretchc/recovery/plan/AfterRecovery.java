@@ -7,18 +7,23 @@ import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.MetaGroup;
 import io.stretchc.cluster.snapshot.StreamConfig;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.compiler.compile.StreamRequest;
+import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.simulate.ActionEffects;
+import io.stretchc.recovery.simulate.Node;
 import io.stretchc.recovery.simulate.Outcome;
 import io.stretchc.recovery.simulate.SnapshotProjection;
 import io.stretchc.recovery.simulate.StreamGroup;
 import io.stretchc.recovery.simulate.World;
+import io.stretchc.recovery.simulate.Worlds;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 import java.util.Objects;
+import java.util.TreeMap;
 
 /** Fixtures for a simulated cluster to which a plan was applied, and for its snapshots. */
 public final class AfterRecovery {
@@ -104,6 +109,61 @@ public final class AfterRecovery {
 
     private static StreamState.Replica copy(ServerName server, long last) {
         return new StreamState.Replica(server, last, last * 10, last == 0 ? 0 : 1, last);
+    }
+
+    /** Gives the declared streams their declared settings, which a world does not model. */
+    public static ClusterSnapshot withDeclaredSettings(ResolvedTopology topology, ClusterSnapshot s) {
+        return new ClusterSnapshot(
+                s.cluster(),
+                s.domain(),
+                s.servers(),
+                s.meta(),
+                s.streams().stream().map(x -> withDeclaredSettings(topology, x)).toList(),
+                s.gaps());
+    }
+
+    private static StreamState withDeclaredSettings(ResolvedTopology topology, StreamState s) {
+        StreamConfig current = s.config();
+        var config = new StreamConfig(
+                current.replicas(),
+                current.placementCluster(),
+                current.placementTags(),
+                current.subjects(),
+                current.storage(),
+                current.retention(),
+                topology.source().streams().stream()
+                        .filter(d -> d.account().text().equals(s.account())
+                                && d.name().text().equals(s.name()))
+                        .map(d -> StreamRequest.of(d, current.placementTags()))
+                        .findFirst()
+                        .orElse(current.json()));
+        return new StreamState(s.account(), s.name(), config, s.members(), s.consumers(), s.now());
+    }
+
+    /** Resets the process ids, so that the next plan can restart servers: a start always gives the same new id. */
+    public static World withInitialProcessIds(World world) {
+        List<Node> nodes = world.nodes().values().stream()
+                .map(n -> new Node(
+                        n.name(),
+                        n.site(),
+                        n.version(),
+                        n.tags(),
+                        n.role(),
+                        n.state(),
+                        "N" + n.name(),
+                        n.configLoadTime()))
+                .toList();
+        var byName = new TreeMap<ServerName, Node>();
+        nodes.forEach(n -> byName.put(n.name(), n));
+        return Worlds.world(
+                world.uniquePrefix(),
+                byName,
+                world.standbys(),
+                world.meta(),
+                world.streams(),
+                world.cuts(),
+                world.attested(),
+                world.removed());
     }
 
     /** Returns a snapshot taken minutes later, when the meta leader has marked dead servers as offline. */

@@ -160,6 +160,13 @@ public abstract class AbstractScenarioPlanner {
         streams.forEach(stream -> steps.streams().awaitReplication(stream).addWithReason(reason));
     }
 
+    /** Waits for the moves that began before the plan. A moving stream accepts no other change of its peers. */
+    protected final void awaitMovesUnderWay() {
+        awaitStreams(
+                context.streams(stream -> stream.isMoveUnderWay(context)),
+                "The stream is being moved. That move must end before the next change.");
+    }
+
     protected final void removeServers(Collection<ServerName> servers) {
         removeServers(servers, server -> {});
     }

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.CheckReturnValue;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.manual.CliCommands;
+import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.steps.ClusterAction.AttestLost;
 import io.stretchc.recovery.steps.ClusterAction.AwaitMembers;
@@ -65,10 +66,10 @@ public final class ClusterSteps {
      */
     public void addSiteLossChecks(String siteState) {
         SiteName site = context.failureScope();
-        List<ServerName> lostServers = context.allNamesInSite();
+        List<ServerName> lostServers = context.lostNames();
         addCensus(
                 new PreflightCheck(List.of(site)),
-                context.survivors(),
+                Lists.concat(context.survivors(), context.filterReachable(context.standInsForSite())),
                 lostServers,
                 "each surviving server is listed once, and no unreachable server is listed");
         sequence.draft("attest-" + site, new AttestLost(site))
@@ -134,7 +135,7 @@ public final class ClusterSteps {
         return sequence.draft("rescue", new RescueQuorum(quorum))
                 .requires(
                         new JetStreamEnabled(context.survivors()),
-                        new Unreachable(context.allNamesInSite()),
+                        new Unreachable(context.lostNames()),
                         new NoMetaLeaderKnown())
                 .ensures(new MetaLeaderElected())
                 .disruptive("it expires after five minutes")

@@ -258,6 +258,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         warnIfEvacuationEnds();
         steps.cluster()
                 .addPreflightCheck(Lists.without(context.reachableServers().keySet(), leavingMembers));
+        awaitMovesUnderWay();
         deletedStreams.forEach(this::deleteStream);
         joinServers(
                 joiningMembers,
@@ -271,7 +272,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         missingStreams.forEach(this::createStream);
         warnAboutEmptyStreams(missingStreams);
         streamEdits.stream().filter(edit -> !edit.releasesSubjects()).forEach(edit -> edit.addStep(steps, findings));
-        context.streams(stream -> !keepsPlacement(stream) && !stream.isDegraded() && isInScope(stream))
+        context.streams(stream -> !keepsPlacement(stream) && canChangePeers(stream))
                 .forEach(this::moveToGoal);
         retainedTags.forEach(this::removeRetainedTags);
         context.streams(this::keepsPlacement).forEach(this::moveToGoal);
@@ -442,7 +443,11 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
     }
 
     private int finalReplicas(StreamAssessment stream) {
-        return stream.isDegraded() || !isInScope(stream) ? stream.replicas() : placements.homeReplicas(stream);
+        return canChangePeers(stream) ? placements.homeReplicas(stream) : stream.replicas();
+    }
+
+    private boolean canChangePeers(StreamAssessment stream) {
+        return (!stream.isDegraded() || stream.isMoveUnderWay(context)) && isInScope(stream);
     }
 
     /**
@@ -452,7 +457,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         if (!keepsPlacement(stream)) {
             return List.of();
         }
-        return placements.peersOutside(stream.peers(), placements.homeTags(stream)).stream()
+        return placements.peersOutside(stream.peersAfterMove(context), placements.homeTags(stream)).stream()
                 .filter(peer -> change.changes(peer) || change.changes(stream.id()))
                 .toList();
     }

@@ -48,8 +48,7 @@ final class MetaGroupPreconditions {
     }
 
     List<Refusal> checkLostSiteIsDown() {
-        List<ServerName> namesInSite = context.allNamesInSite();
-        List<ServerName> running = context.findRunning(server -> namesInSite.contains(server.name()));
+        List<ServerName> running = context.findRunning(server -> context.isLost(server.name()));
         if (running.isEmpty()) {
             return List.of();
         }
@@ -61,10 +60,25 @@ final class MetaGroupPreconditions {
                     + SuggestedCommands.plan("--lost", List.of(FailureScope.encode(unreachable))) + ".";
         }
         return List.of(Refusal.of(Reason.LOST_SERVER_RUNNING, """
-                Cannot fail over from %s: %s [is|are] up. If the outage is over, no failover is needed. If these
-                are stand-ins started by an unfinished plan, apply that plan again.
+                Cannot fail over from %s: %s [is|are] up. If the outage is over, no failover is needed.
 
                 To fail over anyway, stop and fence these servers first.%s""", context.describeScope(), running, alternative));
+    }
+
+    /** The servers of a site cannot return with their data once stand-ins have run under their names. */
+    List<Refusal> checkSiteHasNoStandIns() {
+        if (context.standInsForSite().isEmpty()) {
+            return List.of();
+        }
+        return List.of(Refusal.of(
+                Reason.TECHNIQUE,
+                """
+            A temporary failover is no longer possible: %s was declared lost, and stand-ins run for %s.
+
+            Keep the lost servers stopped, and complete the failover: %s.""",
+                context.describeScope(),
+                context.standInsForSite(),
+                SuggestedCommands.planForSite("--lost", context)));
     }
 
     /** The loss of an entire site needs a failover, not a fallback. */

@@ -266,6 +266,14 @@ public final class PlacementSearch {
                 .findFirst();
     }
 
+    /** Finds the tags for a stream that is created while servers are lost: its own if they can hold it, else a fallback. */
+    public Optional<List<String>> findAvailableTags(StreamSpec spec) {
+        List<String> declared = context.topology().placementTags(spec);
+        return canHold(declared, spec.replicas())
+                ? Optional.of(declared)
+                : findFallbackTags(findPlacement(spec).orElse(null), spec.replicas());
+    }
+
     /** Finds other tags to which a stream can move temporarily, in order to get new peers when it moves back. */
     public Optional<List<String>> findDetourTags(List<String> currentTags, int replicas) {
         var options = new ArrayList<List<String>>();

@@ -165,6 +165,7 @@ public final class PlanPreconditions {
                 onlyFor(rejoin::checkRequestedServersAreDeclared, READMIT));
         List<Check> stateFitsScenario = List.of(
                 onlyFor(metaGroup::checkLostSiteIsDown, RECOVER, BRIDGE),
+                onlyFor(metaGroup::checkSiteHasNoStandIns, BRIDGE),
                 onlyFor(streams::checkSelectedStreamsExist, FALLBACK, HOME),
                 onlyFor(metaGroup::checkNoEntireSiteIsDown, FALLBACK),
                 onlyFor(rejoin::checkNoneWasRemovedWhileRunning, RESTORE, RETURN, FALLBACK),
@@ -206,7 +207,7 @@ public final class PlanPreconditions {
                 onlyFor(streams::checkAccountsOnUndeclaredServersAreActive, CONVERGE),
                 onlyFor(streams::checkTwoReplicaStreamsCanGrow, UPGRADE, CONVERGE_WITH_RESTARTS),
                 onlyFor(
-                        streams::checkNoneIsMovingOrPartlyReplicated,
+                        streams::checkNoneIsStuckOrPartlyReplicated,
                         UPGRADE,
                         CONVERGE,
                         CONVERGE_WITH_RESTARTS,

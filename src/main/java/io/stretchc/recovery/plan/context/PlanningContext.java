@@ -22,9 +22,12 @@ import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.ServerFact;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -71,6 +74,7 @@ public final class PlanningContext {
     private final ClusterSnapshot snapshot;
     private final Topology topology;
     private final Census census;
+    private final NavigableSet<ServerName> runningStandIns;
 
     /** Computed on first use. */
     private @Nullable List<StreamAssessment> streams;
@@ -105,6 +109,10 @@ public final class PlanningContext {
                 serversWithoutJetStream.put(server.name(), server);
             }
         }
+        runningStandIns = cluster().standbys(Role.STAND_IN).stream()
+                .filter(this::isRunningAsStandIn)
+                .map(ServerModel::name)
+                .collect(Collectors.toCollection(TreeSet::new));
         survivors = reachableServers.keySet().stream()
                 .filter(server -> !isInSite(server) && roleOf(server) != Role.ARBITER)
                 .toList();
@@ -194,6 +202,21 @@ public final class PlanningContext {
     /** Returns every name that the topology gives to the site's servers, replacements and arbiters. */
     public List<ServerName> allNamesInSite() {
         return models.keySet().stream().filter(this::isInSite).toList();
+    }
+
+    /** Returns whether a name belongs to the site, and no stand-in has taken it. */
+    public boolean isLost(ServerName server) {
+        return isInSite(server) && !runningStandIns.contains(server);
+    }
+
+    /** Returns the names of the site under which nothing may run while it is lost. */
+    public List<ServerName> lostNames() {
+        return models.keySet().stream().filter(this::isLost).toList();
+    }
+
+    /** Returns the site's members of the meta group that still must be removed, or get a stand-in. */
+    public List<ServerName> lostMembers() {
+        return metaMembers.stream().filter(this::isLost).toList();
     }
 
     public List<ServerName> declaredVotersInSite() {
@@ -381,10 +404,16 @@ public final class PlanningContext {
 
     /** Returns the running stand-ins. They have the names of lost servers and are recognized by their tags. */
     public SortedSet<ServerName> runningStandIns() {
-        return cluster().standbys(Role.STAND_IN).stream()
-                .filter(this::isRunningAsStandIn)
-                .map(ServerModel::name)
-                .collect(Collectors.toCollection(TreeSet::new));
+        return Collections.unmodifiableSortedSet(runningStandIns);
+    }
+
+    public boolean isRunningStandIn(ServerName server) {
+        return runningStandIns.contains(server);
+    }
+
+    /** Returns the stand-ins that already run in the place of the site's servers. */
+    public List<ServerName> standInsForSite() {
+        return runningStandIns.stream().filter(this::isInSite).toList();
     }
 
     private boolean isRunningAsStandIn(ServerModel standIn) {
@@ -567,6 +596,18 @@ public final class PlanningContext {
     public List<StreamSpec> missingStreams() {
         return declaredStreams.all().stream()
                 .filter(spec -> StreamId.of(spec).in(snapshot).isEmpty())
+                .toList();
+    }
+
+    /** Returns the {@link #missingStreams} that may exist on unreachable servers. The others do not exist. */
+    public List<StreamSpec> possiblyLostStreams() {
+        return declaredStreams.findPossiblyLost(snapshot);
+    }
+
+    /** Returns the {@link #missingStreams} that are known not to exist, origins before their mirrors. */
+    public List<StreamSpec> newStreams() {
+        return Lists.without(missingStreams(), Set.copyOf(possiblyLostStreams())).stream()
+                .sorted(Comparator.comparing(spec -> !spec.config().origins().isEmpty()))
                 .toList();
     }
 }

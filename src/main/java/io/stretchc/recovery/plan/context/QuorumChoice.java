@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * How the meta group regains its quorum after the loss of a site. The first rule that applies decides:
  *
  * <ol>
+ *   <li>If stand-ins already run for some of the lost members, the others get theirs too, provided that they have one.
  *   <li>If it has a leader or can elect one, no technique is needed.
  *   <li>If the unreachable members outside the site are a majority, there is no plan, because they may only be
  *       partitioned and forcing a quorum would cause split-brain.
@@ -40,6 +41,10 @@ public record QuorumChoice(
     public static QuorumChoice of(PlanningContext context) {
         int reachableVotes = context.countVotes(context.reachableMembers());
         int groupSize = context.snapshot().meta().size();
+        var selector = new TechniqueSelector(context, context.version(), groupSize, reachableVotes);
+        if (selector.areStandInsPartlyStarted()) {
+            return selector.tryStandIns();
+        }
         if (context.hasMetaLeader()) {
             return chosen(
                     null,
@@ -58,7 +63,7 @@ public record QuorumChoice(
 
                 Start them, or run `stretchc status TOPOLOGY` from their side of the network.""", context.describeScope(), unreachable));
         }
-        return new TechniqueSelector(context, context.version(), groupSize, reachableVotes).select();
+        return selector.select();
     }
 
     public boolean uses(Technique technique) {
@@ -95,6 +100,13 @@ public record QuorumChoice(
                 return alternative.refusal() == null ? alternative : choice;
             }
             return choice;
+        }
+
+        boolean areStandInsPartlyStarted() {
+            return !context.standInsForSite().isEmpty()
+                    && !context.lostMembers().isEmpty()
+                    && context.lostMembers().stream()
+                            .allMatch(member -> findStandIn(member).isPresent());
         }
 
         private boolean worksOnAllServers(Technique technique) {
@@ -159,7 +171,7 @@ public record QuorumChoice(
                     .anyMatch(server -> context.failureScopeOf(server).equals(String.valueOf(site)));
         }
 
-        private QuorumChoice tryStandIns() {
+        QuorumChoice tryStandIns() {
             List<ServerName> unreachable = context.unreachableMembersOutsideSite();
             if (!unreachable.isEmpty()) {
                 return refused(Refusal.of(Reason.SURVIVORS_MISSING, """
@@ -168,13 +180,21 @@ public record QuorumChoice(
 
                 Start [it|them], then run this command again.""", unreachable));
             }
-            List<ServerName> lostMembers = context.metaMembersInSite();
+            List<ServerName> lostMembers = context.lostMembers();
             List<ServerModel> standIns = lostMembers.stream()
                     .flatMap(member -> findStandIn(member).stream())
                     .toList();
             List<ServerName> uncovered = Lists.without(lostMembers, ServerModel.names(standIns));
             if (!uncovered.isEmpty()) {
                 return refused(refuseForMissingStandIns(lostMembers, uncovered));
+            }
+            if (!context.standInsForSite().isEmpty()) {
+                return chosen(
+                        Technique.STAND_INS,
+                        standIns,
+                        Messages.format(
+                                "Stand-ins already run for %s, and are still missing for %s.",
+                                context.standInsForSite(), lostMembers));
             }
             String newNamesRemark =
                     ServerFact.UNKNOWN_VOTES_IGNORED.isTrueFor(version) ? " Arbiters do not work on this version." : "";

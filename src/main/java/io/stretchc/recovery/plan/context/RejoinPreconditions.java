@@ -110,8 +110,8 @@ final class RejoinPreconditions {
                 || readmission().needsAdmission()
                 || !readmission().stoppedMembers().isEmpty();
         List<ServerName> deadMembers = isRestore ? findDeadMembersOfSite() : List.of();
-        List<String> withoutQuorum =
-                context.streamPaths(stream -> stream.hasOnlyMinorityLeft() && context.hasCredentialsFor(stream.id()));
+        List<String> withoutQuorum = context.streamPaths(stream ->
+                stream.hasOnlyMinorityLeft() && !isBackEmpty(stream) && context.hasCredentialsFor(stream.id()));
         if (!context.hasMetaLeader() || !startsServers || (deadMembers.isEmpty() && withoutQuorum.isEmpty())) {
             return List.of();
         }
@@ -125,6 +125,11 @@ final class RejoinPreconditions {
                     %s.
 
                     %s""", problem, remedy));
+    }
+
+    /** Returns whether a stream had all its peers in the site, and only servers that have rejoined empty report it. */
+    private boolean isBackEmpty(StreamAssessment stream) {
+        return stream.lastSequence() == 0 && stream.peers().stream().allMatch(context::isInSite);
     }
 
     /** Returns the unreachable members of the site that a restore would neither start nor remove. */

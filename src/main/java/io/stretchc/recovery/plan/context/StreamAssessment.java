@@ -141,6 +141,28 @@ public record StreamAssessment(
         return state.members().size() > replicas;
     }
 
+    /** Returns whether the stream is moving, and has everything that it needs to finish: a leader and all its peers. */
+    public boolean isMoveUnderWay(PlanningContext context) {
+        return isMoving()
+                && leader() != null
+                && !hasUnnamedPeer()
+                && context.filterUnreachable(peers()).isEmpty();
+    }
+
+    /** Returns the peers, without those that a move under way leaves because they do not match the placement. */
+    public List<ServerName> peersAfterMove(PlanningContext context) {
+        return isMoveUnderWay(context)
+                ? peers().stream()
+                        .filter(peer ->
+                                Tag.matches(Lists.without(context.tagsOf(peer), List.of(Tag.NO_STREAMS)), tags()))
+                        .toList()
+                : peers();
+    }
+
+    public boolean hasStandInPeer(PlanningContext context) {
+        return peers().stream().anyMatch(context::isRunningStandIn);
+    }
+
     /** Returns whether a replica is missing or not current. */
     public boolean isBehind() {
         return isDegraded || state.members().stream().anyMatch(peer -> !peer.keepsUp());
@@ -160,14 +182,16 @@ public record StreamAssessment(
         boolean hasPeerOutsidePlacement = peers().stream().anyMatch(peer -> !mayMatchPlacement(peer, context));
         return hasPeerOutsidePlacement
                 && context.survivors().stream()
-                                .filter(server -> mayMatchPlacement(server, context))
+                                .filter(server -> Tag.matches(context.tagsOf(server), tags()))
                                 .count()
                         < replicas;
     }
 
-    /** The tags of an unreachable server are unknown, so it may match. */
+    /** The tags of an unreachable server are unknown, so it may match. So may the server that a stand-in replaces. */
     private boolean mayMatchPlacement(ServerName server, PlanningContext context) {
-        return !context.isReachable(server) || Tag.matches(context.tagsOf(server), tags());
+        return !context.isReachable(server)
+                || context.runningStandIns().contains(server)
+                || Tag.matches(context.tagsOf(server), tags());
     }
 
     /**

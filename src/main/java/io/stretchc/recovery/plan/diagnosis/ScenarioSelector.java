@@ -293,6 +293,12 @@ public final class ScenarioSelector {
         SiteName scope = scopeOf(lost);
         PlanResult ifLost = planPermanentLoss(scope);
         PlanResult ifAway = planTemporaryLoss(scope);
+        if (ifLost instanceof PlanResult.Planned planned && areOnlyStandInsMissing()) {
+            return new Proposal(
+                    Messages.format(
+                            "The failover is unfinished: no stand-in runs for %s.", diagnosis.unreachablePeers()),
+                    planned);
+        }
         if (!(ifLost instanceof PlanResult.Refused && ifAway instanceof PlanResult.Refused)) {
             return new LossQuestion(scope, ifLost, ifAway);
         }
@@ -302,6 +308,15 @@ public final class ScenarioSelector {
             return tryFailback(List.copyOf(lost)).orElse(ifLost);
         }
         return ifLost;
+    }
+
+    /** Stand-ins show that their site was declared lost, so nobody needs to be asked about its other servers. */
+    private boolean areOnlyStandInsMissing() {
+        List<String> lostSites =
+                context.runningStandIns().stream().map(context::failureScopeOf).toList();
+        return diagnosis.unreachablePeers().stream()
+                .map(context::failureScopeOf)
+                .allMatch(lostSites::contains);
     }
 
     private SortedSet<ServerName> findPossiblyLostServers() {

@@ -54,14 +54,17 @@ abstract class QuorumRecoveryPlanner extends AbstractScenarioPlanner {
         for (ServerModel arbiter : quorumChoice.standbys()) {
             steps.servers()
                     .start(arbiter, Store.EMPTY, Readiness.REACHABLE)
-                    .requires(new JetStreamEnabled(context.survivors()), new Unreachable(context.allNamesInSite()))
+                    .requires(new JetStreamEnabled(context.survivors()), new Unreachable(context.lostNames()))
                     .addWithReason("The arbiter's vote helps the meta group regain its quorum.");
         }
     }
 
     private void startStandIns() {
         // Stand-ins that start before a leader has noticed its loss can leave streams without a leader (2.12.15).
-        List<Condition> lossWasNoticed = List.of(new NoMetaLeaderClaim(), new MetaSnapshotSaved(context.survivors()));
+        var snapshotIsSaved = new MetaSnapshotSaved(context.survivors());
+        List<Condition> lossWasNoticed = context.standInsForSite().isEmpty()
+                ? List.of(new NoMetaLeaderClaim(), snapshotIsSaved)
+                : List.of(snapshotIsSaved);
         List<ServerModel> standIns = quorumChoice.standbys();
         for (ServerModel standIn : standIns) {
             boolean isFirst = standIn.equals(standIns.get(0));

@@ -3,6 +3,7 @@ package io.stretchc.recovery.plan.failover;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.PlanWarning;
@@ -22,6 +23,7 @@ import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.MetaCondition.MetaLeaderAmong;
 import io.stretchc.release.Quorum;
+import io.stretchc.release.Technique;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -42,6 +44,9 @@ import java.util.stream.Stream;
  *       leave right after the dead members, because only then is the quorum safe without them.
  *   <li>Move leaders to their preferred sites, and verify the cluster without the site.
  * </ol>
+ *
+ * <p>The cluster may be in any state that these steps pass through. Stand-ins that run are not lost servers, and the
+ * plan has only the steps that are left.
  */
 public final class RecoverPlanner extends QuorumRecoveryPlanner {
     private static final List<PlanWarning> STAND_IN_WARNINGS = List.of(
@@ -62,16 +67,13 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
 
     public RecoverPlanner(PlanningContext context, Scenario.Recover scenario) {
         super(context, scenario, context.hostTagsIncludingEvacuated());
-        order = RecoveryOrder.of(quorumChoice, context.version());
+        order = RecoveryOrder.of(quorumChoice, context);
         decisions = new StreamRecoveryDecisions(context, placements, findings, order, limits);
         systemAccountRecovery = decisions.systemAccountRecovery();
     }
 
     @Override
     protected void decide() {
-        if (isAlreadyRecovered()) {
-            return;
-        }
         decisions.decide();
         checkQuorumAfterRemovals();
         var capacity = new MoveCapacity(context, placements);
@@ -82,10 +84,26 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
 
     private boolean isAlreadyRecovered() {
         return context.hasMetaLeader()
-                && context.metaMembersInSite().isEmpty()
+                && context.lostMembers().isEmpty()
                 && context.runningArbiters().isEmpty()
-                && context.streams().stream()
-                        .noneMatch(stream -> stream.isDegraded() && context.hasCredentialsFor(stream.id()));
+                && !decisions.changesStreams()
+                && decisions.streamsRepairedInPlace().isEmpty()
+                && context.streams().stream().noneMatch(this::isStillRecovering)
+                && context.standInsForSite().stream().noneMatch(standIn -> standIn.equals(context.metaLeader()));
+    }
+
+    /** A stream that the failover leaves as it is, such as one without a surviving replica, is not. */
+    private boolean isStillRecovering(StreamAssessment stream) {
+        boolean isSettled = stream.leader() != null && !stream.isMoving() && !stream.hasEmptyPeer(context);
+        boolean canSettle = !stream.peers().isEmpty()
+                && context.filterUnreachable(stream.peers()).isEmpty();
+        return isCatchingUpOnStandIns(stream) || (canSettle && !isSettled && context.hasCredentialsFor(stream.id()));
+    }
+
+    private boolean isCatchingUpOnStandIns(StreamAssessment stream) {
+        return stream.isBehind()
+                && stream.hasStandInPeer(context)
+                && context.filterUnreachable(stream.peers()).isEmpty();
     }
 
     /** Without the site and the arbiters, the reachable members must be a majority of the remaining ones. */
@@ -94,7 +112,7 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
                 .filter(arbiter -> context.metaMembers().contains(arbiter))
                 .count();
         int remaining = context.countVotes(context.metaMembers())
-                - context.metaMembersInSite().size()
+                - context.lostMembers().size()
                 - arbiters;
         int reachable = context.countVotes(context.reachableMembers()) - arbiters;
         if (order != RecoveryOrder.STAND_INS && reachable < Quorum.of(remaining)) {
@@ -109,10 +127,9 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
     @Override
     protected PlanResult buildSteps() {
         if (isAlreadyRecovered()) {
-            return new PlanResult.NothingToDo(
-                    Messages.format("""
-                The failover from %s is complete: the meta group has a leader, and no lost server is still a
-                peer.%s""", context.describeScope(), describeStreamsLeftToOwners()));
+            return new PlanResult.NothingToDo(Messages.format(
+                    """
+                The failover from %s is complete: the meta group has a leader, and %s.%s""", context.describeScope(), describeLostServers(), describeStreamsLeftToOwners()));
         }
         steps.cluster().addSiteLossChecks("permanently down, or fenced so that they cannot restart or reconnect");
         copyLastReplicas();
@@ -123,6 +140,7 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
             case REMOVALS_FIRST -> recoverWithRemovalsFirst();
             case MOVES_FIRST -> recoverWithMovesFirst();
         }
+        decisions.creations().forEach(this::createStream);
         moveLeaders();
         systemAccountRecovery.addFinalWaits(steps.streams());
         steps.cluster()
@@ -132,11 +150,16 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
         return finish(quorumChoice.strategy());
     }
 
+    private String describeLostServers() {
+        return context.standInsForSite().isEmpty()
+                ? "no lost server is still a peer"
+                : "stand-ins have taken the place of " + Messages.quoteAll(context.standInsForSite());
+    }
+
     private String describeStreamsLeftToOwners() {
         long degraded = context.streams(StreamAssessment::isDegraded).count();
         return degraded == 0 ? "" : " " + Messages.format("""
-                %s [stream lacks|streams lack] replicas in accounts without credentials. `stretchc status` lists
-                [it|them].""", degraded);
+                %s [stream lacks|streams lack] replicas that no failover can restore. `stretchc status` lists [it|them].""", degraded);
     }
 
     /** Restores come first, because the stand-ins bring lost streams back empty and writable. */
@@ -218,8 +241,24 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
                 .addWithReason(reason);
     }
 
+    private void createStream(StreamSpec spec, List<String> tags) {
+        steps.streams().create(spec, tags).addWithReason("The stream is in the topology, but not in the cluster.");
+    }
+
+    /** Returns whether a stream is being moved to a placement that the survivors can fill, with the meta leader's help. */
+    private boolean isLeavingStandIns(StreamAssessment stream) {
+        return stream.isMoving()
+                && !context.standInsForSite().isEmpty()
+                && !stream.tags().isEmpty()
+                && placements.canHold(stream.tags(), stream.replicas());
+    }
+
     private void awaitReplicasOnStandIns() {
-        updatableStreams(StreamAssessment::isMoving)
+        updatableStreams(this::isLeavingStandIns)
+                .forEach(stream -> steps.streams()
+                        .awaitReplication(stream, placements.peersOutside(stream.peers(), stream.tags()))
+                        .addWithReason("The stream is already moving to the surviving servers."));
+        updatableStreams(stream -> stream.isMoving() && !isLeavingStandIns(stream))
                 .forEach(stream -> steps.streams()
                         .awaitEarlierMove(stream)
                         .addWithReason(
@@ -233,12 +272,19 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
                 updatableStreams(stream ->
                         !stream.isMoving() && stream.isDegraded() && stream.hasQuorum() && stream.replicas() > 1),
                 "The stand-in starts empty, and must catch up before any stream moves.");
+        awaitStreams(
+                updatableStreams(stream -> !steps.projected().isInvolved(stream)
+                        && stream.hasStandInPeer(context)
+                        && !stream.isDegraded()
+                        && (stream.isBehind() || decisions.moves().containsKey(stream))),
+                "The stand-ins must have the stream's messages before any stream moves.");
     }
 
     /** Returns those of the selected streams that the plan can update and repair. */
     private Stream<StreamAssessment> updatableStreams(Predicate<StreamAssessment> filter) {
         return context.streams(filter)
-                .filter(stream -> context.hasCredentialsFor(stream.id()) && !systemAccountRecovery.contains(stream));
+                .filter(stream -> context.hasCredentialsFor(stream.id()) && !systemAccountRecovery.contains(stream))
+                .filter(stream -> !decisions.isRecreated(stream));
     }
 
     /** Starts all moves before it waits for any, so that they run in parallel. */
@@ -304,6 +350,9 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
     private void scaleToHolders() {
         for (ScaleDown scaleDown : decisions.scaleDowns()) {
             StreamAssessment stream = scaleDown.stream();
+            if (scaleDown.interimReplicas() == stream.replicas()) {
+                continue; // An earlier plan has done this.
+            }
             String reason = stream.holders().size() + "/" + stream.groupSize()
                     + " replicas survive, and no placement has enough servers, so the stream is scaled down.";
             moves.scale(stream, scaleDown.interimReplicas(), lostPeers(stream), reason);
@@ -335,12 +384,12 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
     }
 
     private List<ServerName> lostPeers(StreamAssessment stream) {
-        return stream.peers().stream().filter(context::isInSite).toList();
+        return stream.peers().stream().filter(context::isLost).toList();
     }
 
     private void removeDeadMembers() {
         systemAccountRecovery.requiredMetaLeader().ifPresent(this::prepareMetaLeader);
-        List<ServerName> members = context.metaMembersInSite();
+        List<ServerName> members = context.lostMembers();
         for (int i = 0; i < members.size(); i++) {
             if (i > 0) {
                 systemAccountRecovery.addWaitsBetweenRemovals(steps.streams(), members.subList(0, i));
@@ -448,7 +497,7 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
                     WarningKind.BACKUP_UNUSABLE, "A backup is unusable, and will not be restored: %s", unusableBackup);
         }
 
-        if (order == RecoveryOrder.STAND_INS) {
+        if (quorumChoice.uses(Technique.STAND_INS)) {
             STAND_IN_WARNINGS.forEach(findings::addWarning);
         }
     }

@@ -1,6 +1,6 @@
 package io.stretchc.recovery.plan.failover;
 
-import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.QuorumChoice;
 import io.stretchc.release.ServerFact;
 import io.stretchc.release.Technique;
@@ -18,10 +18,12 @@ enum RecoveryOrder {
      */
     MOVES_FIRST;
 
-    static RecoveryOrder of(QuorumChoice quorumChoice, ServerVersion version) {
-        if (quorumChoice.uses(Technique.STAND_INS)) {
+    static RecoveryOrder of(QuorumChoice quorumChoice, PlanningContext context) {
+        boolean allStandInsRun =
+                !context.standInsForSite().isEmpty() && context.lostMembers().isEmpty();
+        if (quorumChoice.uses(Technique.STAND_INS) || allStandInsRun) {
             return STAND_INS;
         }
-        return ServerFact.UPDATES_NEED_QUORUM.isTrueFor(version) ? REMOVALS_FIRST : MOVES_FIRST;
+        return ServerFact.UPDATES_NEED_QUORUM.isTrueFor(context.version()) ? REMOVALS_FIRST : MOVES_FIRST;
     }
 }

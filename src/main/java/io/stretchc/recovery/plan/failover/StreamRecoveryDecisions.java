@@ -6,6 +6,7 @@ import io.stretchc.compiler.compile.OriginalPlacement;
 import io.stretchc.language.topology.Placement;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.language.topology.Tag;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.manual.CliCommands;
 import io.stretchc.recovery.plan.LossEntry;
@@ -99,6 +100,7 @@ final class StreamRecoveryDecisions {
     private final Set<StreamAssessment> streamsRepairedInPlace = new LinkedHashSet<>();
     private final List<ScaleDown> scaleDowns = new ArrayList<>();
     private final List<Recreation> recreations = new ArrayList<>();
+    private final Map<StreamSpec, List<String>> creations = new LinkedHashMap<>();
 
     /** The streams that cannot be recovered while servers outside the site are unreachable, with those servers. */
     private final SortedMap<StreamId, List<ServerName>> blockedStreams = new TreeMap<>();
@@ -139,21 +141,45 @@ final class StreamRecoveryDecisions {
         return Collections.unmodifiableList(recreations);
     }
 
+    boolean isRecreated(StreamAssessment stream) {
+        return stream.lastSequence() == 0
+                && recreations.stream()
+                        .anyMatch(recreation -> recreation.stream().equals(stream.id()));
+    }
+
+    /** Returns the declared streams that are known not to exist, with the tags that they are created with. */
+    Map<StreamSpec, List<String>> creations() {
+        return Collections.unmodifiableMap(creations);
+    }
+
+    /** Returns whether any stream is moved, scaled, created or restored. */
+    boolean changesStreams() {
+        return !moves.isEmpty() || !scaleDowns.isEmpty() || !recreations.isEmpty() || !creations.isEmpty();
+    }
+
     /** Makes all decisions. Streams that lost their quorum come first, so that their steps come first. */
     void decide() {
-        context.streams(stream -> stream.isDegraded() && stream.hasOnlyMinorityLeft())
+        context.streams(stream -> stream.isDegraded() && stream.hasOnlyMinorityLeft() && !isOnlyOnStandIns(stream))
                 .forEach(this::decideWithoutQuorum);
         for (StreamAssessment stream : context.streams()) {
             boolean affected = stream.isDegraded() || stream.isMovingToUnfillablePlacement(context);
-            if (affected && stream.hasNoSurvivor()) {
+            if (isOnlyOnStandIns(stream)) {
+                decideOnlyOnStandIns(stream);
+            } else if (affected && stream.hasNoSurvivor()) {
                 decideWithoutSurvivor(toLostStream(stream));
             } else if (affected && stream.hasQuorum()) {
                 decideWithQuorum(stream);
             }
+            if (order == RecoveryOrder.STAND_INS && stream.hasQuorum() && stream.hasStandInPeer(context)) {
+                continueWithStandIns(stream);
+            } else if (order == RecoveryOrder.MOVES_FIRST && !affected) {
+                continueScaling(stream);
+            }
         }
-        List<StreamSpec> missing = context.missingStreams();
-        missing.forEach(spec -> decideWithoutSurvivor(toLostStream(spec)));
-        restoreStreamsKnownOnlyFromBackups(missing.stream().map(StreamId::of).collect(Collectors.toSet()));
+        context.possiblyLostStreams().forEach(spec -> decideWithoutSurvivor(toLostStream(spec)));
+        context.newStreams().forEach(this::decideNewStream);
+        restoreStreamsKnownOnlyFromBackups(
+                context.missingStreams().stream().map(StreamId::of).collect(Collectors.toSet()));
         refuseIfStreamsAreBlocked();
         systemAccountRecovery.decide();
     }
@@ -189,6 +215,12 @@ final class StreamRecoveryDecisions {
             systemAccountRecovery.add(stream, NEEDS_CREDENTIALS);
             return;
         }
+        if (stream.isMoving()
+                && order == RecoveryOrder.STAND_INS
+                && !context.standInsForSite().isEmpty()
+                && fitsOwnPlacement(stream)) {
+            return; // It is already on its way to the survivors.
+        }
         List<ServerName> unreachablePeers = context.unreachableOutsideSite(stream.peers());
         if (order == RecoveryOrder.REMOVALS_FIRST && !unreachablePeers.isEmpty()) {
             blockedStreams.put(stream.id(), unreachablePeers);
@@ -219,6 +251,71 @@ final class StreamRecoveryDecisions {
                     stream.holders().size(),
                     stream.groupSize(),
                     stream.replicas());
+        }
+    }
+
+    /** Returns whether all peers of a stream were lost, and stand-ins of an earlier plan have brought it back. */
+    private boolean isOnlyOnStandIns(StreamAssessment stream) {
+        return order == RecoveryOrder.STAND_INS
+                && !stream.hasNoSurvivor()
+                && stream.peers().stream().allMatch(context::isInSite);
+    }
+
+    /** A backup replaces such a stream only until a client has written to it. */
+    private void decideOnlyOnStandIns(StreamAssessment stream) {
+        boolean isRestored = stream.lastSequence() == 0 && tryRestore(toLostStream(stream));
+        if (!isRestored && stream.isDegraded()) {
+            findings.addLoss(LossReport.forPermanentLoss(stream));
+        }
+    }
+
+    /** Moves a stream that needs the stand-ins for its quorum, as the plan that started them would have. */
+    private void continueWithStandIns(StreamAssessment stream) {
+        long surviving =
+                stream.peers().stream().filter(peer -> !context.isInSite(peer)).count();
+        if (!context.hasCredentialsFor(stream.id())) {
+            if (stream.isBehind()) {
+                systemAccountRecovery.add(stream, NEEDS_CREDENTIALS);
+            }
+        } else if (!stream.isMoving() && surviving > 0 && surviving < Quorum.of(stream.groupSize())) {
+            placements
+                    .findFallbackTags(stream)
+                    .filter(tags -> !Tag.areEquivalent(tags, stream.tags()))
+                    .ifPresent(tags -> moves.put(stream, tags));
+        }
+    }
+
+    /** Scales a stream up to the servers that can hold it, if an earlier plan only got to scale it to its holders. */
+    private void continueScaling(StreamAssessment stream) {
+        int original = context.declarationOf(stream)
+                .map(StreamSpec::replicas)
+                .or(() -> OriginalPlacement.originalReplicas(
+                        stream.state().config().json()))
+                .orElse(stream.replicas());
+        int possible = placements.candidates(stream.tags()).size();
+        if (stream.replicas() < possible
+                && possible < original
+                && !stream.isMoving()
+                && context.hasCredentialsFor(stream.id())
+                && limits.tryReserveScaling(stream, possible)) {
+            scaleDowns.add(new ScaleDown(stream, stream.replicas(), possible));
+        }
+    }
+
+    /** A declared stream that does not exist is new, or was deleted by a plan that did not get to recreate it. */
+    private void decideNewStream(StreamSpec spec) {
+        if (tryRestore(toLostStream(spec))) {
+            return;
+        }
+        Optional<List<String>> tags = placements.findAvailableTags(spec);
+        if (tags.isPresent() && context.hasCredentialsFor(StreamId.of(spec))) {
+            creations.put(spec, tags.get());
+        } else {
+            findings.warn(
+                    WarningKind.CHANGE_DEFERRED,
+                    "Stream `%s` does not exist, and is not created: %s.",
+                    StreamId.of(spec),
+                    tags.isEmpty() ? "too few servers survive" : "there are no credentials for its account");
         }
     }
 

@@ -68,7 +68,7 @@ final class SystemAccountRecovery {
                 .toList();
         if (order == RecoveryOrder.MOVES_FIRST
                 && !incomplete.isEmpty()
-                && !context.metaMembersInSite().isEmpty()) {
+                && !context.lostMembers().isEmpty()) {
             metaLeader = context.survivors().stream()
                     .max(Comparator.comparing((ServerName server) -> countStreamsThatNeed(server, incomplete))
                             .thenComparing(server -> -countStreamsOn(server, incomplete))
@@ -100,9 +100,7 @@ final class SystemAccountRecovery {
     // The state after the removals
 
     private List<ServerName> lostPeers(StreamAssessment stream) {
-        return stream.peers().stream()
-                .filter(context.metaMembersInSite()::contains)
-                .toList();
+        return stream.peers().stream().filter(context.lostMembers()::contains).toList();
     }
 
     private int countNewPeers(StreamAssessment stream, int removedPeers) {

@@ -3,6 +3,7 @@ package io.stretchc.recovery.plan.maintenance;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.Tag;
 import io.stretchc.recovery.plan.OwnerTask;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Refusal.Reason;
@@ -98,7 +99,7 @@ public final class EvacuatePlanner extends AbstractScenarioPlanner {
         if (drainedHolders.isEmpty()) {
             return;
         }
-        List<ServerName> stayingHolders = Lists.without(stream.holders(), drainedServers).stream()
+        List<ServerName> stayingHolders = Lists.without(holdersOf(stream), drainedServers).stream()
                 .sorted()
                 .toList();
         if (stream.replicas() > 2 && stayingHolders.size() >= Quorum.of(stream.replicas())) {
@@ -114,7 +115,7 @@ public final class EvacuatePlanner extends AbstractScenarioPlanner {
             return;
         }
         // A stream without tags gets a fallback placement anyway, from which a failback learns that it must spread it.
-        int spareServers = Lists.without(placements.candidates(stream.tags()), stream.holders())
+        int spareServers = Lists.without(placements.candidates(stream.tags()), holdersOf(stream))
                 .size();
         if (spareServers >= drainedHolders.size() && !stream.tags().isEmpty()) {
             leavingReplicas.put(stream, drainedHolders);
@@ -148,14 +149,22 @@ public final class EvacuatePlanner extends AbstractScenarioPlanner {
     }
 
     private List<ServerName> drainedHolders(StreamAssessment stream) {
-        return drainedServers.stream().filter(stream.holders()::contains).toList();
+        return drainedServers.stream().filter(holdersOf(stream)::contains).toList();
+    }
+
+    /** Returns the servers that have a replica once a move under way has ended, or may have one. */
+    private List<ServerName> holdersOf(StreamAssessment stream) {
+        return stream.isMoveUnderWay(context) ? stream.peersAfterMove(context) : stream.holders();
     }
 
     @Override
     protected PlanResult buildSteps() {
         steps.cluster().addPreflightCheck(context.reachableServers().keySet());
+        awaitMovesUnderWay();
         joinServers(arbiters, "The arbiter keeps the quorum of the meta group while the drained servers are stopped.");
-        drainedServers.forEach(steps.servers()::addCordon);
+        drainedServers.stream()
+                .filter(server -> !context.tagsOf(server).contains(Tag.NO_STREAMS))
+                .forEach(steps.servers()::addCordon);
         fallbacks.forEach((stream, tags) -> moves.move(
                 stream, tags, "The stream would lose its quorum, and too few other servers match its placement."));
         leavingReplicas.forEach((stream, peers) ->

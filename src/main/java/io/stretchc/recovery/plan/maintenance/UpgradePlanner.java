@@ -95,6 +95,7 @@ public final class UpgradePlanner extends AbstractScenarioPlanner {
             return new PlanResult.NothingToDo(nothingToDoReason);
         }
         steps.cluster().addPreflightCheck(context.reachableServers().keySet());
+        awaitMovesUnderWay();
         List<ServerVersion> rounds = usesFeatureFlag ? List.of(target) : Upgrades.path(context.version(), target);
         var rollingRestart =
                 new RollingRestart(context, steps, context.reachableServers().keySet());

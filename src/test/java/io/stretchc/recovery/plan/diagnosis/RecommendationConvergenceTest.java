@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.SnapshotConsistency;
-import io.stretchc.cluster.snapshot.StreamConfig;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
@@ -23,7 +21,6 @@ import io.stretchc.recovery.plan.Recommendation;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.simulate.Meta;
-import io.stretchc.recovery.simulate.Node;
 import io.stretchc.recovery.simulate.PlanVerifier;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.simulate.World;
@@ -35,7 +32,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
@@ -105,7 +101,8 @@ class RecommendationConvergenceTest {
                         && version.equals("2.10.27")) {
                     continue; // one peer of a stream is back and empty; a snapshot cannot show that no replica is left
                 }
-                World interrupted = withInitialProcessIds(PlannedScenario.counting(world, scenario.topology()));
+                World interrupted =
+                        AfterRecovery.withInitialProcessIds(PlannedScenario.counting(world, scenario.topology()));
                 walk(interrupted, scenario.topology(), List.of(), word + " after " + step.id());
             }
         }
@@ -257,63 +254,8 @@ class RecommendationConvergenceTest {
         }
     }
 
-    /** Gives the declared streams their declared settings, which a world does not model. */
-    private static ClusterSnapshot withDeclaredSettings(ResolvedTopology topology, ClusterSnapshot s) {
-        return new ClusterSnapshot(
-                s.cluster(),
-                s.domain(),
-                s.servers(),
-                s.meta(),
-                s.streams().stream().map(x -> withDeclaredSettings(topology, x)).toList(),
-                s.gaps());
-    }
-
-    private static StreamState withDeclaredSettings(ResolvedTopology topology, StreamState s) {
-        StreamConfig current = s.config();
-        var config = new StreamConfig(
-                current.replicas(),
-                current.placementCluster(),
-                current.placementTags(),
-                current.subjects(),
-                current.storage(),
-                current.retention(),
-                topology.source().streams().stream()
-                        .filter(d -> d.account().text().equals(s.account())
-                                && d.name().text().equals(s.name()))
-                        .map(d -> StreamRequest.of(d, current.placementTags()))
-                        .findFirst()
-                        .orElse(current.json()));
-        return new StreamState(s.account(), s.name(), config, s.members(), s.consumers(), s.now());
-    }
-
     private static boolean needsOperator(PlanResult.Refused refused) {
         return refused.reasons().stream().map(Refusal::reason).allMatch(NEEDS_OPERATOR::contains);
-    }
-
-    /** Resets the process ids, so that the next plan can restart servers: a start always gives the same new id. */
-    private static World withInitialProcessIds(World world) {
-        List<Node> nodes = world.nodes().values().stream()
-                .map(n -> new Node(
-                        n.name(),
-                        n.site(),
-                        n.version(),
-                        n.tags(),
-                        n.role(),
-                        n.state(),
-                        "N" + n.name(),
-                        n.configLoadTime()))
-                .toList();
-        var byName = new TreeMap<ServerName, Node>();
-        nodes.forEach(n -> byName.put(n.name(), n));
-        return Worlds.world(
-                world.uniquePrefix(),
-                byName,
-                world.standbys(),
-                world.meta(),
-                world.streams(),
-                world.cuts(),
-                world.attested(),
-                world.removed());
     }
 
     private static ResolvedTopology about(ResolvedTopology topology, Plan plan) {
@@ -336,7 +278,7 @@ class RecommendationConvergenceTest {
         }
         World after;
         try {
-            after = withInitialProcessIds(AfterRecovery.after(world, plan));
+            after = AfterRecovery.withInitialProcessIds(AfterRecovery.after(world, plan));
         } catch (AssertionError e) {
             problems.add(
                     "stuck: " + route + " > " + String.join(" ", plan.scenario().words()) + " " + LostSite.ids(plan)
@@ -352,7 +294,7 @@ class RecommendationConvergenceTest {
     }
 
     private static Recommendation recommend(ResolvedTopology topology, ClusterSnapshot observed) {
-        ClusterSnapshot snapshot = withDeclaredSettings(topology, observed);
+        ClusterSnapshot snapshot = AfterRecovery.withDeclaredSettings(topology, observed);
         var input = new PlanInput(topology, LostSite.SOURCE, snapshot, "sha256:s", null);
         return new ScenarioSelector(
                         input,
