@@ -205,10 +205,30 @@ final class PlanRepairs {
                     .filter(step -> session.progress.isDone(step.id()))
                     .forEach(step -> lastMoveByStream.put(Optional.ofNullable(step.action().stream()), step));
             return lastMoveByStream.values().stream()
-                    .filter(move -> runningChains.stream()
-                            .anyMatch(chain -> chain.currentStep().isBlockedBy(move.after(), snapshot)))
+                    .filter(move -> runningChains.stream().anyMatch(chain -> needs(chain, move, snapshot)))
                     .flatMap(move -> repeat(move, snapshot, Repair.REPEAT_LEADER_MOVE.delay()).stream())
                     .findFirst();
+        }
+
+        private boolean needs(StepChain chain, Step move, ClusterSnapshot snapshot) {
+            return chain.currentStep().isBlockedBy(move.after(), snapshot)
+                    || chain.chain().steps().stream()
+                            .filter(step -> !session.progress.isDone(step.id()))
+                            .limit(1)
+                            .anyMatch(step -> needsMetaLeaderOf(step, move, snapshot));
+        }
+
+        /**
+         * A step may accept more meta leaders than the move chose from. It also needs one of them after its call: to
+         * repeat a lost request, or to admit the server that it has started under a removed name.
+         */
+        private static boolean needsMetaLeaderOf(Step step, Step move, ClusterSnapshot snapshot) {
+            return move.action().stream() == null
+                    && step.before().stream()
+                            .anyMatch(condition -> condition
+                                            .acceptedMetaLeaders()
+                                            .containsAll(move.action().preferredLeaders())
+                                    && !condition.holds(snapshot));
         }
 
         @Override

@@ -57,6 +57,11 @@ public sealed interface Condition permits ServerCondition, MetaCondition, Stream
         return List.of();
     }
 
+    /** Returns the servers of which one must be the meta leader; empty if any may be. */
+    default List<ServerName> acceptedMetaLeaders() {
+        return List.of();
+    }
+
     /** Returns whether the condition holds only while the meta group has no leader. */
     default boolean forbidsLeader() {
         return false;

@@ -285,6 +285,11 @@ public sealed interface MetaCondition extends Condition {
         }
 
         @Override
+        public List<ServerName> acceptedMetaLeaders() {
+            return servers;
+        }
+
+        @Override
         public String describe() {
             return "the meta leader is " + (servers.size() == 1 ? "" : "one of ") + Messages.quoteAll(servers);
         }

@@ -10,6 +10,7 @@ import io.stretchc.recovery.simulate.Node;
 import io.stretchc.recovery.simulate.Outcome;
 import io.stretchc.recovery.simulate.StreamGroup;
 import io.stretchc.recovery.simulate.StreamGroup.Replica;
+import io.stretchc.recovery.simulate.ViolationCause;
 import io.stretchc.recovery.simulate.World;
 import io.stretchc.recovery.simulate.WorldChanges;
 import io.stretchc.recovery.steps.Action;
@@ -65,7 +66,10 @@ final class SimulatedServers {
     private final SortedSet<ServerName> interrupted = new TreeSet<>();
 
     private final Set<ServerName> emptied = new HashSet<>();
-    private final Map<ServerName, Integer> startCounts = new TreeMap<>();
+    /** The servers that were started under a removed name, and that the meta leader has not admitted yet. */
+    private final Map<ServerName, StartServer> awaitingAdmission = new TreeMap<>();
+
+    private int startCount;
     private int configLoadCount;
     private long rescueNanos;
     private World world;
@@ -159,7 +163,8 @@ final class SimulatedServers {
 
     /** Returns whether the server is down by accident, and the meta group has not removed it since. */
     boolean canStartAgain(ServerName server) {
-        return interrupted.contains(server) && !world.removed().contains(server);
+        return interrupted.contains(server)
+                && (!world.removed().contains(server) || awaitingAdmission.containsKey(server));
     }
 
     /** Stops a server in order to start it again. */
@@ -177,6 +182,11 @@ final class SimulatedServers {
     Outcome start(StartServer action) {
         boolean wasDown = !runs(action.server());
         Outcome outcome = apply(action);
+        if (outcome.cause().equals(Optional.of(ViolationCause.NAME_NOT_ADMITTED))) {
+            outcome = new Outcome.Done(WorldChanges.startedWithoutAdmission(world, action));
+            set(outcome.world());
+            awaitingAdmission.put(action.server(), action);
+        }
         if (wasDown && outcome.isSuccess()) {
             afterStart(action.server());
             if (action.blank()) {
@@ -189,6 +199,19 @@ final class SimulatedServers {
         return outcome;
     }
 
+    /** Returns whether the meta leader admits the running server now. */
+    private boolean tryAdmission(StartServer start) {
+        Node node = node(start.server());
+        if (node.state() != Node.State.UP) {
+            return false;
+        }
+        Outcome outcome = ActionEffects.apply(start, WorldChanges.crashed(world, node));
+        if (outcome.isSuccess()) {
+            set(WorldChanges.with(outcome.world(), node));
+        }
+        return outcome.isSuccess();
+    }
+
     Outcome stop(StopServer action) {
         if (world.nodes().containsKey(action.server()) && node(action.server()).role() == action.role()) {
             interrupted.remove(action.server());
@@ -198,8 +221,7 @@ final class SimulatedServers {
 
     private void afterStart(ServerName server) {
         interrupted.remove(server);
-        int process = startCounts.merge(server, 1, Integer::sum) + 1;
-        loadConfiguration(server, "N" + server + "-" + process);
+        loadConfiguration(server, "N" + server + "-process" + ++startCount);
     }
 
     void writeTags(ServerName server, List<String> tags) {
@@ -319,6 +341,7 @@ final class SimulatedServers {
         if (!world.meta().loweredQuorums().isEmpty() && timeline.nanos() - rescueNanos >= RESCUE_DURATION.toNanos()) {
             apply(new AwaitNaturalQuorum());
         }
+        awaitingAdmission.values().removeIf(this::tryAdmission);
         consumers.follow(world);
         if (world.equals(settledWorld)) {
             return;

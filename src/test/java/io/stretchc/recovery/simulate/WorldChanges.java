@@ -4,7 +4,9 @@ import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.recovery.simulate.StreamGroup.Replica;
+import io.stretchc.recovery.steps.StartServer;
 import io.stretchc.recovery.steps.StreamId;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -84,6 +86,15 @@ public final class WorldChanges {
                 .afterElection();
         boolean joins = started.meta().leader() != null && !started.removed().contains(name);
         return joins ? started.with(started.meta().withPeer(name).withLogOn(name)) : started;
+    }
+
+    /** Starts a server whose name the meta group remembers as removed. It runs, but is no member. */
+    public static World startedWithoutAdmission(World world, StartServer start) {
+        World withoutLeader = withMetaLeader(world.withReadmitted(start.server()), null);
+        return withMetaLeader(
+                        ActionEffects.apply(start, withoutLeader).world(),
+                        world.meta().leader())
+                .withRemovalsRemembered(List.of(start.server()));
     }
 
     /** Returns a peer as a snapshot shows it. A world names a peer whose server name is unknown after its id. */
