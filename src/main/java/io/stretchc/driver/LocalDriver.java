@@ -16,7 +16,7 @@ public interface LocalDriver extends ServerRuntime {
         Outcome apply(LocalServer server) throws LocalServerException, IOException;
     }
 
-    /** The directory for copies of stores. */
+    /** The directory for this run's copies of stores. It has the name of the run. */
     Path copiesDirectory();
 
     /**
@@ -47,9 +47,30 @@ public interface LocalDriver extends ServerRuntime {
 
     @Override
     default Outcome copy(ServerName server) {
+        return copy(server, CopyProgress.IGNORED);
+    }
+
+    @Override
+    default Outcome copy(ServerName server, CopyProgress progress) {
         return withRunningServer(
                 server,
                 " Back up its store on its host, then pass `--copies-made`.",
-                s -> StoreCopy.copyAndReport(server, s.store(), copiesDirectory()));
+                process -> backupsOf(process)
+                        .takeAll(String.valueOf(copiesDirectory().getFileName()), progress));
+    }
+
+    @Override
+    default Outcome completeCopies(ServerName server, CopyProgress progress) {
+        return withRunningServer(
+                server,
+                " Its store backup is still in its store directory.",
+                process -> backupsOf(process).complete(progress));
+    }
+
+    private StoreBackups backupsOf(LocalServer server) {
+        return new StoreBackups(
+                server.name(),
+                new LocalStoreFiles(
+                        server.name(), server.store(), copiesDirectory().resolveSibling("")));
     }
 }

@@ -1,5 +1,6 @@
 package io.stretchc.driver;
 
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.run.Driver;
 import io.stretchc.recovery.steps.Step;
 import java.util.List;
@@ -16,6 +17,14 @@ public interface ServerRuntime extends Driver {
     /** Checks the hosts that these steps will touch, and leaves them as they were. */
     default List<HostProblem> preflight(List<Step> steps) {
         return List.of();
+    }
+
+    /**
+     * Makes the copies of a server's store independent of that store, which {@link #copy} puts off so that clients do
+     * not wait for it. The text of the outcome is empty if nothing is left to do.
+     */
+    default Outcome completeCopies(ServerName server, CopyProgress progress) {
+        return new Outcome.Acted("");
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.process.ProcessRunner;
+import io.stretchc.recovery.run.Driver.CopyProgress;
 import io.stretchc.recovery.run.Driver.Outcome;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ClusterAction.CopyStores;
@@ -50,7 +51,7 @@ abstract class ServerRuntimeContract {
     private static final StartServer START_EMPTY = new StartServer(SERVER, Role.SERVER, SITE, /* blank= */ true);
     private static final StopServer STOP = new StopServer(SERVER, Role.SERVER);
     private static final boolean REACHABLE = true;
-    private static final String MESSAGE_FILE = "jetstream/APP/streams/ORDERS/1.blk";
+    private static final String MESSAGE_FILE = "jetstream/APP/streams/ORDERS/msgs/1.blk";
     private static final String TOPOLOGY = """
             format: 1
             cluster: { name: STRETCH, server_version: %s }
@@ -160,8 +161,9 @@ abstract class ServerRuntimeContract {
         if (perform(START, () -> runtime.start(START))) {
             awaitSetting("server_name", SERVER.text());
             String process = readSetting("server_id");
-            runOnHost("mkdir -p $(dirname %1$s) && echo message >%1$s && chown -R --reference=%2$s %2$s"
-                    .formatted(store() + "/" + MESSAGE_FILE, store()));
+            runOnHost("""
+                    blocks=$(dirname %1$s) && mkdir -p "$blocks" && echo message >%1$s && echo last >"$blocks/2.blk" &&
+                    chown -R --reference=%2$s %2$s""".formatted(store() + "/" + MESSAGE_FILE, store()));
 
             assertThat(runtime.start(START)).isInstanceOf(Outcome.Acted.class);
             assertThat(runtime.start(START_EMPTY)).isInstanceOf(Outcome.Acted.class);
@@ -187,6 +189,10 @@ abstract class ServerRuntimeContract {
 
     private void checkCopy() {
         if (perform(new CopyStores(List.of(SERVER)), () -> runtime.copy(SERVER))) {
+            assertThat(runtime.completeCopies(SERVER, CopyProgress.IGNORED)).isInstanceOf(Outcome.Acted.class);
+            assertThat(runOnHost("find " + store() + " -name '*.blk' -links +1"))
+                    .as("blocks that the store shares with its backup")
+                    .isEmpty();
             assertThat(runOnHost("find " + copiesDirectory() + " -path '*/" + MESSAGE_FILE + "'")
                             .lines())
                     .anyMatch(path -> !path.equals(store() + "/" + MESSAGE_FILE));

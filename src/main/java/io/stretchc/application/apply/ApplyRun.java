@@ -175,6 +175,7 @@ public final class ApplyRun {
                         && !plan.scenario().partial()) {
                     changedLab.get().completeChange(console, topology, source.file());
                 }
+                new StoreBackupCompletion(console, options, plan, driver).run();
                 report.printNextCommand(source.file());
             }
             return code;

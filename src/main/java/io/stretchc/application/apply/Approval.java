@@ -24,6 +24,10 @@ import java.util.TreeMap;
 record Approval(Console console, ApplyOptions options, Plan plan, String planId, Progress progress, String user) {
     private static final int MIN_ID_DIGITS = 12;
 
+    private static final String FAST_COPY_ADVICE =
+            "Writes wait for the backup, so prefer a snapshot of the file system,"
+                    + " or hard links as described under \"Store backups\" in disaster-recovery.md.";
+
     private static final String APPROVED_BY_ID = "id";
     private static final String APPROVED_BY_YES = "yes";
     private static final String APPROVED_AT_TERMINAL = "terminal";
@@ -138,15 +142,21 @@ record Approval(Console console, ApplyOptions options, Plan plan, String planId,
         if (serversToCopy.isEmpty() || driver.copies()) {
             return Consent.Copies.MADE;
         }
-        requireAnswer("copied", "Answer", Messages.format("""
+        requireAnswer(
+                "copied",
+                "Answer",
+                Messages.format("""
                     The plan needs a store backup of %s. Copy the store directory of [that server|each of them]
-                    while it runs, then type `copied`.""", serversToCopy), Messages.format("""
+                    while it runs, then type `copied`. %s""", serversToCopy, FAST_COPY_ADVICE),
+                Messages.format("""
                     the plan needs a store backup of %s
 
                     stretchc cannot copy stores here: the topology has no `lifecycle.copy` command.
 
                     Copy the store directories manually, then pass `--copies-made`. To continue without a store
-                    backup, pass `--no-copy-stores`.""", serversToCopy));
+                    backup, pass `--no-copy-stores`.
+
+                    %s""", serversToCopy, FAST_COPY_ADVICE));
         return Consent.Copies.MADE_BY_OPERATOR;
     }
 

@@ -7,6 +7,8 @@ import io.stretchc.driver.HostException;
 import io.stretchc.driver.HostProblem;
 import io.stretchc.driver.ServerFile;
 import io.stretchc.driver.ServerRuntime;
+import io.stretchc.driver.ShellStoreFiles;
+import io.stretchc.driver.StoreBackups;
 import io.stretchc.driver.kubernetes.ServersSecret.Entry;
 import io.stretchc.driver.kubernetes.ServersSecret.Status;
 import io.stretchc.language.topology.ServerName;
@@ -26,6 +28,7 @@ import io.stretchc.recovery.steps.UpgradeServer;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -303,22 +306,33 @@ final class KubernetesDriver implements ServerRuntime {
         return outcome instanceof Outcome.Acted;
     }
 
-    /** The copy stays on the volume: it is quick, and outlasts a Job that runs this command. */
     @Override
     public Outcome copy(ServerName name) {
-        return attempt(() -> ServerPod.runningAs(name, hosts), (server, objects) -> {
-            String store = server.compiled().model().storeDir();
-            String target = store + "/copy." + runName;
-            List<String> atRisk = plan.streamDirectoriesAtRisk(name);
-            try {
-                return Messages.format(
-                        "Backed up %s of %s [stream|streams] at risk to `%s` in pod `%s`.",
-                        server.shell().copy(store, atRisk, target), atRisk.size(), target, server.pod());
-            } catch (HostException e) {
-                throw new HostException("Cannot back up the store of " + server.describe() + ". " + e.getMessage()
-                        + " To continue without a copy, pass `--no-copy-stores`.");
-            }
-        });
+        return copy(name, CopyProgress.IGNORED);
+    }
+
+    /** The copy stays on the volume: it is quick, and outlasts a Job that runs this command. */
+    @Override
+    public Outcome copy(ServerName name, CopyProgress progress) {
+        return withBackups(name, backups -> backups.take(plan.streamDirectoriesAtRisk(name), runName, progress));
+    }
+
+    @Override
+    public Outcome completeCopies(ServerName name, CopyProgress progress) {
+        return withBackups(name, backups -> backups.complete(progress));
+    }
+
+    private Outcome withBackups(ServerName name, Function<StoreBackups, Outcome> operation) {
+        try {
+            ServerPod server = ServerPod.runningAs(name, hosts);
+            var store = new ShellStoreFiles(
+                    server.shell()::attempt,
+                    server.pod(),
+                    server.compiled().model().storeDir());
+            return operation.apply(new StoreBackups(name, store));
+        } catch (HostException e) {
+            return new Outcome.Failed(e.getMessage());
+        }
     }
 
     private static String requireFile(ServerPod server, KubernetesSite.Objects objects) throws HostException {

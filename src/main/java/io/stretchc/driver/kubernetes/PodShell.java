@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /** Runs shell scripts in the container of a pod. They need only BusyBox, and are sent as input because of secrets. */
 record PodShell(Kubectl kubectl, String pod) {
@@ -22,13 +21,6 @@ record PodShell(Kubectl kubectl, String pod) {
 
     /** A server opens its client port after it has recovered its store. */
     private static final Duration START_TIMEOUT = Duration.ofMinutes(10);
-
-    private static final Duration COPY_TIMEOUT = Duration.ofHours(2);
-
-    /** A copy must not fill the volume: nats-server disables JetStream when it is full. */
-    private static final long RESERVE_KIB = 256 * 1024;
-
-    private static final int NO_SPACE = 9;
 
     /** Fails if the store cannot be read, which does not show that it is empty. */
     boolean hasData(String store) throws HostException {
@@ -116,43 +108,6 @@ record PodShell(Kubectl kubectl, String pod) {
         return attempt(script.toString(), TIMEOUT);
     }
 
-    /** Copies directories of a store within its volume, and returns how many of them exist. */
-    long copy(String store, List<String> directories, String target) throws HostException {
-        ProcessResult result = attempt(
-                """
-                cd %s
-                target=%s size=0
-                set --
-                for directory in %s; do
-                  [ -d "$directory" ] || continue
-                  set -- "$@" "$directory"
-                  size=$((size + $(du -sk "$directory" | cut -f 1)))
-                done
-                [ $((size + %s)) -le "$(df -Pk . | awk 'NR == 2 { print $4 }')" ] || [ $# = 0 ] || exit %s
-                for directory; do
-                  rm -rf "${target:?}/$directory"
-                  mkdir -p "$target/${directory%%/*}"
-                  cp -a "$directory" "$target/$directory"
-                  echo copied
-                done
-                sync""".formatted(
-                                ShellWord.quote(store),
-                                ShellWord.quote(target),
-                                directories.stream().map(ShellWord::quote).collect(Collectors.joining(" ")),
-                                RESERVE_KIB,
-                                NO_SPACE),
-                COPY_TIMEOUT);
-        if (result.exitCode() == NO_SPACE) {
-            throw new HostException(Messages.format(
-                    "The volume of pod `%s` has no room for the copy and a reserve of %s MiB.",
-                    pod, RESERVE_KIB / 1024));
-        }
-        if (!result.isSuccess()) {
-            throw failure(result);
-        }
-        return result.out().lines().count();
-    }
-
     @CanIgnoreReturnValue
     private String run(String script, Duration timeout) throws HostException {
         ProcessResult result = attempt(script, timeout);
@@ -172,7 +127,7 @@ record PodShell(Kubectl kubectl, String pod) {
                 .orElseGet(() -> kubectl.failure("exec", result));
     }
 
-    private ProcessResult attempt(String script, Duration timeout) {
+    ProcessResult attempt(String script, Duration timeout) {
         return kubectl.attempt(execArguments(), withoutInput(script), timeout);
     }
 

@@ -11,6 +11,8 @@ import io.stretchc.driver.HostException;
 import io.stretchc.driver.HostProblem;
 import io.stretchc.driver.ServerFile;
 import io.stretchc.driver.ServerRuntime;
+import io.stretchc.driver.ShellStoreFiles;
+import io.stretchc.driver.StoreBackups;
 import io.stretchc.driver.ssh.HostScript.Exit;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.process.ProcessResult;
@@ -32,6 +34,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -45,7 +48,7 @@ public final class SshDriver implements ServerRuntime {
     private final Plan plan;
     private final String planId;
     private final ServerLocator locator;
-    private final StreamCopies copies;
+    private final String runName;
 
     private interface Operation {
         String run() throws HostException;
@@ -61,7 +64,7 @@ public final class SshDriver implements ServerRuntime {
         this.plan = plan;
         this.planId = planId;
         this.locator = new ServerLocator(hosts, plan);
-        this.copies = new StreamCopies(hosts, plan, runName);
+        this.runName = runName;
     }
 
     @Override
@@ -292,7 +295,31 @@ public final class SshDriver implements ServerRuntime {
 
     @Override
     public Outcome copy(ServerName server) {
-        return attempt(() -> copies.copy(locator.locateRunning(server)));
+        return copy(server, CopyProgress.IGNORED);
+    }
+
+    @Override
+    public Outcome copy(ServerName server, CopyProgress progress) {
+        return withBackups(server, backups -> backups.take(plan.streamDirectoriesAtRisk(server), runName, progress));
+    }
+
+    @Override
+    public Outcome completeCopies(ServerName server, CopyProgress progress) {
+        return withBackups(server, backups -> backups.complete(progress));
+    }
+
+    private Outcome withBackups(ServerName server, Function<StoreBackups, Outcome> operation) {
+        try {
+            ServerLocation location = locator.locateRunning(server);
+            String host = location.host();
+            var store = new ShellStoreFiles(
+                    (script, timeout) -> hosts.runShell(host, script, timeout),
+                    host,
+                    hosts.report(host).store(location).path());
+            return operation.apply(new StoreBackups(server, store));
+        } catch (HostException e) {
+            return new Outcome.Failed(e.getMessage());
+        }
     }
 
     private HostReport inspectManaged(ServerLocation location) throws HostException {

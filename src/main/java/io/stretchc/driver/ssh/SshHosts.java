@@ -19,7 +19,9 @@ import io.stretchc.language.topology.Topology;
 import io.stretchc.platform.process.ProcessResult;
 import io.stretchc.platform.system.Threads;
 import io.stretchc.recovery.plan.Plan;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -180,6 +182,12 @@ public final class SshHosts implements Hosts {
 
     ProcessResult run(String host, HostScript script, Duration timeout) throws HostException {
         return transport.run(host, script, timeout);
+    }
+
+    /** Runs a script that brings its own functions. */
+    ProcessResult runShell(String host, String script, Duration timeout) throws HostException {
+        return transport.run(
+                host, List.of("sh", "-s"), new ByteArrayInputStream(script.getBytes(StandardCharsets.UTF_8)), timeout);
     }
 
     /** Runs a task for each host in parallel, and returns the results in the order of the hosts. */

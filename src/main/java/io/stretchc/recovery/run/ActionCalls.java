@@ -86,7 +86,8 @@ record ActionCalls(
         Map<StreamId, List<ServerName>> preferredLeaders,
         Set<StreamId> streamsBlockedByMove,
         ClusterSnapshot snapshot,
-        Cluster.Sending sending)
+        Cluster.Sending sending,
+        CopyReporter copyReporter)
         implements Action.Visitor<Optional<Call>> {
     private static final String SERVER_REMOVE_SUBJECT = "$JS.API.SERVER.REMOVE";
     private static final Duration CANCEL_MOVE_TIMEOUT = Duration.ofSeconds(15);
@@ -156,7 +157,7 @@ record ActionCalls(
 
     @Override
     public Optional<Call> copyStores(CopyStores action) {
-        return Optional.of(driverCalls().copyStores(action.serversToCopy()));
+        return Optional.of(driverCalls().copyStores(action.serversToCopy(), copyReporter));
     }
 
     @Override

@@ -163,7 +163,8 @@ final class ApplySession {
                 preferredLeaders,
                 streamsBlockedByMove,
                 snapshot,
-                sending);
+                sending,
+                new CopyReporter(setup.clock(), setup.listener()));
     }
 
     Set<ServerName> permanentlyLostServers() {

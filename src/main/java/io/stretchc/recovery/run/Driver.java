@@ -105,6 +105,11 @@ public interface Driver {
     /** Copies the store of a running server. */
     Outcome copy(ServerName server);
 
+    /** Copies the store of a running server, and reports the progress if the driver can measure it. */
+    default Outcome copy(ServerName server, CopyProgress progress) {
+        return copy(server);
+    }
+
     /** Returns whether {@link #copy} works without the operator. */
     boolean copies();
 
@@ -114,6 +119,13 @@ public interface Driver {
      */
     default Optional<Outcome> foreseen(Action action) {
         return Optional.empty();
+    }
+
+    /** Receives the progress of a copy, on the thread that copies. */
+    interface CopyProgress {
+        CopyProgress IGNORED = (copiedBytes, totalBytes) -> {};
+
+        void update(long copiedBytes, long totalBytes);
     }
 
     /** The result of a driver operation, with a text for the operator. */

@@ -35,11 +35,11 @@ record DriverCalls(Driver driver, Cluster cluster, ServerVersion version, Cluste
     /** A run never repeats a driver call that succeeded: it would restart the server, or ask the operator, again. */
     private static final Duration NO_RETRY = Duration.ofDays(1);
 
-    Call copyStores(List<ServerName> servers) {
+    Call copyStores(List<ServerName> servers, CopyReporter reporter) {
         return new Call("copy the stores of " + Messages.quoteAll(servers), NO_RETRY, () -> {
             var results = new ArrayList<String>();
             for (ServerName server : servers) {
-                Reply reply = toReply(invoke("copy", server, () -> driver.copy(server)));
+                Reply reply = toReply(invoke("copy", server, () -> driver.copy(server, reporter.begin(server))));
                 if (!reply.mayHaveSucceeded()) {
                     return reply;
                 }

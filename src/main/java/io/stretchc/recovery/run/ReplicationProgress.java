@@ -2,6 +2,7 @@ package io.stretchc.recovery.run;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.platform.text.ByteCounts;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.HashMap;
 import java.util.Map;
@@ -64,8 +65,8 @@ final class ReplicationProgress {
                 (peakRemainingBytes - remainingBytes) / Math.max(1e-9, (lastObservationNanos - peakNanos) / 1e9);
         return remainingBytes < 1_000_000 || bytesPerSecond < 1
                 ? Optional.empty()
-                : Optional.of(remainingBytes / 1_000_000 + " MB to replicate at "
-                        + Math.round(bytesPerSecond / 100_000) / 10.0 + " MB/s, about "
-                        + Math.round(remainingBytes / bytesPerSecond) + " s left");
+                : Optional.of("replicated "
+                        + ByteCounts.describeTransfer(
+                                peakRemainingBytes - remainingBytes, peakRemainingBytes, bytesPerSecond));
     }
 }

@@ -144,36 +144,3 @@ fence_server() {
 record_loss() {
     write_file "$root/lost/$1" 644 0 "$(printf %s "$2" | base64)"
 }
-
-# Reports which of the given directories a store has, and their sizes: measure_streams STORE DIRECTORY...
-measure_streams() {
-    store=$1
-    shift
-    echo '[streams]'
-    has_data "$store" || return 0
-    echo "free $(free_space "$store")"
-    for stream in "$@"; do
-        [ ! -d "$store/$stream" ] || echo "size $stream $(du -skL "$store/$stream" 2>/dev/null | cut -f 1)"
-    done
-}
-
-# copy_streams STORE TARGET REFLINK DIRECTORY... A copy fails if the server deletes a file meanwhile, so it is repeated.
-copy_streams() {
-    store=$1
-    target=$2
-    reflink=$3
-    shift 3
-    cd "$store"
-    trap 'rm -rf "$target.part"' EXIT
-    for attempt in 1 2 3; do
-        rm -rf "$target.part"
-        install -d -m 700 "$target.part"
-        if errors=$(cp -RLp --parents --reflink="$reflink" "$@" "$target.part" 2>&1); then
-            sync -f "$target.part"
-            mv -T "$target.part" "$target"
-            return 0
-        fi
-    done
-    echo "Failed $attempt times: $errors"
-    return 1
-}

@@ -80,7 +80,8 @@ class ActionCallsTest {
                 Map.of(),
                 Set.of(),
                 world.snapshot(),
-                () -> {});
+                () -> {},
+                new CopyReporter(unused(Clock.class), line -> {}));
     }
 
     /** Returns a collaborator that fails on any use: this test creates calls, and does not make them. */
