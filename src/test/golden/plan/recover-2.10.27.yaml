@@ -1,6 +1,6 @@
 # A plan of stretchc. Its id covers every line below: do not edit it, plan again.
-format: 2
-id: "sha256:53333efacb7e9d26ebe159e7fd636c1c83fe2b5fb5f046320912ca90178ea6b5"
+format: 3
+id: "sha256:06b65925ba0cf63496aee790eab116cffa5e1d2ce43b4e2e2c031f16fca533ff"
 scenario:
   kind: recover
   site: us
@@ -471,3 +471,9 @@ steps:
         - "nats server report jetstream --sort=name --context=admin"
       expect: "there is one meta leader, and every peer is online"
     reason: "Runs the checks of `stretchc verify`, except those that need the lost servers."
+limits:
+  max_successors: 10
+  allowances:
+    - move_undeclared_streams
+    - abandon_unlisted_replicas
+    - interrupt_new_consumers

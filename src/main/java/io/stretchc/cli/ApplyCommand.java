@@ -31,8 +31,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Apply a plan to a live cluster, or resume an interrupted apply.",
             "Checks the preconditions and the result of each step, and skips steps that would change"
-                    + " nothing. Refuses a stale plan. Progress is recorded in a journal; after an interruption,"
-                    + " run the same command again to resume."
+                    + " nothing. If the cluster changes, plans the rest again within the limits of the approval."
+                    + " Progress is recorded in a journal; after an interruption, run the same command again to resume."
         },
         footerHeading = AbstractCommand.EXAMPLES,
         footer = {
@@ -54,6 +54,11 @@ final class ApplyCommand extends AbstractCommand {
             names = "--dry-run",
             description = "Show what each step would do, without changing the cluster or writing files.")
     private boolean dryRun;
+
+    @Option(
+            names = "--exact",
+            description = "Run only the listed steps. Refuse the plan if the cluster has changed since it was created.")
+    private boolean exact;
 
     @Option(
             names = "--approve",
@@ -231,6 +236,7 @@ final class ApplyCommand extends AbstractCommand {
                 backupsDirectory,
                 backupTarget,
                 dryRun,
+                exact,
                 noLock,
                 pauseAfter,
                 journalFile,

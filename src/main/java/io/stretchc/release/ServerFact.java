@@ -83,6 +83,8 @@ public enum ServerFact {
     GROUP_CHANGES_DESIRED,
     /** A server that leads a stream leaves a change to the servers that apply it step by step. */
     DESIRED_GROUPS_RESPECTED,
+    /** A consumer that is created during the move of its stream can keep that move from ending. */
+    NEW_CONSUMERS_BLOCK_MOVES,
 
     // Requests to servers
     /** A request for a leader to step down can name its successor. */

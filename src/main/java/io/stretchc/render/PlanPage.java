@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.platform.json.JsonResult;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.StepState;
+import io.stretchc.recovery.plan.ApprovalLimits;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.Repair;
@@ -35,6 +36,7 @@ record PlanPage<S>(PlanView view, UnaryOperator<String> formatName, Function<Str
             @JsonProperty("consumers") LossTable<S> consumers,
             @JsonProperty("owner_tasks") List<OwnerVariables<S>> ownerTasks,
             @JsonProperty("warnings") List<S> warnings,
+            @JsonProperty("limits") List<S> limits,
             @JsonProperty("step_summary") String stepSummary,
             @JsonProperty("duration") String duration,
             @JsonProperty("reason") S reason,
@@ -99,6 +101,7 @@ record PlanPage<S>(PlanView view, UnaryOperator<String> formatName, Function<Str
 
     Variables<S> buildVariables() {
         Plan plan = view.plan();
+        ApprovalLimits limits = plan.limits();
         var stepNotes = new ArrayList<String>();
         Repair.describePossibleRepairs(plan.steps()).ifPresent(stepNotes::add);
         stepNotes.add(PlanDescriptions.CONTEXTS_NOTE);
@@ -114,6 +117,7 @@ record PlanPage<S>(PlanView view, UnaryOperator<String> formatName, Function<Str
                         .map(this::buildOwnerTasks)
                         .toList(),
                 formatAll(plan.warnings()),
+                formatAll(limits == null || plan.isEmpty() ? List.of() : limits.describe()),
                 formatName.apply(PlanSummary.describeSteps(plan)),
                 PlanTimeEstimate.describe(plan),
                 formatSentence.apply(plan.strategy().reason()),

@@ -6,6 +6,7 @@ import static io.stretchc.render.ShellText.quoteMessage;
 
 import io.stretchc.platform.template.PackagedText;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.ApprovalLimits;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.NameLists;
@@ -41,6 +42,12 @@ public final class ShellPlan {
         var text = new StringBuilder("#!/bin/sh\n");
         text.append("# " + Messages.escapeControls(plan.title()) + "\n# plan " + Messages.escapeControls(id) + "\n");
         plan.warnings().forEach(warning -> text.append("# Warning: " + Messages.escapeControls(warning) + "\n"));
+        ApprovalLimits limits = plan.limits();
+        if (limits != null) {
+            text.append(
+                    "# This script runs only the listed steps. For `stretchc apply`, the approval has these limits:\n");
+            limits.describe().forEach(rule -> text.append("#   " + rule + "\n"));
+        }
         for (OwnerTasks.Group tasks : OwnerTasks.groupAll(plan, Integer.MAX_VALUE)) {
             text.append("# " + OwnerTasks.HEADING + ": " + Messages.escapeControls(tasks.summary()) + "\n");
             tasks.commands().forEach(command -> text.append("#   " + command + "\n"));

@@ -2,6 +2,7 @@ package io.stretchc.render;
 
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.StepState;
+import io.stretchc.recovery.plan.ApprovalLimits;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.Repair;
 import io.stretchc.recovery.steps.Step;
@@ -111,8 +112,15 @@ public record TextPlan(Screen screen, TextLines text) {
 
     private void addSteps(PlanView view, StepDetail detail) {
         Plan plan = view.plan();
+        ApprovalLimits limits = plan.limits();
+        List<String> rules = limits == null ? List.of() : limits.describe();
+        // A single rule needs no section, so that a small change fits on one screen.
+        if (rules.size() > 1) {
+            text.add("\nLimits of the approval\n");
+            rules.forEach(rule -> addParagraph("  - ", "    ", rule));
+        }
         text.add("\nSteps\n");
-        addParagraph(PlanSummary.describeSteps(plan));
+        addParagraph(PlanSummary.describeSteps(plan) + (rules.size() == 1 ? " " + rules.get(0) : ""));
         // For a change of the topology, the strategy mostly repeats the list of changes.
         if (detail != StepDetail.COUNT || !plan.scenario().changesTopology()) {
             addParagraph(plan.strategy().reason());

@@ -58,8 +58,8 @@ final class ApplyBackups {
     }
 
     /** Verifies the backups that are still to be restored, and refuses one that is not the one in the plan. */
-    void verifyPending(Progress progress) throws ApplyFailure {
-        for (Step step : plan.steps()) {
+    void verifyPending(Plan current, Progress progress) throws ApplyFailure {
+        for (Step step : current.steps()) {
             StreamId stream = step.action().stream();
             Backup backup = step.action().backup();
             if (stream != null && backup != null && !progress.isDone(step.id())) {

@@ -12,6 +12,7 @@ import io.stretchc.cluster.observe.Observer;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.ServerPingMonitor;
 import io.stretchc.cluster.observe.Timeouts;
+import io.stretchc.cluster.observe.UnsettledGroups;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.resolve.ResolvedTopology;
@@ -34,6 +35,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -89,7 +91,26 @@ final class ApplyCluster implements Cluster, AutoCloseable {
 
     /** Takes a snapshot that also has the limits of accounts, on which the plan depends. */
     ClusterSnapshot lookWithAccounts() throws QueryFault {
-        return topology.backbone().access().operator() == null ? look() : look(Observer::withAccounts);
+        UnsettledGroups.Observation observation =
+                topology.backbone().access().operator() == null ? this::look : () -> look(Observer::withAccounts);
+        return scenario.isPlannedFromHosts()
+                ? observation.take()
+                : UnsettledGroups.observeAndConfirm(this::pause, observation);
+    }
+
+    /** Takes a snapshot as {@code plan} does, with the streams and consumers that only the meta leader knows. */
+    ClusterSnapshot lookWithListings() throws QueryFault {
+        Observer observer = new Observer(
+                        systemConnection(),
+                        connectAllAccounts(new ArrayList<>()),
+                        Timeouts.DEFAULT,
+                        console.clock()::now)
+                .withAccounts();
+        return UnsettledGroups.observeAndConfirm(this::pause, () -> observer.observe(LiveCluster.expected(topology)));
+    }
+
+    private void pause(Duration duration) throws QueryFault {
+        systemConnection().pause(duration);
     }
 
     private ClusterSnapshot look(UnaryOperator<Observer> scope) throws QueryFault {
@@ -124,10 +145,9 @@ final class ApplyCluster implements Cluster, AutoCloseable {
         }
     }
 
-    @Override
-    public Unheld unheld() throws QueryFault {
+    /** Connects to every account with credentials, and adds a sentence to {@code unlisted} for each that fails. */
+    private NavigableMap<String, ClusterQuery> connectAllAccounts(List<String> unlisted) throws QueryFault {
         var connections = new TreeMap<String, ClusterQuery>();
-        var unlisted = new ArrayList<String>();
         connectAccounts(credentials().accounts().keySet());
         for (String name : credentials().accounts().keySet()) {
             try {
@@ -136,6 +156,13 @@ final class ApplyCluster implements Cluster, AutoCloseable {
                 unlisted.add("account " + Messages.quote(name) + ": " + Messages.toOneLine(e.getMessage()));
             }
         }
+        return connections;
+    }
+
+    @Override
+    public Unheld unheld() throws QueryFault {
+        var unlisted = new ArrayList<String>();
+        NavigableMap<String, ClusterQuery> connections = connectAllAccounts(unlisted);
         ClusterSnapshot snapshot = new Observer(systemConnection(), connections, Timeouts.DEFAULT, console.clock()::now)
                 .withoutConfigurations()
                 .observe(LiveCluster.expected(topology));

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param backups the directory of the backups that the plan restores from
  * @param backupTo the directory into which every stream is backed up first
  * @param dryRun whether to only report what each step would do
+ * @param exact whether to apply only the listed steps, and never a successor plan
  * @param noLock whether to apply without the cluster lock
  * @param pauseAfter the step after which to pause
  * @param journal the journal file; by default beside the plan
@@ -46,6 +47,7 @@ public record ApplyOptions(
         @Nullable String backups,
         @Nullable String backupTo,
         boolean dryRun,
+        boolean exact,
         boolean noLock,
         @Nullable String pauseAfter,
         @Nullable String journal,

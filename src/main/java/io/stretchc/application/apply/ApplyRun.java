@@ -1,5 +1,6 @@
 package io.stretchc.application.apply;
 
+import io.stretchc.application.apply.StalePlanCheck.Decision;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.LiveAccounts;
@@ -30,9 +31,10 @@ import io.stretchc.recovery.run.Consent;
 import io.stretchc.recovery.run.Driver;
 import io.stretchc.recovery.run.Engine;
 import io.stretchc.recovery.run.ObservedProgress;
-import io.stretchc.recovery.run.PlannedEnd;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
+import io.stretchc.recovery.run.ReplanningEngine;
 import io.stretchc.recovery.run.StreamSettingConflicts;
+import io.stretchc.recovery.run.SuccessorJournal;
 import io.stretchc.recovery.steps.StepId;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,6 +46,7 @@ import java.util.SortedSet;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,8 +54,8 @@ import org.slf4j.LoggerFactory;
  * One run of {@code apply}, from its options to its exit code.
  *
  * <ol> <li>Open the journal, find the topology of the plan and choose the driver. <li>Check what needs no cluster: the
- * approval options and the backups. <li>Take the cluster lock, and refuse if the cluster is split, the plan is stale or a host is not ready.
- * <li>Obtain the operator's consent, and take a backup if one was requested. <li>Run the {@link Engine}, and report the
+ * approval options and the backups. <li>Take the cluster lock, and refuse if the cluster is split, the plan is stale beyond its limits or a host is not ready.
+ * <li>Obtain the operator's consent, and take a backup if one was requested. <li>Run the {@link ReplanningEngine}, and report the
  * result. </ol>
  */
 public final class ApplyRun {
@@ -65,13 +68,16 @@ public final class ApplyRun {
 
     private final Console console;
     private final ApplyOptions options;
-    private final Plan plan;
+    private final Plan approved;
     private final String planId;
     private final ApplyBackups backups;
     private final TopologyComparison comparison;
     private final String run = UUID.randomUUID().toString().substring(0, 8);
     private final String user;
-    private final ApplyReport report;
+
+    /** The plan that is in effect when the run begins: the approved one, or a successor from the journal. */
+    private Plan plan;
+
     private Duration approvalTime = Duration.ZERO;
     /** The entries of an earlier run whose journal is missing; they go into the new journal. */
     private List<Entry> reconstructed = List.of();
@@ -80,10 +86,11 @@ public final class ApplyRun {
         this.comparison = comparison;
         this.console = console;
         this.options = options;
-        this.plan = plan;
+        this.approved = options.exact() ? plan.withLimits(null) : plan;
+        this.plan = approved;
         this.planId = planId;
         this.backups = new ApplyBackups(plan, options.backups());
-        this.report = new ApplyReport(console, options, plan);
+
         String user = console.environment().getOrDefault("USER", "");
         this.user = user.isEmpty() ? System.getProperty("user.name", "?") : user;
     }
@@ -96,7 +103,8 @@ public final class ApplyRun {
                 return ExitCode.OK;
             }
             try (var journal = JournalFile.open(options, planId, console.err())) {
-                var source = new PlanTopology(console, options, plan, journal.progress);
+                plan = SuccessorJournal.findCurrentPlan(approved, journal.progress);
+                var source = new PlanTopology(console, options, approved, journal.progress);
                 LiveTopology topology = source.find();
                 try (var hosts = new ApplyHosts(console, plan, topology, source.file());
                         var cluster = new ApplyCluster(
@@ -105,7 +113,7 @@ public final class ApplyRun {
                 } catch (ApplyFailure e) {
                     return console.fail(
                             ExitCode.of(e),
-                            new ReplanCommand(options, plan, source.file(), journal.progress).appendTo(e));
+                            new ReplanCommand(options, approved, source.file(), journal.progress).appendTo(e));
                 }
             }
         } catch (ApplyFailure e) {
@@ -127,7 +135,7 @@ public final class ApplyRun {
         if (!options.dryRun()) {
             approval.checkOptions(driver);
         }
-        backups.verifyPending(progress);
+        backups.verifyPending(plan, progress);
 
         SortedSet<String> accounts = requiredAccounts(progress);
         cluster.connectAccounts(accounts);
@@ -138,15 +146,16 @@ public final class ApplyRun {
         hosts.checkStartIsSafe();
         ClusterSnapshot snapshot = lockAndObserve(topology, cluster);
         boolean resumesFromJournal = mayHaveChangedCluster(progress);
-        Optional<String> nothingToDo = checkPlanFitsCluster(source, topology, progress, snapshot);
-        if (nothingToDo.isPresent()) {
-            console.say("Nothing to do: " + nothingToDo.get());
+        var replanner = new LiveReplanner(console, approved, topology, cluster, backups);
+        Decision decision = checkPlanFitsCluster(source, replanner, progress, snapshot);
+        if (decision instanceof Decision.NothingToDo nothing) {
+            console.say("Nothing to do: " + nothing.reason());
             return ExitCode.OK;
         }
         hosts.runPreflight(driver, progress);
         checkCredentials(cluster, accounts, snapshot);
         if (options.dryRun()) {
-            report.printDryRun(snapshot, progress);
+            printDryRun(decision, snapshot, progress);
             return ExitCode.OK;
         }
 
@@ -168,15 +177,15 @@ public final class ApplyRun {
             if (changedLab.isPresent()) {
                 changedLab.get().beginChange(console, topology, source.file());
             }
-            ExitCode code = runEngine(topology, journal, cluster, driver, consent);
+            ExitCode code = runEngine(replanner, decision, journal, driver, consent);
             if (code == ExitCode.OK || code == ExitCode.DIFFERENT) {
                 if (changedLab.isPresent()
                         && plan.scenario().changesTopology()
                         && !plan.scenario().partial()) {
                     changedLab.get().completeChange(console, topology, source.file());
                 }
-                new StoreBackupCompletion(console, options, plan, driver).run();
-                report.printNextCommand(source.file());
+                new StoreBackupCompletion(console, options, approved, driver).run();
+                reportOn(plan).printNextCommand(source.file());
             }
             return code;
         } catch (LocalServerException e) {
@@ -197,8 +206,27 @@ public final class ApplyRun {
             return true;
         }
         console.say("This plan was applied at " + end + ", but these health checks failed. Checking them again.");
-        report.printViolations(finished.broken());
+        reportOn(plan).printViolations(finished.broken());
         return false;
+    }
+
+    private ApplyReport reportOn(Plan reported) {
+        return new ApplyReport(console, options, reported);
+    }
+
+    private void printDryRun(Decision decision, ClusterSnapshot snapshot, Progress progress) {
+        if (decision instanceof Decision.Replace replacement) {
+            console.say(
+                    "`apply` would use a successor plan within the approval, because " + replacement.reason() + ".");
+            reportOn(replacement.successor()).printDryRun(snapshot, new Progress());
+        } else {
+            reportOn(plan).printDryRun(snapshot, progress);
+        }
+    }
+
+    private @Nullable StepId pauseAfter() {
+        String step = options.pauseAfter();
+        return step == null ? null : new StepId(step);
     }
 
     private boolean takesLock() {
@@ -229,39 +257,37 @@ public final class ApplyRun {
     /**
      * Refuses a stale plan. If the cluster shows an earlier run whose journal is missing, adds that run to the
      * progress.
-     *
-     * @return the reason why nothing is left to do; empty if the plan is to be applied
      */
-    private Optional<String> checkPlanFitsCluster(
-            PlanTopology source, LiveTopology topology, Progress progress, ClusterSnapshot snapshot)
-            throws ApplyFailure {
+    private Decision checkPlanFitsCluster(
+            PlanTopology source, LiveReplanner replanner, Progress progress, ClusterSnapshot snapshot)
+            throws ApplyFailure, QueryFault {
+        LiveTopology topology = replanner.topology();
         if (plan.scenario().isPlannedFromHosts()) {
-            return Optional.empty(); // It was checked against the hosts, and each of its steps is safe to repeat.
+            return new Decision.Apply(); // It was checked against the hosts, and each of its steps is safe to repeat.
         }
         boolean resumesFromJournal = mayHaveChangedCluster(progress);
         var staleness = new StalePlanCheck(
                 comparison,
                 plan,
                 topology,
-                backups,
-                snapshot,
+                replanner.inputFor(snapshot),
                 new StalePlanRefusal(plan, snapshot, options.commandArguments(source.file())));
         StreamSettingConflicts.check(plan, progress, snapshot);
         if (!resumesFromJournal) {
-            reconstructed = reconstructProgress(topology, snapshot);
+            reconstructed = reconstructProgress(replanner, snapshot);
         }
         LOG.debug("Resumes from the journal: {}; reconstructed entries: {}", resumesFromJournal, reconstructed.size());
         staleness.checkConfigurations(progress, Progress.of(reconstructed));
         if (resumesFromJournal) {
-            return Optional.empty();
+            return new Decision.Apply();
         }
         if (reconstructed.isEmpty()) {
-            return staleness.checkNewRun();
+            return staleness.checkNewRun(progress, pauseAfter());
         }
         staleness.checkResumedRun();
         reconstructed.forEach(progress::add);
         console.say("This plan is partly applied, but its journal is missing. Resuming from the state of the cluster.");
-        return Optional.empty();
+        return new Decision.Apply();
     }
 
     private void takeRequestedBackup(LiveTopology topology, Progress progress, ClusterSnapshot snapshot)
@@ -278,17 +304,13 @@ public final class ApplyRun {
         }
     }
 
-    private List<Entry> reconstructProgress(LiveTopology topology, ClusterSnapshot snapshot) {
+    private List<Entry> reconstructProgress(LiveReplanner replanner, ClusterSnapshot snapshot) {
         return ObservedProgress.reconstruct(
                 plan,
-                topology.topology().backbone(),
+                replanner.topology().topology().backbone(),
                 snapshot,
-                endCheck(topology),
+                replanner.endCheckFor(plan),
                 console.clock().now());
-    }
-
-    private PlannedEnd endCheck(LiveTopology topology) {
-        return new PlannedEnd(topology.topology(), plan, new CompiledComparison(topology, console));
     }
 
     /** A lab lacks servers of the topology after a new generation of them was declared. */
@@ -315,36 +337,39 @@ public final class ApplyRun {
     /** Returns whether an earlier run may have changed the cluster, and not only its hosts. */
     private boolean mayHaveChangedCluster(Progress progress) {
         return progress.hasAnyRepair()
+                || (progress.successors() > 0 && progress.hasAnyCall())
                 || plan.steps().stream().anyMatch(s -> !s.action().changesOnlyHosts() && progress.wasCalled(s.id()));
     }
 
     private ExitCode runEngine(
-            LiveTopology topology, JournalFile journal, ApplyCluster cluster, Driver driver, Consent consent)
+            LiveReplanner replanner, Decision decision, JournalFile journal, Driver driver, Consent consent)
             throws ApplyFailure, RecorderFault {
         Progress progress = journal.progress;
         journalRunStart(journal, consent);
-        report.printStart(planId, progress, journal.name);
+        reportOn(plan).printStart(planId, progress, journal.name);
         // The update of a leaderless stream returns only after its election, so no call may have to wait for a thread.
         ExecutorService threads = Threads.growingPool("apply");
         var onExit = new ShutdownHook(() -> handleInterrupt(journal), ExitCode.STOPPED.number());
         try {
             var setup = new Engine.Setup(
-                    plan,
-                    topology.topology(),
-                    cluster,
+                    approved,
+                    replanner.topology().topology(),
+                    replanner.cluster(),
                     driver,
                     journal::write,
                     console.clock(),
                     console,
-                    endCheck(topology),
+                    replanner.endCheckFor(approved),
                     consent,
                     Objects.requireNonNullElse(options.moves(), DEFAULT_MOVES),
                     options.moveMegabytes() * BYTES_PER_MEGABYTE,
                     Objects.requireNonNullElse(options.moves(), DEFAULT_RECOVERING_GROUPS));
-            String pauseAfter = options.pauseAfter();
-            return reportEnd(
-                    new Engine(setup, progress, threads).run(pauseAfter == null ? null : new StepId(pauseAfter)),
-                    journal);
+            var engine = new ReplanningEngine(setup, progress, threads, replanner);
+            if (decision instanceof Decision.Replace replacement) {
+                engine.continueWith(replacement.successor(), replacement.reason());
+            }
+            Engine.End end = engine.run(pauseAfter());
+            return reportEnd(end, reportOn(engine.currentPlan()), journal);
         } catch (ApplyFailure e) {
             journal.closeWith(new Entry.Stopped(
                     console.clock().now(), null, e.getMessage(), ExitCode.of(e).number()));
@@ -403,7 +428,7 @@ public final class ApplyRun {
         console.err().flush();
     }
 
-    private ExitCode reportEnd(Engine.End end, JournalFile journal) throws RecorderFault {
+    private ExitCode reportEnd(Engine.End end, ApplyReport report, JournalFile journal) throws RecorderFault {
         if (end instanceof Engine.End.Paused paused) {
             journal.write(new Entry.Stopped(
                     console.clock().now(), paused.after(), "paused, as requested", ExitCode.STOPPED.number()));

@@ -75,7 +75,7 @@ public final class JournalFile implements AutoCloseable {
             if (reading instanceof JournalCodec.Reading.Good journal && belongsTo(journal, plan.id())) {
                 Progress progress = Progress.of(journal.entries());
                 var states = new TreeMap<StepId, StepState>();
-                plan.plan().steps().forEach(s -> states.put(s.id(), progress.state(s.id())));
+                plan.plan().steps().forEach(s -> states.put(s.id(), progress.stateInApprovedPlan(s.id())));
                 return states;
             }
             problem = reading instanceof JournalCodec.Reading.Bad bad
@@ -202,9 +202,16 @@ public final class JournalFile implements AutoCloseable {
             throw new RecorderFault("cannot write the journal " + Messages.quote(name) + ": "
                     + Messages.sanitizeSentence(String.valueOf(e.getMessage())));
         }
-        if (entry.step() == null && !(entry instanceof Entry.Finished)) {
-            progress.add(entry); // the engine adds what it writes itself
+        if (entry.step() == null && !isAddedByEngine(entry)) {
+            progress.add(entry);
         }
+    }
+
+    /** The engine adds these entries to the progress itself, like those about a step. */
+    private static boolean isAddedByEngine(Entry entry) {
+        return entry instanceof Entry.Finished
+                || entry instanceof Entry.Successor
+                || entry instanceof Entry.StreamAbandoned;
     }
 
     /**

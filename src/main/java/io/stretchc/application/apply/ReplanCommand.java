@@ -25,6 +25,7 @@ record ReplanCommand(ApplyOptions options, Plan plan, Path topology, Progress pr
     /** After these failures, the goal of the plan still stands. */
     private static final Set<FailureReason> NEED_SAME_GOAL = Set.of(
             Reason.PLAN_STALE,
+            Reason.BEYOND_APPROVAL,
             Reason.STREAM_SETTINGS_CHANGED,
             Reason.BACKUP_CHANGED,
             Reason.UNPLANNED_LOSS,

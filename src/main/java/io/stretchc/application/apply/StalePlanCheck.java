@@ -5,7 +5,6 @@ import static io.stretchc.recovery.steps.Trait.CONFIGURES_SERVER;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.change.diff.LiveMatch;
 import io.stretchc.change.diff.TopologyComparison;
-import io.stretchc.cluster.codec.SnapshotCodec;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.journal.Progress;
@@ -16,23 +15,20 @@ import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
+import io.stretchc.recovery.run.ReplanningEngine;
 import io.stretchc.recovery.run.Staleness;
+import io.stretchc.recovery.run.SuccessorPlanner;
+import io.stretchc.recovery.steps.StepId;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Refuses a plan that no longer fits the cluster, before {@code apply} changes anything. */
 record StalePlanCheck(
-        TopologyComparison comparison,
-        Plan plan,
-
-        LiveTopology topology,
-        ApplyBackups backups,
-        ClusterSnapshot snapshot,
-        StalePlanRefusal refusal) {
+        TopologyComparison comparison, Plan plan, LiveTopology topology, PlanInput input, StalePlanRefusal refusal) {
 
     /**
      * Refuses to replace a server configuration that somebody changed after the plan was created.
@@ -41,6 +37,7 @@ record StalePlanCheck(
      * @param observed the progress of a run whose journal is missing
      */
     void checkConfigurations(Progress journal, Progress observed) throws ApplyFailure {
+        ClusterSnapshot snapshot = input.snapshot();
         Set<ServerName> configured = configuredServers(journal);
         List<ObservedConfiguration> pending = plan.scenario().observed().stream()
                 .filter(configuration -> !configured.contains(configuration.server()))
@@ -62,25 +59,51 @@ record StalePlanCheck(
                 .collect(Collectors.toSet());
     }
 
+    /** What to do with a plan that has not begun. */
+    sealed interface Decision {
+        /** The plan is applied as it is. */
+        record Apply() implements Decision {}
+
+        /** The cluster has changed, and a successor within the approval is applied instead. */
+        record Replace(Plan successor, String reason) implements Decision {}
+
+        /** The goal is already reached. */
+        record NothingToDo(String reason) implements Decision {}
+    }
+
     /**
-     * Checks a plan that has not begun: planning again must give the same steps.
+     * Checks a plan that has not begun: planning again must give the same steps, or a successor within its limits.
      *
-     * @return the reason why nothing is left to do; empty if the plan is to be applied
+     * @param pauseAfter a step that a successor must have too
      */
-    Optional<String> checkNewRun() throws ApplyFailure {
+    Decision checkNewRun(Progress progress, @Nullable StepId pauseAfter) throws ApplyFailure {
         PlanResult replanned = planAgain();
         if (replanned instanceof PlanResult.NothingToDo nothing) {
-            return Optional.of(nothing.why());
+            return new Decision.NothingToDo(nothing.why());
         }
         if (replanned instanceof PlanResult.Refused refused) {
             throw refusal.ofRefusals(refused.reasons());
         }
-        List<String> differences =
-                describe(Staleness.findDifferences(plan, ((PlanResult.Planned) replanned).plan(), snapshot));
-        if (!differences.isEmpty()) {
-            throw refusal.ofDifferences(differences);
+        List<Staleness.Difference> differences =
+                Staleness.findDifferences(plan, ((PlanResult.Planned) replanned).plan(), input.snapshot());
+        if (differences.isEmpty()) {
+            return new Decision.Apply();
         }
-        return Optional.empty();
+        if (plan.limits() != null && differences.stream().noneMatch(Staleness.Difference::changesGoal)) {
+            SuccessorPlanner.Result result =
+                    new SuccessorPlanner(plan, topology.topology()).plan(plan, progress, input);
+            if (result instanceof SuccessorPlanner.Result.Found found
+                    && ReplanningEngine.canPause(found.plan(), pauseAfter)) {
+                return new Decision.Replace(
+                        found.plan(),
+                        "the cluster has changed since the plan was created: "
+                                + differences.get(0).text());
+            }
+            if (result instanceof SuccessorPlanner.Result.BeyondApproval beyond) {
+                throw refusal.ofDifferences(beyond.excesses());
+            }
+        }
+        throw refusal.ofDifferences(describe(differences));
     }
 
     /**
@@ -94,15 +117,7 @@ record StalePlanCheck(
     }
 
     private PlanResult planAgain() {
-        var input = new PlanInput(
-                topology.topology(),
-                plan.topology(),
-                snapshot,
-                new SnapshotCodec().fingerprint(snapshot),
-                plan.strategy().technique(),
-                backups.plannedBackups(),
-                List.of());
-        return Planner.plan(input.withoutCredentialsFor(plan.accountsWithoutCredentials()), plan.scenario());
+        return Planner.plan(input, plan.scenario());
     }
 
     private static List<String> describe(List<Staleness.Difference> differences) {

@@ -5,6 +5,7 @@ import io.stretchc.cluster.observe.ExpectedCluster;
 import io.stretchc.cluster.observe.Observer;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.Timeouts;
+import io.stretchc.cluster.observe.UnsettledGroups;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.compiler.resolve.ClusterModel;
@@ -74,7 +75,8 @@ public final class LiveCluster implements AutoCloseable {
         if (observer == null) {
             observer = new Observer(system, accounts, timeouts, clock::now).withAccounts();
         }
-        ClusterSnapshot snapshot = observer.observe(expected);
+        Observer reused = observer;
+        ClusterSnapshot snapshot = UnsettledGroups.observeAndConfirm(system::pause, () -> reused.observe(expected));
         var gaps = new ArrayList<>(snapshot.gaps());
         gaps.replaceAll(this::explainMissingCredentials);
         failedAccounts.forEach((account, gap) -> {

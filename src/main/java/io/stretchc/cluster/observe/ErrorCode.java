@@ -28,6 +28,9 @@ public enum ErrorCode {
     STREAM_MOVE_NOT_IN_PROGRESS(10129),
     /** A stream cannot be restored because one of that name exists. */
     RESTORE_NAME_IN_USE(10130),
+    /** A consumer cannot be updated because it does not exist. */
+    CONSUMER_DOES_NOT_EXIST(10149),
+
     /** The servers have the stream but refuse to serve it, for example after a downgrade (2.12.15). */
     STREAM_OFFLINE(10194),
     /** Another change of the meta group's membership is in progress. */

@@ -39,7 +39,10 @@ import java.util.regex.Pattern;
  * the hash of the text below the header, so a plan that was edited by hand no longer matches the id that was approved.
  */
 public final class PlanCodec {
-    public static final int FORMAT = 2;
+    public static final int FORMAT = 3;
+
+    /** The last format without limits. It differs from the current one in nothing else. */
+    private static final int FORMAT_WITHOUT_LIMITS = 2;
 
     /** The placeholder in the header until the id is known. */
     public static final String UNKNOWN_ID = "sha256:" + "0".repeat(64);
@@ -82,7 +85,7 @@ public final class PlanCodec {
     public Encoded encode(Plan plan) {
         var body = new ByteArrayOutputStream();
         String id = content(plan, body);
-        return new Encoded(id, header(FORMAT, id) + body.toString(StandardCharsets.UTF_8));
+        return new Encoded(id, header(formatOf(plan), id) + body.toString(StandardCharsets.UTF_8));
     }
 
     /**
@@ -103,6 +106,10 @@ public final class PlanCodec {
         }
     }
 
+    private static int formatOf(Plan plan) {
+        return plan.limits() == null ? FORMAT_WITHOUT_LIMITS : FORMAT;
+    }
+
     private static String header(int format, String id) {
         return TITLE_LINE + "format: " + format + "\nid: \"" + id + "\"\n";
     }
@@ -114,8 +121,10 @@ public final class PlanCodec {
 
     /** Formats the plan as JSON under the given id. A migrated plan keeps the id of its file. */
     public String json(Plan plan, String id) {
-        ObjectNode tree =
-                JsonNodeFactory.instance.objectNode().put("format", FORMAT).put("id", id);
+        ObjectNode tree = JsonNodeFactory.instance
+                .objectNode()
+                .put("format", formatOf(plan))
+                .put("id", id);
         tree.setAll(MAPPER.toTree(plan));
         var indent = new DefaultIndenter("  ", "\n");
         var printer = new DefaultPrettyPrinter().withArrayIndenter(indent).withObjectIndenter(indent);
@@ -177,7 +186,9 @@ public final class PlanCodec {
             Plan plan = MAPPER.read(tree, Plan.class);
             validateSteps(plan);
             String id = Sha256.prefixedHex(bodyDigest);
-            boolean contentMatches = format == FORMAT ? id.equals(id(plan)) : hasSameContent(tree, plan);
+            boolean contentMatches = format < FORMAT_WITHOUT_LIMITS
+                    ? plan.limits() == null && hasSameContent(tree, plan)
+                    : format == formatOf(plan) && id.equals(id(plan));
             if (reader.isTruncated() || !contentMatches || !header(format, id).equals(headerOf(lines))) {
                 throw new InvalidPlanException(Defect.EDITED, "it was edited, so its ID no longer matches its content");
             }

@@ -136,18 +136,25 @@ public sealed interface Entry {
             @JsonProperty("step") StepId step) implements Entry {}
 
     /**
-     * A repair is about to scale down or delete a durable consumer. Until {@link ConsumerRestored} follows, every run
+     * A repair is about to scale or delete a durable consumer. Until {@link ConsumerRestored} follows, every run
      * has to give the consumer this configuration again.
      *
      * @param config its configuration as JSON, without the values that look like secrets
+     * @param isOnlyScaled whether the repair never deletes the consumer, so that a missing one must not be created
      */
     @JsonTypeName("consumer_saved")
     record ConsumerSaved(
             @JsonProperty("at") Instant at,
             StreamId stream,
             @JsonProperty("consumer") String consumer,
-            @JsonProperty("config") String config)
-            implements Entry {}
+            @JsonProperty("config") String config,
+            @JsonProperty("scaled") @Stored(optional = true) boolean isOnlyScaled)
+            implements Entry {
+        /** Creates the entry for a consumer that the repair may delete. */
+        public ConsumerSaved(Instant at, StreamId stream, String consumer, String config) {
+            this(at, stream, consumer, config, /* isOnlyScaled= */ false);
+        }
+    }
 
     /** A consumer has its saved configuration again. */
     @JsonTypeName("consumer_restored")
@@ -155,6 +162,37 @@ public sealed interface Entry {
             @JsonProperty("at") Instant at,
             StreamId stream,
             @JsonProperty("consumer") String consumer) implements Entry {}
+
+    /**
+     * A successor plan replaces the remaining steps. The entries about steps that follow are about its steps.
+     *
+     * @param reason why the rest was planned again
+     * @param text the successor as a plan file. A large one is divided among consecutive entries
+     * @param isContinued whether the next entry has more of the text
+     */
+    @JsonTypeName("successor")
+    record Successor(
+            @JsonProperty("at") Instant at,
+            @JsonProperty("reason") String reason,
+            @JsonProperty("text") String text,
+
+            @JsonProperty("continued") @Stored(optional = true)
+            boolean isContinued)
+            implements Entry {}
+
+    /**
+     * A failover has found an undeclared stream with no surviving replica.
+     *
+     * @param config its configuration as JSON, without the values that look like secrets; null until a server reports it
+     */
+    @JsonTypeName("stream_abandoned")
+    record StreamAbandoned(
+            @JsonProperty("at") Instant at,
+            StreamId stream,
+
+            @JsonProperty("config") @Stored(optional = true) @Nullable
+            String config)
+            implements Entry {}
 
     /** A step is done; {@code millis} is how long it took. */
     @JsonTypeName("done")

@@ -3,6 +3,7 @@ package io.stretchc.recovery.journal;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.journal.Entry.Stopped;
 import io.stretchc.recovery.steps.StepId;
+import io.stretchc.recovery.steps.StreamId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,8 +12,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
-/** The progress of a plan, accumulated from the entries of its journal. Not thread-safe. */
+/**
+ * The progress of a plan, accumulated from the entries of its journal. Once a successor has replaced the plan, the
+ * methods that take a step are about the steps of the latest successor. Not thread-safe.
+ */
 public final class Progress {
     /** The last entry of each kind. */
     private final Map<Class<?>, Entry> last = new HashMap<>();
@@ -23,6 +30,14 @@ public final class Progress {
     private final Set<StepId> skipped = new LinkedHashSet<>();
     private final List<Entry.ConsumerSaved> savedConsumers = new ArrayList<>();
     private final Map<StepId, Set<RepairKind>> repairsByStep = new HashMap<>();
+    private final SortedMap<StreamId, Entry.StreamAbandoned> abandonedStreams = new TreeMap<>();
+
+    /** The steps that were applied by plans which a successor has replaced. */
+    private final Set<StepId> doneBeforeSuccessor = new HashSet<>();
+
+    private final StringBuilder incompleteSuccessor = new StringBuilder();
+    private @Nullable String successorText;
+    private int successors;
     private int runs;
 
     /** Creates the progress of a plan that has not begun. */
@@ -57,10 +72,33 @@ public final class Progress {
         if (entry instanceof Entry.Attested attestation) {
             attested.put(attestation.site(), attestation);
         }
+        if (entry instanceof Entry.StreamAbandoned abandoned) {
+            abandonedStreams.put(abandoned.stream(), abandoned);
+        }
+        if (entry instanceof Entry.Successor successor) {
+            addSuccessor(successor);
+        }
         if (entry instanceof Entry.Run) {
             runs++;
+            incompleteSuccessor.setLength(0);
             last.keySet().removeAll(Set.of(Stopped.class, Entry.Finished.class));
         }
+    }
+
+    private void addSuccessor(Entry.Successor part) {
+        incompleteSuccessor.append(part.text());
+        if (part.isContinued()) {
+            return;
+        }
+        successorText = incompleteSuccessor.toString();
+        incompleteSuccessor.setLength(0);
+        successors++;
+        entryKindsByStep.keySet().stream()
+                .filter(step -> state(step) == StepState.DONE)
+                .forEach(doneBeforeSuccessor::add);
+        entryKindsByStep.clear();
+        repairsByStep.clear();
+        skipped.clear();
     }
 
     private <E extends Entry> Optional<E> lastOfKind(Class<E> kind) {
@@ -94,6 +132,21 @@ public final class Progress {
     /** The consumers whose repair was begun and not finished. */
     public List<Entry.ConsumerSaved> unrestoredConsumers() {
         return List.copyOf(savedConsumers);
+    }
+
+    /** The plan file of the latest successor; empty while the approved plan is in effect. */
+    public Optional<String> successorText() {
+        return Optional.ofNullable(successorText);
+    }
+
+    /** The number of successor plans in all runs. */
+    public int successors() {
+        return successors;
+    }
+
+    /** The latest entry about each stream that a failover has abandoned. */
+    public List<Entry.StreamAbandoned> abandonedStreams() {
+        return List.copyOf(abandonedStreams.values());
     }
 
     /** The number of runs. */
@@ -138,7 +191,7 @@ public final class Progress {
 
     /** Returns whether any repair was begun. */
     public boolean hasAnyRepair() {
-        return !repairsByStep.isEmpty();
+        return last.containsKey(Entry.RepairCall.class);
     }
 
     public StepState state(StepId step) {
@@ -149,6 +202,18 @@ public final class Progress {
             return StepState.STOPPED;
         }
         return hasEntry(step, Entry.Begin.class) ? StepState.RUNNING : StepState.TO_DO;
+    }
+
+    /**
+     * Returns the state of a step of the approved plan. A successor gives the same id to the same work, and a step
+     * that no plan has applied by the end was not needed.
+     */
+    public StepState stateInApprovedPlan(StepId step) {
+        if (doneBeforeSuccessor.contains(step)) {
+            return StepState.DONE;
+        }
+        boolean wasDropped = successors > 0 && finished().isPresent() && !isDone(step);
+        return wasDropped ? StepState.SKIPPED : state(step);
     }
 
     /** @deprecated Use {@link #hasAnyCall}. */

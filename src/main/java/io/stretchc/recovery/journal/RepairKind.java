@@ -16,7 +16,7 @@ public enum RepairKind {
     /** Scales a stream that lacks replicas down to its peers, and back. */
     @JsonProperty("rescale_stream")
     RESCALE_STREAM,
-    /** Sends the unchanged configuration of a stream whose peers do not elect a leader. */
+    /** Sends the unchanged configuration of a stream whose peers do not know each other. */
     @JsonProperty("resend_stream_config")
     RESEND_STREAM_CONFIG,
     /** Transfers leadership to a new peer, so that a move can drop the old ones. */
@@ -34,6 +34,10 @@ public enum RepairKind {
     /** Cancels an earlier stream move that leads to lost servers. */
     @JsonProperty("cancel_move")
     CANCEL_MOVE,
+    /** Ends a stream move that consumers block which were created during it. */
+    @JsonProperty("finish_move")
+    FINISH_MOVE,
+
     /** Removes a server that rejoined the meta group after its removal. */
     @JsonProperty("repeat_removal")
     REPEAT_REMOVAL,

@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param pointOfNoReturn the first irreversible step; null if there is none
  * @param warnings what the operator must know before approving the plan
  * @param accounts the accounts that have a name, lack credentials or have tasks for their owners, ordered by id
+ * @param limits what the approval covers besides the steps; null if it covers only them, as in formats 1 and 2
  */
 public record Plan(
         @JsonProperty("scenario") Scenario scenario,
@@ -49,12 +50,45 @@ public record Plan(
         @JsonProperty("point_of_no_return") @Nullable StepId pointOfNoReturn,
         @JsonProperty("warnings") @Stored(mayBeEmpty = true) List<String> warnings,
         @JsonProperty("steps") @Stored(mayBeEmpty = true) List<Step> steps,
-        @JsonProperty("accounts") @Stored(optional = true) List<PlanAccount> accounts) {
+        @JsonProperty("accounts") @Stored(optional = true) List<PlanAccount> accounts,
+
+        @JsonProperty("limits") @Stored(optional = true) @Nullable
+        ApprovalLimits limits) {
 
     private static final int SHORT_ID_LENGTH = 12;
 
     /** The public key in {@code ACCOUNT/STREAM}. */
     private static final Pattern ACCOUNT_KEY_OF_STREAM = Pattern.compile("(?<![\\w/.-])A[A-Z2-7]{55}(?=/)");
+
+    /** Creates a plan with the limits that follow from its scenario and steps. */
+    public Plan(
+            Scenario scenario,
+            String cluster,
+            ServerVersion version,
+            Source topology,
+            String snapshot,
+            Strategy strategy,
+            List<LossEntry> losses,
+            List<ConsumerLoss> consumers,
+            @Nullable StepId pointOfNoReturn,
+            List<String> warnings,
+            List<Step> steps,
+            List<PlanAccount> accounts) {
+        this(
+                scenario,
+                cluster,
+                version,
+                topology,
+                snapshot,
+                strategy,
+                losses,
+                consumers,
+                pointOfNoReturn,
+                warnings,
+                steps,
+                accounts,
+                ApprovalLimits.of(scenario, version, steps));
+    }
 
     /** Creates a plan that has the credentials of all accounts. */
     public Plan(
@@ -106,6 +140,29 @@ public record Plan(
                 null,
                 List.of(),
                 List.of());
+    }
+
+    /** Returns this plan with other limits; with null, its approval covers only its steps. */
+    public Plan withLimits(@Nullable ApprovalLimits other) {
+        return new Plan(
+                scenario,
+                cluster,
+                version,
+                topology,
+                snapshot,
+                strategy,
+                losses,
+                consumers,
+                pointOfNoReturn,
+                warnings,
+                steps,
+                accounts,
+                other);
+    }
+
+    /** Returns whether the approval of the plan includes an allowance. */
+    public boolean allows(ApprovalLimits.Allowance allowance) {
+        return limits != null && limits.allowances().contains(allowance);
     }
 
     /** Returns the abbreviation of a plan id that operators see and type. */

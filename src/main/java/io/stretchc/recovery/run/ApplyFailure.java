@@ -5,6 +5,7 @@ import com.google.errorprone.annotations.FormatString;
 import io.stretchc.language.diag.FailureReason;
 import io.stretchc.language.diag.StretchcException;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.steps.Step;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -17,8 +18,30 @@ import org.jspecify.annotations.Nullable;
 public final class ApplyFailure extends StretchcException {
     private static final int MAX_LISTED_ITEMS = 8;
 
+    /** The step that stopped the run; null if the failure is not that of a step. */
+    private final transient @Nullable Step step;
+
     public ApplyFailure(Kind kind, Reason reason, String message) {
+        this(kind, reason, message, null);
+    }
+
+    private ApplyFailure(Kind kind, Reason reason, String message, @Nullable Step step) {
         super(kind, reason, message);
+        this.step = step;
+    }
+
+    @Nullable
+    Step step() {
+        return step;
+    }
+
+    /** Returns the first line of the message. */
+    String summary() {
+        return getMessage().lines().findFirst().orElse("");
+    }
+
+    ApplyFailure inStep(Step failed) {
+        return new ApplyFailure(kind(), (Reason) failureReason().orElseThrow(), getMessage(), failed);
     }
 
     boolean hasReason(Reason reason) {
@@ -26,7 +49,7 @@ public final class ApplyFailure extends StretchcException {
     }
 
     ApplyFailure withMessage(String message) {
-        return new ApplyFailure(kind(), (Reason) failureReason().orElseThrow(), message);
+        return new ApplyFailure(kind(), (Reason) failureReason().orElseThrow(), message, step);
     }
 
     /** The plan must not continue in the present state of the cluster. */
@@ -134,6 +157,12 @@ public final class ApplyFailure extends StretchcException {
         PLAN_STALE,
         /** The planner now refuses the scenario of the plan. */
         PLAN_NO_LONGER_POSSIBLE,
+        /** A step is blocked, and a successor plan takes over. The operator never sees this as a failure. */
+        SUPERSEDED,
+
+        /** The goal of a partly applied plan needs more than its approval covers. */
+        BEYOND_APPROVAL,
+
         /** A stream setting has neither the old nor the new value of the plan. */
         STREAM_SETTINGS_CHANGED,
         /** A removal would abandon a stream that the loss report does not list. */

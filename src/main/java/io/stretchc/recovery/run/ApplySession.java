@@ -35,6 +35,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -47,6 +49,8 @@ final class ApplySession {
     final List<String> brokenInvariants = new ArrayList<>();
 
     final UnplannedLosses unplannedLosses;
+    final UnplannedStreams unplannedStreams;
+    final AbandonedStreams abandonedStreams;
     final DeletedStreams deletedStreams;
     final ConsumerRepairs consumerRepairs;
     /** The streams whose last update was rejected because they are being moved. The threads of calls update it. */
@@ -63,11 +67,19 @@ final class ApplySession {
     /** The number of steps at the beginning of the plan that are all done. */
     private int doneInOrderCount;
 
-    ApplySession(Engine.Setup setup, Progress progress, Executor threads) {
+    /** Tells whether a successor plan gets past a blocked step. */
+    final Predicate<Step> hasSuccessor;
+
+    private final AtomicInteger callsInFlight = new AtomicInteger();
+
+    ApplySession(Engine.Setup setup, Progress progress, Executor threads, Predicate<Step> hasSuccessor) {
+        this.hasSuccessor = hasSuccessor;
         this.setup = setup;
         this.progress = progress;
         this.threads = threads;
-        this.unplannedLosses = new UnplannedLosses(setup.plan(), setup.cluster());
+        this.abandonedStreams = new AbandonedStreams(this);
+        this.unplannedLosses = new UnplannedLosses(this);
+        this.unplannedStreams = new UnplannedStreams(setup.plan());
         this.deletedStreams = new DeletedStreams(setup.plan(), setup.cluster(), setup.clock());
         this.consumerRepairs = new ConsumerRepairs(setup.cluster(), setup.recorder(), setup.clock(), progress);
         for (Step step : plan().steps()) {
@@ -199,6 +211,7 @@ final class ApplySession {
      * @param decidedNanos the value of {@link Clock#nanos} when the engine decided on the call
      */
     CompletableFuture<Call.Reply> submit(Call call, long decidedNanos) {
+        callsInFlight.incrementAndGet();
         return CompletableFuture.supplyAsync(
                 () -> {
                     try {
@@ -209,9 +222,15 @@ final class ApplySession {
                         return call.making().make();
                     } catch (QueryFault e) {
                         throw new CompletionException(e);
+                    } finally {
+                        callsInFlight.decrementAndGet();
                     }
                 },
                 threads);
+    }
+
+    boolean hasCallsInFlight() {
+        return callsInFlight.get() > 0;
     }
 
     /** Prints that a step is done. Steps are reported in plan order, so the line may wait for earlier steps. */

@@ -2,6 +2,7 @@ package io.stretchc.recovery.run;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.stretchc.cluster.observe.ErrorCode;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
@@ -35,6 +36,11 @@ final class ConsumerRepairs {
 
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
 
+    /** How long it takes until a snapshot shows a change. */
+    private static final Duration SCALE_UP_TIME = Duration.ofMillis(500);
+
+    private static final Duration DELETION_TIME = Duration.ofMillis(100);
+
     /** A deletion may get no response when no replica is left. */
     private static final Duration DELETION_TIMEOUT = Duration.ofSeconds(1);
 
@@ -44,14 +50,24 @@ final class ConsumerRepairs {
     private final List<SavedConsumer> pending = new CopyOnWriteArrayList<>();
 
     /** A consumer with its original configuration, which is redacted if it was read from the journal. */
-    private record SavedConsumer(StreamId stream, String name, String config) {}
+    private record SavedConsumer(StreamId stream, String name, String config, Change change) {}
+
+    /** What a repair does to a consumer before it gives it its configuration again. */
+    private enum Change {
+        SCALE,
+        DELETE
+    }
 
     ConsumerRepairs(Cluster cluster, Recorder journal, Clock clock, Progress progress) {
         this.api = new JetStreamApi(cluster);
         this.journal = journal;
         this.clock = clock;
         progress.unrestoredConsumers()
-                .forEach(entry -> pending.add(new SavedConsumer(entry.stream(), entry.consumer(), entry.config())));
+                .forEach(entry -> pending.add(new SavedConsumer(
+                        entry.stream(),
+                        entry.consumer(),
+                        entry.config(),
+                        entry.isOnlyScaled() ? Change.SCALE : Change.DELETE)));
     }
 
     /** The first request of a repair. */
@@ -67,10 +83,31 @@ final class ConsumerRepairs {
                 () -> repair(
                         stream,
                         consumers,
+                        Change.SCALE,
                         saved -> create(
                                 saved,
                                 ParsedConsumerConfig.parse(saved.config()).withReplicas(1)),
                         "success"));
+    }
+
+    /** Gives consumers more replicas, until {@link #finishRescale} takes them away again. */
+    Call scaleUp(StreamId stream, List<ConsumerState> consumers, int replicas) {
+        return new Call(
+                "scale " + formatNames(consumers) + " to " + replicas + " replicas for a while", SCALE_UP_TIME, () -> {
+                    for (ConsumerState consumer : consumers) {
+                        Reply reply;
+                        try {
+                            SavedConsumer saved = save(stream, consumer, Change.SCALE);
+                            reply = create(saved, consumer.parsedConfig().withReplicas(replicas));
+                        } catch (RecorderFault e) {
+                            reply = Reply.permanentFailure(String.valueOf(e.getMessage()));
+                        }
+                        if (!reply.mayHaveSucceeded()) {
+                            return reply;
+                        }
+                    }
+                    return Reply.success("success");
+                });
     }
 
     /**
@@ -80,28 +117,32 @@ final class ConsumerRepairs {
     Call recreate(StreamId stream, List<ConsumerState> consumers) {
         List<ConsumerState> ephemeral =
                 consumers.stream().filter(consumer -> !consumer.durable()).toList();
-        return ephemeral.isEmpty() ? recreateDurable(stream, consumers) : deleteEphemeral(stream, ephemeral);
+        return ephemeral.isEmpty()
+                ? recreateDurable(stream, consumers, "the only consumer replica was on a permanently lost server")
+                : deleteEphemeral(stream, ephemeral);
     }
 
-    private Call deleteEphemeral(StreamId stream, List<ConsumerState> consumers) {
+    /** Deletes ephemeral consumers. Others may be due at once, so the next call need not wait. */
+    Call deleteEphemeral(StreamId stream, List<ConsumerState> consumers) {
         return new Call(
                 "delete the ephemeral consumer " + formatNames(consumers) + " of " + stream.name(),
-                RETRY_INTERVAL,
+                DELETION_TIME,
                 () -> {
                     for (ConsumerState consumer : consumers) {
-                        delete(new SavedConsumer(stream, consumer.name(), consumer.json()));
+                        delete(new SavedConsumer(stream, consumer.name(), consumer.json(), Change.DELETE));
                     }
-                    return Reply.success("deleted " + formatNames(consumers) + ", which had no replica left");
+                    return Reply.success("deleted " + formatNames(consumers));
                 });
     }
 
-    private Call recreateDurable(StreamId stream, List<ConsumerState> consumers) {
+    /** Deletes and creates durable consumers; {@code cause} tells the journal why they lose their positions. */
+    Call recreateDurable(StreamId stream, List<ConsumerState> consumers, String cause) {
         String result = "recreated " + formatNames(consumers) + " of " + stream.path()
-                + " without the delivery position: the only consumer replica was on a permanently lost server";
+                + " without the delivery position: " + cause;
         return new Call(
                 "recreate the consumer " + formatNames(consumers) + " of " + stream.name(),
                 RETRY_INTERVAL,
-                () -> repair(stream, consumers, this::delete, result));
+                () -> repair(stream, consumers, Change.DELETE, this::delete, result));
     }
 
     /** Returns whether a consumer of the stream may still lack its configuration. */
@@ -109,7 +150,12 @@ final class ConsumerRepairs {
         return pending.stream().anyMatch(saved -> saved.stream().equals(stream));
     }
 
-    /** Creates the call that scales a consumer of this stream back up; empty if no such repair is pending. */
+    /** Returns the streams with consumers that may still lack their configurations. */
+    List<StreamId> pendingStreams() {
+        return pending.stream().map(SavedConsumer::stream).distinct().toList();
+    }
+
+    /** Creates the call that gives a consumer of this stream its number of replicas again; empty if no such repair is pending. */
     Optional<Call> finishRescale(StreamId stream, ClusterSnapshot snapshot) {
         return findPending(stream)
                 .filter(saved -> findExisting(saved, snapshot).isPresent())
@@ -128,7 +174,8 @@ final class ConsumerRepairs {
                 .filter(state -> lostServers.stream().anyMatch(state::hasMember))
                 .isPresent();
         return findPending(stream)
-                .filter(saved -> findExisting(saved, snapshot).isEmpty())
+                .filter(saved -> saved.change() == Change.DELETE
+                        && findExisting(saved, snapshot).isEmpty())
                 .findFirst()
                 .map(saved -> finishCall(saved, () -> {
                     if (hasLostPeer
@@ -190,26 +237,37 @@ final class ConsumerRepairs {
                 .findFirst();
     }
 
-    private Reply repair(StreamId stream, List<ConsumerState> consumers, FirstRequest first, String result)
+    private Reply repair(
+            StreamId stream, List<ConsumerState> consumers, Change change, FirstRequest first, String result)
             throws QueryFault {
         for (ConsumerState consumer : consumers) {
-            String config =
-                    consumer.parsedConfig().withReplicas(consumer.replicas()).toJson();
-            var saved = new SavedConsumer(stream, consumer.name(), config);
+            SavedConsumer saved;
             try {
-                journal.write(new Entry.ConsumerSaved(clock.now(), stream, saved.name(), JsonRedaction.redact(config)));
+                saved = save(stream, consumer, change);
             } catch (RecorderFault e) {
                 return Reply.permanentFailure(String.valueOf(e.getMessage()));
             }
-            pending.add(saved);
             Reply firstReply = first.send(saved);
-            Reply reply =
-                    firstReply.mayHaveSucceeded() ? restore(saved, ParsedConsumerConfig.parse(config)) : firstReply;
+            Reply reply = firstReply.mayHaveSucceeded()
+                    ? restore(saved, ParsedConsumerConfig.parse(saved.config()))
+                    : firstReply;
             if (!reply.mayHaveSucceeded()) {
                 return reply;
             }
         }
         return Reply.success(result);
+    }
+
+    private SavedConsumer save(StreamId stream, ConsumerState consumer, Change change) throws RecorderFault {
+        String config =
+                consumer.parsedConfig().withReplicas(consumer.replicas()).toJson();
+        var saved = new SavedConsumer(stream, consumer.name(), config, change);
+        if (!pending.contains(saved)) {
+            journal.write(new Entry.ConsumerSaved(
+                    clock.now(), stream, saved.name(), JsonRedaction.redact(config), change == Change.SCALE));
+            pending.add(saved);
+        }
+        return saved;
     }
 
     private Reply restore(SavedConsumer saved, ParsedConsumerConfig config) throws QueryFault {
@@ -231,13 +289,20 @@ final class ConsumerRepairs {
         return Reply.success("deleted");
     }
 
+    /** A consumer that is only scaled must not come back if its application has just deleted it. */
     private Reply create(SavedConsumer saved, ParsedConsumerConfig config) throws QueryFault {
         ObjectNode request = JsonNodeFactory.instance
                 .objectNode()
                 .put("stream_name", saved.stream().name());
         request.set("config", config.toTree());
-        return api.request(saved.stream().account(), subject("DURABLE.CREATE", saved), JsonText.toLine(request))
-                .toReply();
+        if (saved.change() == Change.SCALE) {
+            request.put("action", "update");
+        }
+        JetStreamApi.Response response =
+                api.request(saved.stream().account(), subject("DURABLE.CREATE", saved), JsonText.toLine(request));
+        boolean isDeleted =
+                response.hasError(ErrorCode.CONSUMER_DOES_NOT_EXIST) || response.hasError(ErrorCode.STREAM_NOT_FOUND);
+        return isDeleted ? response.toToleratedReply() : response.toReply();
     }
 
     private static String subject(String operation, SavedConsumer saved) {

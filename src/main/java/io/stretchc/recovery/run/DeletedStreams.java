@@ -20,6 +20,7 @@ import java.util.TreeSet;
  *
  * <p>A stream counts as deleted when no server has a replica of it and the meta leader has twice reported that it does
  * not exist. A stream whose replicas are all unreachable gets no response instead (2.10.27, 2.12.15, 2.15.1).
+ * Without the credentials of its account, every peer of the meta group must twice be current and report no replica.
  */
 final class DeletedStreams {
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(1);
@@ -64,7 +65,7 @@ final class DeletedStreams {
                     && isRequestDue(stream)
                     && !isCreatedByPlan(stream)) {
                 lastRequestNanos.put(stream, clock.nanos());
-                if (!isReportedNotFound(stream)) {
+                if (!isGone(stream, snapshot)) {
                     notFoundOnce.remove(stream);
                 } else if (!notFoundOnce.add(stream)) {
                     deleted.add(stream);
@@ -81,6 +82,17 @@ final class DeletedStreams {
     private boolean isCreatedByPlan(StreamId stream) {
         return plan.steps().stream()
                 .anyMatch(step -> step.action().is(CREATES_STREAM) && stream.equals(step.action().stream()));
+    }
+
+    private boolean isGone(StreamId stream, ClusterSnapshot snapshot) {
+        if (plan.hasCredentialsFor(stream)) {
+            return isReportedNotFound(stream);
+        }
+        return snapshot.hasAllStreamReports()
+                && snapshot.meta().members().stream()
+                        .allMatch(peer -> peer.keepsUp()
+                                && peer.name() != null
+                                && snapshot.server(peer.name()).isPresent());
     }
 
     private boolean isReportedNotFound(StreamId stream) {

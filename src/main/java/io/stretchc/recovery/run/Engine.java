@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,6 +70,7 @@ public final class Engine {
     private static final int MAX_TIMED_OUT_CHAINS = 3;
 
     private final Setup setup;
+    private final ElapsedTimer sinceStart;
     private final ApplySession session;
     private final SplitBrainGuard splitBrainGuard;
     private final ClusterPoller poller;
@@ -136,6 +138,23 @@ public final class Engine {
                     maxConcurrentMoves);
         }
 
+        /** Returns this setup for another plan. */
+        Setup withPlan(Plan other, EndCheck itsEndCheck) {
+            return new Setup(
+                    other,
+                    topology,
+                    cluster,
+                    driver,
+                    recorder,
+                    clock,
+                    listener,
+                    itsEndCheck,
+                    consent,
+                    maxConcurrentMoves,
+                    maxMovingBytes,
+                    maxRecoveringGroups);
+        }
+
         /** @deprecated Use {@link #clock}. */
         @Deprecated
         public Clock pace() {
@@ -183,8 +202,19 @@ public final class Engine {
      * @param threads the executor on which calls are made; each running chain can occupy a thread for seconds
      */
     public Engine(Setup setup, Progress progress, Executor threads) {
+        this(setup, progress, threads, blocked -> false, new ElapsedTimer(setup.clock()));
+    }
+
+    /**
+     * Creates an engine for one of the plans of a run.
+     *
+     * @param hasSuccessor tells whether another plan gets past a blocked step; the engine then stops
+     * @param sinceStart the time since the run began
+     */
+    Engine(Setup setup, Progress progress, Executor threads, Predicate<Step> hasSuccessor, ElapsedTimer sinceStart) {
         this.setup = setup;
-        this.session = new ApplySession(setup, progress, threads);
+        this.sinceStart = sinceStart;
+        this.session = new ApplySession(setup, progress, threads, hasSuccessor);
         this.splitBrainGuard =
                 new SplitBrainGuard(setup.plan(), setup.topology().backbone());
         this.poller = new ClusterPoller(session);
@@ -198,7 +228,7 @@ public final class Engine {
      * @throws ApplyFailure if the run cannot continue; the message says whether to resume or to create a new plan
      */
     public End run(@Nullable StepId pauseAfter) throws ApplyFailure, RecorderFault {
-        var sinceStart = new ElapsedTimer(session.clock());
+
         List<Step> selected = stepsUpTo(pauseAfter);
         List<Step> pending = selected.stream()
                 .filter(step -> !session.progress.isDone(step.id()) || isRepeatedInEveryRun(step.action()))
@@ -226,6 +256,13 @@ public final class Engine {
                 pollingOverhead.toMillis(),
                 session.brokenInvariants));
         return new End.Finished(session.brokenInvariants);
+    }
+
+    /** Waits until the calls of a run that has stopped have returned, so that the next snapshot shows their effects. */
+    void awaitCallsInFlight() throws ApplyFailure {
+        while (session.hasCallsInFlight()) {
+            poller.sleep(REPLY_CHECK_INTERVAL);
+        }
     }
 
     /** Returns the steps up to and including the given one; all of them if the plan does not have it. */

@@ -3,7 +3,6 @@ package io.stretchc.recovery.run;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
-import io.stretchc.recovery.steps.Trait;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -53,12 +52,7 @@ record ParallelGroup(List<List<Step>> chains) {
 
     /** Returns whether a step of the group changes servers, streams or leaders. */
     boolean changesCluster() {
-        return chains.stream()
-                .flatMap(List::stream)
-                .map(Step::action)
-                .anyMatch(action -> action.completionEvidence() == Action.CompletionEvidence.REPLY
-                        && !action.is(Trait.WAITS)
-                        && !action.is(Trait.CHECKS_REACHABILITY));
+        return chains.stream().flatMap(List::stream).map(Step::action).anyMatch(StepWork::changesCluster);
     }
 
     /**

@@ -41,7 +41,12 @@ public final class Staleness {
      * @param subject the step id, stream path or other value that the kind names
      * @param text a clause for the operator
      */
-    public record Difference(Kind kind, String subject, String text) {}
+    public record Difference(Kind kind, String subject, String text) {
+        /** Returns whether no successor plan can make up for this difference. */
+        public boolean changesGoal() {
+            return kind == Kind.TOPOLOGY || kind == Kind.VERSION || kind == Kind.TECHNIQUE;
+        }
+    }
 
     /** The kinds of differences. */
     public enum Kind {

@@ -43,12 +43,20 @@ final class StepConditions {
         return unmetPreconditions(snapshot).isEmpty();
     }
 
+    /** Leaves out the streams that the plan does not mention; the verification reports those as violations. */
+    boolean plannedPreconditionsHold(ClusterSnapshot snapshot) {
+        return unmet(step.before(), snapshot).isEmpty();
+    }
+
     boolean postconditionsHold(ClusterSnapshot snapshot) {
         return unmetPostconditions(snapshot).isEmpty();
     }
 
     List<Condition> unmetPreconditions(ClusterSnapshot snapshot) {
-        return unmet(step.before(), snapshot);
+        return Stream.concat(
+                        unmet(step.before(), snapshot).stream(),
+                        session.unplannedStreams.findUnmetConditions(step.action(), snapshot).stream())
+                .toList();
     }
 
     List<Condition> unmetPostconditions(ClusterSnapshot snapshot) {

@@ -13,6 +13,7 @@ import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.Condition;
+import io.stretchc.recovery.steps.MetaCondition.MetaLeaderElected;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.Trait;
@@ -48,6 +49,9 @@ final class StepExecution {
     /** How long the final verification waits while the same invariants stay violated. */
     private static final Duration UNCHANGED_VIOLATIONS_TIMEOUT = Duration.ofSeconds(30);
 
+    /** How long a step for the whole cluster is blocked before each search for a successor plan. */
+    private static final Duration SUCCESSOR_SEARCH_INTERVAL = Duration.ofSeconds(5);
+
     private final ApplySession session;
     private final Step step;
     private final StepConditions conditions;
@@ -58,8 +62,10 @@ final class StepExecution {
     private final RepairRunner repairs;
     private final IncompleteReplicaRepair incompleteReplicas;
     private final ElapsedTimer sinceViolationsChanged;
+    private final ElapsedTimer sinceSuccessorSearch;
     private ExecutionState state = ExecutionState.NEW;
     private List<String> violations = List.of();
+    private int fewestViolations = Integer.MAX_VALUE;
 
     /** Whether this run or an earlier one has begun to send the step's backup. The thread of the call sets it. */
     private volatile boolean hasSentBackup;
@@ -76,9 +82,10 @@ final class StepExecution {
         this.repairs = new RepairRunner(
                 session,
                 step.action().completionEvidence() == Action.CompletionEvidence.INVARIANTS
-                        ? List.of(incompleteReplicas)
+                        ? List.of(new RestoreConsumersRule(session, step), incompleteReplicas)
                         : new StepRepairs(session, step, conditions, watchdog, calls::hasCalled).rules());
         this.sinceViolationsChanged = new ElapsedTimer(session.clock());
+        this.sinceSuccessorSearch = new ElapsedTimer(session.clock());
         this.hasSentBackup = session.progress.hasBegunSending(step.id());
     }
 
@@ -133,7 +140,7 @@ final class StepExecution {
             }
         } catch (ApplyFailure e) {
             transitionTo(ExecutionState.FAILED);
-            throw e;
+            throw e.inStep(step);
         }
     }
 
@@ -172,7 +179,7 @@ final class StepExecution {
             handleObservedResult();
             return;
         }
-        if (!conditions.hasPostconditions() && conditions.preconditionsHold(snapshot)) {
+        if (!conditions.hasPostconditions() && conditions.plannedPreconditionsHold(snapshot)) {
             acceptOtherEvidence(snapshot, previous);
             if (isDone() || state == ExecutionState.VERIFYING) {
                 return;
@@ -186,6 +193,29 @@ final class StepExecution {
         }
         session.deletedStreams.detect(conditions.awaited(snapshot, callStatus()), snapshot);
         watchdog.check(snapshot, callStatus());
+        if (state == ExecutionState.WAITING && step.action().stream() == null && !conditions.wasCalledByEarlierRun()) {
+            List<Condition> unmet = conditions.unmetPreconditions(snapshot);
+            if (!unmet.isEmpty()) {
+                stopIfSuperseded("it needs that " + unmet.get(0).describeUnmet(snapshot), snapshot);
+            }
+        }
+    }
+
+    /**
+     * Stops the run if another plan gets past this step. Without a meta leader, no other plan could do more, and the
+     * search would only prolong the outage.
+     */
+    private void stopIfSuperseded(String cause, ClusterSnapshot snapshot) throws ApplyFailure {
+        if (!sinceSuccessorSearch.exceeds(SUCCESSOR_SEARCH_INTERVAL)
+                || session.hasCallsInFlight()
+                || !new MetaLeaderElected().holds(snapshot)) {
+            return;
+        }
+        if (session.hasSuccessor.test(step)) {
+            throw ApplyFailure.stopped(
+                    Reason.SUPERSEDED, "step `%s` is blocked: %s", step.id(), cause.replaceFirst("\\.$", ""));
+        }
+        sinceSuccessorSearch.restart();
     }
 
     private boolean isResultObserved(ClusterSnapshot snapshot) {
@@ -311,7 +341,7 @@ final class StepExecution {
             return true;
         }
         try {
-            List<String> unlistedAccounts = session.unplannedLosses.check(snapshot);
+            List<String> unlistedAccounts = session.unplannedLosses.check(step, snapshot);
             if (!unlistedAccounts.isEmpty() && watchdog.elapsed().compareTo(STREAM_LISTING_TIMEOUT) < 0) {
                 return false;
             }
@@ -362,14 +392,23 @@ final class StepExecution {
     /** Runs in the state VERIFYING. Violations that do not clear in time are the run's result, not a failure. */
     private void verifyInvariants(ClusterSnapshot snapshot, @Nullable ClusterSnapshot previous)
             throws ApplyFailure, RecorderFault {
-        List<String> current = session.setup
+        var current = new ArrayList<>(session.setup
                 .endCheck()
-                .broken(snapshot, previous, step.action().site());
+                .broken(snapshot, previous, step.action().site()));
+        session.unplannedStreams
+                .findUnmetConditions(step.action(), snapshot)
+                .forEach(condition -> current.add(Messages.format(
+                        "Stream `%s` would be unavailable without the drained servers.",
+                        String.valueOf(condition.stream()))));
         if (!current.equals(violations)) {
+            if (current.size() < fewestViolations) {
+                fewestViolations = current.size();
+                watchdog.restartTimeout();
+            }
             violations = current;
             sinceViolationsChanged.restart();
         }
-        if (incompleteReplicas.observeAndCheckForWork(snapshot)) {
+        if (incompleteReplicas.observeAndCheckForWork(snapshot) || repairs.hasUnfinishedRepair(snapshot)) {
             repairs.startDueRepair(snapshot);
             watchdog.restartTimeout();
             watchdog.checkObstacles(snapshot, callStatus());
@@ -379,6 +418,7 @@ final class StepExecution {
                 watchdog.hasTimedOut() || sinceViolationsChanged.exceeds(UNCHANGED_VIOLATIONS_TIMEOUT);
         if (!violations.isEmpty() && !hasWaitedEnough) {
             watchdog.checkObstacles(snapshot, callStatus());
+            stopIfSuperseded(violations.get(0), snapshot);
             return;
         }
         violations.stream().map(session.plan()::withAccountNames).forEach(session.brokenInvariants::add);
@@ -386,6 +426,7 @@ final class StepExecution {
         incompleteReplicas.describeRemainingDamage().ifPresent(warnings::add);
         StalledMirrors.in(session.plan(), snapshot).describe().ifPresent(warnings::add);
         warnings.addAll(session.unplannedLosses.describeEmptyRecreations(snapshot));
+        warnings.addAll(session.abandonedStreams.saveConfigurations(snapshot));
         for (String warning : warnings) {
             session.note(step, warning);
         }

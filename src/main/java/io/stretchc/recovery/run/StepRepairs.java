@@ -11,6 +11,7 @@ import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.recovery.journal.RepairKind;
+import io.stretchc.recovery.plan.ApprovalLimits;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.MetaCondition;
@@ -68,14 +69,27 @@ final class StepRepairs {
             return rules;
         }
         step.action().destinationTags().ifPresent(tags -> rules.add(new CancelMoveRule(new MoveStream(stream, tags))));
-        if (step.action().awaitsReplication() && session.plan().hasCredentialsFor(stream)) {
+        boolean mayInterruptConsumers = session.plan().allows(ApprovalLimits.Allowance.INTERRUPT_NEW_CONSUMERS)
+                && (step.action().awaitsReplication()
+                        || step.action().destinationTags().isPresent());
+        if (!session.plan().hasCredentialsFor(stream)) {
+            if (mayInterruptConsumers) {
+                rules.add(new AbandonMoveRule(session, step, stream));
+            }
+            return rules;
+        }
+        var blockedMove = new BlockedMoveRule(session, step, stream, watchdog);
+        if (step.action().awaitsReplication()) {
             var reelection = new ReelectLeaderRule(stream);
             rules.add(new RecreateConsumerRule(stream));
             rules.add(reelection);
             rules.add(new RescaleStreamRule(stream, reelection));
             rules.add(new ResendStreamConfigRule(stream));
             rules.add(new TransferToNewPeerRule(stream));
-            rules.add(new RescaleConsumerRule(stream));
+            rules.add(new RescaleConsumerRule(stream, blockedMove));
+        }
+        if (mayInterruptConsumers) {
+            rules.add(blockedMove);
         }
         return rules;
     }
@@ -389,7 +403,7 @@ final class StepRepairs {
         }
     }
 
-    /** Sends the unchanged configuration of a stream that has a reachable quorum but no leader. */
+    /** Sends the unchanged configuration of a stream whose peers do not know each other. */
     private final class ResendStreamConfigRule implements RepairRule {
         private final StreamId stream;
 
@@ -405,7 +419,9 @@ final class StepRepairs {
         @Override
         public Optional<Request> findRepair(ClusterSnapshot snapshot) {
             return stream.in(snapshot)
-                    .filter(state -> state.now().leader() == null && hasReachableQuorum(state, snapshot))
+                    .filter(state -> state.now().leader() == null
+                            ? hasReachableQuorum(state, snapshot)
+                            : MovingStream.of(state, step, snapshot).ignoresNewPeers())
                     .flatMap(state ->
                             session.actionCalls(snapshot).updater().update(stream, "as it is", config -> config))
                     .map(StepRepairs.this::request);
@@ -445,8 +461,11 @@ final class StepRepairs {
     private final class RescaleConsumerRule implements RepairRule {
         private final StreamId stream;
 
-        RescaleConsumerRule(StreamId stream) {
+        private final BlockedMoveRule blockedMove;
+
+        RescaleConsumerRule(StreamId stream, BlockedMoveRule blockedMove) {
             this.stream = stream;
+            this.blockedMove = blockedMove;
         }
 
         @Override
@@ -468,7 +487,10 @@ final class StepRepairs {
 
         @Override
         public Optional<Request> findCompletion(ClusterSnapshot snapshot) {
-            return session.consumerRepairs.finishRescale(stream, snapshot).map(StepRepairs.this::request);
+            return session.consumerRepairs
+                    .finishRescale(stream, snapshot)
+                    .filter(call -> !blockedMove.isUnderWay(snapshot))
+                    .map(StepRepairs.this::request);
         }
 
         /**

@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Stops the run when a step has waited too long, or waits for something that can no longer happen. */
+/** Stops the run when a step has made no progress for too long, or waits for something that can no longer happen. */
 final class StepWatchdog {
     /** How long a replica may receive none of its missing messages before it counts as stalled. */
     static final Duration REPLICATION_STALL_TIMEOUT = Duration.ofMinutes(1);
@@ -46,6 +46,7 @@ final class StepWatchdog {
     private final ConditionTimer symptoms;
     private final ElapsedTimer sinceBegin;
     private final ReplicationProgress replication = new ReplicationProgress();
+    private final WaitProgress progress = new WaitProgress();
     private long timeoutStartNanos;
 
     StepWatchdog(ApplySession session, Step step, StepConditions conditions, ReloadVerifier reloadVerifier) {
@@ -76,6 +77,9 @@ final class StepWatchdog {
                 snapshot,
                 stream -> conditions.awaitsStream(stream, snapshot),
                 session.clock().nanos());
+        if (progress.observe(conditions.awaited(snapshot, calls), snapshot)) {
+            restartTimeout();
+        }
         if (hasTimedOut() && !isCopyingStores(calls)) {
             throw ApplyFailure.stopped(
                     Reason.STEP_TIMED_OUT, "%s", messages.describeTimeout(snapshot, calls, elapsed()));

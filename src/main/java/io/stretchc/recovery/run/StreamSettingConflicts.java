@@ -28,7 +28,7 @@ public final class StreamSettingConflicts {
         }
     }
 
-    private static List<String> findConflicts(Plan plan, Progress progress, ClusterSnapshot snapshot) {
+    static List<String> findConflicts(Plan plan, Progress progress, ClusterSnapshot snapshot) {
         var remaining = new LinkedHashMap<StreamId, List<Step>>();
         for (Step step : plan.steps()) {
             StreamId stream = step.action().stream();

@@ -11,6 +11,8 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.platform.text.StreamPath;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
+import io.stretchc.recovery.run.Recorder.RecorderFault;
+import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.Quorum;
 import java.util.HashSet;
@@ -22,17 +24,17 @@ import java.util.stream.Stream;
  * Detects lost streams that the plan does not know about. Only a meta leader lists a stream without a reachable
  * replica, and most recovery plans are created while there is no leader. Removing its servers abandons such a stream,
  * and recreates it empty if other servers match its placement (2.9.10, 2.10.27, 2.15.1). So before the first removal,
- * the plan's loss report must name every one of them.
+ * the plan's loss report must name every one of them, or its approval must cover those that it could not list.
  */
 final class UnplannedLosses {
     private final Plan plan;
-    private final Cluster cluster;
+    private final ApplySession session;
     private final Set<StreamId> reported = new HashSet<>();
     private boolean checked;
 
-    UnplannedLosses(Plan plan, Cluster cluster) {
-        this.plan = plan;
-        this.cluster = cluster;
+    UnplannedLosses(ApplySession session) {
+        this.plan = session.plan();
+        this.session = session;
         plan.losses().forEach(l -> reported.add(l.id()));
     }
 
@@ -41,14 +43,14 @@ final class UnplannedLosses {
      *
      * @return one sentence for each account whose streams could not be listed
      */
-    List<String> check(ClusterSnapshot snapshot) throws ApplyFailure, QueryFault {
+    List<String> check(Step removal, ClusterSnapshot snapshot) throws ApplyFailure, QueryFault, RecorderFault {
         if (checked || !plan.scenario().recovers()) {
             return List.of();
         }
-        Cluster.Unheld unheld = cluster.unheld();
+        Cluster.Unheld unheld = session.setup.cluster().unheld();
         List<String> unreported = Stream.concat(
                         unheld.streams().stream(), snapshot.streams().stream().filter(s -> hasLostQuorum(snapshot, s)))
-                .filter(s -> !reported.contains(StreamId.of(s)))
+                .filter(s -> !reported.contains(StreamId.of(s)) && !mayBeAbandoned(s, snapshot))
                 .map(s -> StreamPath.of(s.account(), s.name()))
                 .distinct()
                 .sorted()
@@ -64,7 +66,23 @@ final class UnplannedLosses {
                     Create a new plan. It lists this data at risk, restores backups where it finds them, and
                     continues from the current state.""", unreported.size(), unreported);
         }
+        for (StreamState stream : unheld.streams()) {
+            if (mayBeAbandoned(stream, snapshot)) {
+                session.abandonedStreams.add(removal, StreamId.of(stream));
+            }
+        }
         return unheld.unseen();
+    }
+
+    /**
+     * The approval covers an undeclared stream of which the surviving servers have no message, unless another
+     * unreachable server may have some. Until their removal, the meta leader also places new streams on the lost servers.
+     */
+    private boolean mayBeAbandoned(StreamState stream, ClusterSnapshot snapshot) {
+        return session.abandonedStreams.isAllowed(StreamId.of(stream))
+                && stream.maxOverReplicas(StreamState.Replica::lastSequence) == 0
+                && session.requiredServers().stream()
+                        .allMatch(server -> snapshot.server(server).isPresent());
     }
 
     /**

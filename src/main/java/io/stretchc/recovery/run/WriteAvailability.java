@@ -35,6 +35,10 @@ final class WriteAvailability {
     private final Plan plan;
     private final Progress progress;
     private final SortedSet<StreamId> unavailableAtStart = new TreeSet<>();
+
+    /** The streams that had a replica at the start. One that has none later was deleted by its application. */
+    private final Set<StreamId> heldAtStart;
+
     private final boolean hadMetaLeader;
     private boolean isAnnounced;
 
@@ -66,6 +70,8 @@ final class WriteAvailability {
     WriteAvailability(Plan plan, Progress progress, ClusterSnapshot first) {
         this.plan = plan;
         this.progress = progress;
+        this.heldAtStart =
+                findStreams(first, (stream, group) -> !stream.now().replicas().isEmpty());
         this.hadMetaLeader = new MetaLeaderElected().holds(first);
         // A stream that lost all replicas is usually missing from the snapshot.
         plan.losses().stream()
@@ -89,6 +95,10 @@ final class WriteAvailability {
         for (StreamId stream : unavailableAtStart) {
             if (toBeRecreated.contains(stream)) {
                 unavailable.add(stream); // even if it has come back empty: the plan deletes what is written to it
+            } else if (heldAtStart.contains(stream)
+                    && stream.in(snapshot).isEmpty()
+                    && snapshot.hasAllStreamReports()) {
+                continue;
             } else if (confirmed.contains(stream)) {
                 writable.add(stream);
             } else if (withQuorum.contains(stream) || withStepsLeft.contains(stream)) {

@@ -1,6 +1,7 @@
 package io.stretchc.recovery.steps;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
 import java.util.List;
 import java.util.function.LongUnaryOperator;
@@ -45,6 +46,11 @@ public sealed interface Condition permits ServerCondition, MetaCondition, Stream
      */
     default Object equivalenceKey(LongUnaryOperator rank) {
         return this;
+    }
+
+    /** Returns the servers whose replicas a stream must give up for the condition to hold. */
+    default List<ServerName> serversToLeave(StreamState state) {
+        return List.of();
     }
 
     /** Returns the servers that must be unreachable. */

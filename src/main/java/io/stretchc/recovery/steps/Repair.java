@@ -53,13 +53,14 @@ public enum Repair {
             "triggering a leader election",
             "trigger a leader election"),
     /**
-     * Sends the configuration of a leaderless stream again, which tells its peers about each other. The leader of a
+     * Sends the configuration of a stream again, which tells its peers about each other. The leader of a
      * moving stream can hand over before the new peers know each other. They then count only the votes of former peers,
-     * and for minutes keep the one that could win from standing for election (2.12.15).
+     * and for minutes keep the one that could win from standing for election. Or one wins, and ignores the other new peers
+     * because it has replayed the former ones from the Raft log (2.12.15).
      */
     RESEND_STREAM_CONFIG(
             Duration.ofSeconds(10),
-            "a stream has a quorum, but no leader",
+            "a stream has a quorum but no leader, or a leader that ignores some replicas",
             "resending its configuration, which tells its peers about each other",
             "resend the configuration of a stream"),
     /**

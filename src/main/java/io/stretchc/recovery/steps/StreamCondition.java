@@ -329,6 +329,11 @@ public sealed interface StreamCondition extends Condition
         }
 
         @Override
+        public List<ServerName> serversToLeave(StreamState state) {
+            return servers;
+        }
+
+        @Override
         public String describe() {
             return Messages.format("stream `%s` has no replica on %s", stream.path(), servers);
         }
@@ -367,6 +372,13 @@ public sealed interface StreamCondition extends Condition
             return isMoving
                     || (!state.members().isEmpty()
                             && servers.stream().filter(state::hasMember).count() <= remaining);
+        }
+
+        /** The replicas leave in the order of the servers. */
+        @Override
+        public List<ServerName> serversToLeave(StreamState state) {
+            List<ServerName> peers = servers.stream().filter(state::hasMember).toList();
+            return peers.subList(0, Math.max(0, peers.size() - remaining));
         }
 
         @Override

@@ -200,6 +200,7 @@ class ApprovalTest {
                 null,
                 null,
                 false,
+                /* exact= */ false,
                 false,
                 pauseAfter,
                 null,

@@ -191,6 +191,7 @@ class CompiledFilesTest {
                 null,
                 null,
                 false,
+                /* exact= */ false,
                 false,
                 null,
                 null,

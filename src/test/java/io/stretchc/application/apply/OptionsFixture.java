@@ -23,6 +23,7 @@ final class OptionsFixture {
                 null,
                 false,
                 false,
+                false,
                 null,
                 null,
                 "out",

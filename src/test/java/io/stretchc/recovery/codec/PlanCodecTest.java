@@ -91,15 +91,36 @@ class PlanCodecTest {
     void newerPlanFormatIsDistinguishedFromDamage() throws IOException {
         String yaml = codec.yaml(LostSite.recover("2.10.27"));
 
-        assertThat(read(yaml.replace("format: 2\n", "format: 3\n"))).isInstanceOf(Reading.OtherFormat.class);
+        assertThat(read(yaml.replace("format: 3\n", "format: 4\n"))).isInstanceOf(Reading.OtherFormat.class);
         assertThat(read("# A plan of stretchc. Made with love.\nformat: 17\nwhatever it: [is]\n"))
                 .isInstanceOf(Reading.OtherFormat.class);
-        assertThat(defect(yaml.replace("format: 2\n", "format: 0\n"))).isEqualTo(Defect.EDITED);
+        assertThat(defect(yaml.replace("format: 3\n", "format: 0\n"))).isEqualTo(Defect.EDITED);
+    }
+
+    @Test
+    void aPlanOfFormat2HasNoLimitsAndKeepsItsBytes() throws IOException {
+        String older = codec.yaml(LostSite.recover("2.12.15").withLimits(null));
+
+        Plan plan = ((Reading.Good) read(older)).plan();
+
+        assertThat(older).contains("\nformat: 2\n").doesNotContain("\nlimits:");
+        assertThat(plan.limits()).isNull();
+        assertThat(codec.yaml(plan)).isEqualTo(older);
+    }
+
+    @Test
+    void theFormatCannotBeEditedToAddOrDropLimits() throws IOException {
+        Plan plan = LostSite.recover("2.12.15");
+
+        assertThat(defect(codec.yaml(plan).replace("format: 3\n", "format: 2\n")))
+                .isEqualTo(Defect.EDITED);
+        assertThat(defect(codec.yaml(plan.withLimits(null)).replace("format: 2\n", "format: 3\n")))
+                .isEqualTo(Defect.EDITED);
     }
 
     @Test
     void aPlanOfAnOlderFormatKeepsItsId() throws IOException {
-        Plan plan = LostSite.recover("2.12.15");
+        Plan plan = LostSite.recover("2.12.15").withLimits(null);
         String older = codec.yaml(plan).replace("format: 2\n", "format: 1\n");
 
         Reading.Good good = (Reading.Good) read(older);
@@ -122,7 +143,7 @@ class PlanCodecTest {
     void refusalsStateTheirCauseAndRemedy() throws IOException {
         String header = new String(PlanCodec.headBytes(PlanCodec.UNKNOWN_ID), StandardCharsets.UTF_8);
         var repeatedKey = (Reading.Bad) read(header + "cluster: \"X\"\ncluster: \"X\"\n");
-        var newerFormat = (Reading.OtherFormat) read(header.replace("format: 2\n", "format: 3\n"));
+        var newerFormat = (Reading.OtherFormat) read(header.replace("format: 3\n", "format: 4\n"));
 
         new GoldenFile(Path.of("src/test/golden/executor/plan-refusals.txt"))
                 .assertMatches(repeatedKey.reason() + "\n" + newerFormat.reason() + "\n");

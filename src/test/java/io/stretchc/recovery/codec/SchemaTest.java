@@ -35,7 +35,12 @@ class SchemaTest {
     @Test
     void planSchemaMatchesThePlanRecords() throws IOException {
         var head = new LinkedHashMap<String, Object>();
-        head.put("format", constant((long) PlanCodec.FORMAT, "Version of this format."));
+        head.put(
+                "format",
+                with(
+                        with(type("integer"), "enum", List.of(2L, (long) PlanCodec.FORMAT)),
+                        "description",
+                        "Version of this format. A plan of format 2 has no limits."));
         head.put(
                 "id",
                 text(

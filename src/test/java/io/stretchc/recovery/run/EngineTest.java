@@ -161,11 +161,11 @@ class EngineTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.12.8", "2.15.1"})
-    void aLostStreamMissingFromTheLossReportPreventsRemovals(String version) {
+    void aLostStreamMissingFromTheLossReportPreventsRemovalsUnlessTheApprovalCoversIt(String version) {
         var run = SimulatedRun.of("recover", version);
         run.cluster().streamsWithoutReplica = List.of("orders", "usr3");
 
-        assertRefused(run::runToEnd, Reason.UNPLANNED_LOSS)
+        assertRefused(() -> applyWithoutLimits(run), Reason.UNPLANNED_LOSS)
                 .hasMessageContaining("APP/orders")
                 .hasMessageNotContaining("usr3");
         assertThat(run.cluster().calls()).noneMatch(c -> c.startsWith(REMOVAL));
@@ -192,8 +192,14 @@ class EngineTest {
                     snapshot.gaps());
         };
 
-        assertRefused(run::runToEnd, Reason.UNPLANNED_LOSS).hasMessageContaining("APP/orders");
+        assertRefused(() -> applyWithoutLimits(run), Reason.UNPLANNED_LOSS).hasMessageContaining("APP/orders");
         assertThat(run.cluster().calls()).noneMatch(c -> c.startsWith(REMOVAL));
+    }
+
+    private static void applyWithoutLimits(SimulatedRun run) throws ApplyFailure, RecorderFault {
+        Engine.Setup setup = run.setup();
+        new Engine(setup.withPlan(setup.plan().withLimits(null), setup.endCheck()), new Progress(), Runnable::run)
+                .run(null);
     }
 
     @Test

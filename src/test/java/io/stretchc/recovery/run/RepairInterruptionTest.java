@@ -28,7 +28,8 @@ class RepairInterruptionTest {
 
         assertThat(repairCalls(stuck.run()))
                 .extracting(Entry.RepairCall::repair)
-                .containsOnly(kind);
+                // The end of a move also gives a consumer its number of replicas again.
+                .containsOnly(kind, kind == RepairKind.FINISH_MOVE ? RepairKind.RESCALE_CONSUMER : kind);
         assertRepaired(stuck, "uninterrupted");
     }
 

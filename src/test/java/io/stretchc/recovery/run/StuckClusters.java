@@ -55,6 +55,7 @@ final class StuckClusters {
             case RECREATE_CONSUMER -> stuckConsumer(1, List.of("us_2", "emea_3"));
             case REPLACE_INCOMPLETE_REPLICA -> incompleteReplica();
             case CANCEL_MOVE -> moveTowardsTheLostSite();
+            case FINISH_MOVE -> moveThatANewConsumerBlocks();
             case REPEAT_REMOVAL -> afterStep("recover", "2.11.17", "remove-us_1", cluster -> cluster.rejoin("us_1"));
             case REPEAT_RESCUE ->
                 afterStep("recover", "2.15.3", "await-leader", cluster -> cluster.passTime(Duration.ofMinutes(10)));
@@ -249,6 +250,11 @@ final class StuckClusters {
         return new Stuck(run, isCancelled::get);
     }
 
+    private static Stuck moveThatANewConsumerBlocks() throws Exception {
+        var move = new BlockedMove(BlockedMove.Blocker.DURABLE);
+        return new Stuck(move.run, move::hasEndedUnharmed);
+    }
+
     /** Returns the snapshot with another state of the stream {@code foo}. */
     static ClusterSnapshot withFoo(ClusterSnapshot snapshot, UnaryOperator<StreamState> change) {
         List<StreamState> streams = snapshot.streams().stream()
@@ -267,6 +273,22 @@ final class StuckClusters {
         }
         peers.add(new Member(null, "former", new Member.Now(oldPeerKeepsUp, /* offline= */ false, 0, Duration.ZERO)));
         return stream.with(peers, stream.consumers(), stream.now());
+    }
+
+    /** The leader counts only itself and a former peer, although all peers have their replicas. */
+    static Stuck leaderThatIgnoresItsNewPeers() throws Exception {
+        return stuckUntil(
+                "$JS.API.STREAM.UPDATE.foo",
+                stream -> stream.with(
+                        List.of(
+                                currentPeer(
+                                        Objects.requireNonNullElse(stream.now().leader(), new ServerName("emea_1"))
+                                                .text()),
+                                currentPeer("us_1"),
+                                currentPeer("us_2"),
+                                currentPeer("us_3")),
+                        stream.consumers(),
+                        stream.now()));
     }
 
     private static StreamState withUnrecordedTerm(StreamState stream) {
@@ -300,7 +322,7 @@ final class StuckClusters {
                 stream.account(), stream.name(), config, stream.members(), stream.consumers(), stream.now());
     }
 
-    private static Member currentPeer(String server) {
+    static Member currentPeer(String server) {
         var name = new ServerName(server);
         return new Member(
                 name, name.peerId(), new Member.Now(/* current= */ true, /* offline= */ false, 0, Duration.ZERO));

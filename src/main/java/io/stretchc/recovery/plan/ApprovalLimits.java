@@ -1,0 +1,89 @@
+package io.stretchc.recovery.plan;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.platform.json.Stored;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.Trait;
+import io.stretchc.release.ServerFact;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * What the approval of a plan covers besides its steps. When the cluster has changed, {@code apply} may replace the
+ * remaining steps by a successor plan for the same goal. The plan's irreversible steps, its loss report and its
+ * changed values limit every successor; the allowances are the only exceptions.
+ *
+ * @param maxSuccessors how many successor plans one run of {@code apply} may use
+ */
+public record ApprovalLimits(
+        @JsonProperty("max_successors") int maxSuccessors,
+
+        @JsonProperty("allowances") @Stored(mayBeEmpty = true)
+        List<Allowance> allowances) {
+    private static final int MAX_SUCCESSORS = 10;
+
+    /** Something that {@code apply} may do although the plan cannot list it. */
+    public enum Allowance {
+        /** Streams that the topology does not declare may get other replicas and leaders. */
+        @JsonProperty("move_undeclared_streams")
+        MOVE_UNDECLARED_STREAMS(
+                "Streams that applications create meanwhile are moved like the others, and deleted ones are skipped."),
+
+        /** A failover continues when it finds undeclared streams and consumers that have lost replicas. */
+        @JsonProperty("abandon_unlisted_replicas")
+        ABANDON_UNLISTED_REPLICAS("Undeclared streams and consumers with no surviving replica may be missing from this"
+                + " plan. They lose their data, and do not stop the failover. `apply` names each such stream that it"
+                + " finds, and saves its configuration in the journal."),
+
+        /** Consumers that are created during a move may be deleted or reset, so that the move ends. */
+        @JsonProperty("interrupt_new_consumers")
+        INTERRUPT_NEW_CONSUMERS("On this version, a consumer that is created while its stream moves can block the move."
+                + " `apply` then deletes it if it is ephemeral, and may reset it if it is durable. Ordered consumers,"
+                + " such as key-value watchers, are recreated by their clients.");
+
+        private final String description;
+
+        Allowance(String description) {
+            this.description = description;
+        }
+    }
+
+    /** Returns the limits of a new plan. */
+    static ApprovalLimits of(Scenario scenario, ServerVersion version, List<Step> steps) {
+        boolean mayMoveStreams = scenario.recovers()
+                || !scenario.relieved().isEmpty()
+                || steps.stream().map(Step::action).anyMatch(ApprovalLimits::affectsReplicas);
+        var allowances = new ArrayList<Allowance>();
+        if (mayMoveStreams) {
+            allowances.add(Allowance.MOVE_UNDECLARED_STREAMS);
+        }
+        if (scenario.recovers()) {
+            allowances.add(Allowance.ABANDON_UNLISTED_REPLICAS);
+        }
+        if (mayMoveStreams && ServerFact.NEW_CONSUMERS_BLOCK_MOVES.isTrueFor(version)) {
+            allowances.add(Allowance.INTERRUPT_NEW_CONSUMERS);
+        }
+        return new ApprovalLimits(MAX_SUCCESSORS, List.copyOf(allowances));
+    }
+
+    private static boolean affectsReplicas(Action action) {
+        return action.is(Trait.CHANGES_REPLICAS)
+                || action.awaitsReplication()
+                || action.is(Trait.STARTS_SERVER)
+                || action.is(Trait.STOPS_SERVER)
+                || action.removedMetaPeer() != null;
+    }
+
+    /** Describes the limits for a reviewer, with one paragraph for each rule. */
+    public List<String> describe() {
+        String rule = Messages.format("""
+                If the cluster changes, `apply` plans again, up to %s [time|times], but adds no irreversible step, risk or \
+                new value.""", maxSuccessors);
+        return Stream.concat(Stream.of(rule), allowances.stream().map(allowance -> allowance.description))
+                .toList();
+    }
+}

@@ -1,0 +1,69 @@
+package io.stretchc.recovery.run;
+
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.Condition;
+import io.stretchc.recovery.steps.Peer;
+import io.stretchc.recovery.steps.StreamCondition;
+import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.release.Quorum;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Protects the streams that a plan does not mention, because applications have created them since. A step that takes a
+ * server out of the cluster, and the end of a drain, wait until no such stream depends on the server. A successor plan
+ * then moves the stream.
+ */
+final class UnplannedStreams {
+    private final Plan plan;
+    private final Set<StreamId> mentioned = new HashSet<>();
+
+    UnplannedStreams(Plan plan) {
+        this.plan = plan;
+        plan.steps().forEach(step -> Stream.ofNullable(step.action().stream()).forEach(mentioned::add));
+        plan.losses().forEach(loss -> mentioned.add(loss.id()));
+        mentioned.addAll(plan.streamsLeftToOwners().keySet());
+    }
+
+    /** Returns the further preconditions of an action in this snapshot. None of them holds. */
+    List<Condition> findUnmetConditions(Action action, ClusterSnapshot snapshot) {
+        List<ServerName> leaving = findLeavingServers(action).stream()
+                .filter(server -> snapshot.server(server).isPresent())
+                .toList();
+        if (leaving.isEmpty() || plan.limits() == null) {
+            return List.of();
+        }
+        return snapshot.streams().stream()
+                .filter(stream -> !mentioned.contains(StreamId.of(stream)) && dependsOn(stream, leaving, snapshot))
+                .<Condition>map(stream -> new StreamCondition.StreamNotOnServers(StreamId.of(stream), leaving))
+                .toList();
+    }
+
+    private List<ServerName> findLeavingServers(Action action) {
+        if (action.completionEvidence() == Action.CompletionEvidence.INVARIANTS) {
+            return plan.scenario().relieved();
+        }
+        Peer removed = action.removedMetaPeer();
+        return Stream.ofNullable(removed == null ? action.stoppedServer() : removed.name())
+                .toList();
+    }
+
+    /** A stream with two replicas loses its quorum with either, so it only needs the other one for its messages. */
+    private static boolean dependsOn(StreamState stream, List<ServerName> leaving, ClusterSnapshot snapshot) {
+        long staying = stream.members().stream()
+                .filter(peer -> !peer.isAnyOf(leaving)
+                        && peer.name() != null
+                        && snapshot.server(peer.name()).isPresent())
+                .count();
+        int needed = stream.members().size() == 2
+                ? 1
+                : Quorum.of(Math.max(1, stream.members().size()));
+        return leaving.stream().anyMatch(stream::hasMember) && staying < needed;
+    }
+}

@@ -1,0 +1,88 @@
+package io.stretchc.recovery.run;
+
+import io.stretchc.cluster.snapshot.ConsumerState;
+import io.stretchc.cluster.snapshot.Member;
+import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.platform.json.JsonText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * A failover whose stream {@code foo} keeps a stand-in as an extra peer, because a consumer was created on that peer
+ * during the move. The stream also has {@code billing}, an older durable consumer with one replica.
+ */
+final class BlockedMove {
+    private static final String OLD_PEER = "us_1";
+    private static final String SUCCESS = "{}";
+
+    /** What applications have created on the old peer. */
+    enum Blocker {
+        EPHEMERAL,
+        /** Another ephemeral consumer takes the place of each one that is deleted. */
+        ENDLESS_EPHEMERALS,
+        DURABLE
+    }
+
+    final SimulatedRun run = SimulatedRun.of("recover", "2.12.15");
+
+    /** The requests about the consumers and the old peer, without their common prefix. */
+    final List<String> requests = new ArrayList<>();
+
+    private final Blocker blocker;
+    private boolean isBlocked = true;
+    private int billingReplicas = 1;
+    private boolean wasBillingReset;
+
+    BlockedMove(Blocker blocker) throws Exception {
+        this.blocker = blocker;
+        run.runUntil("move-APP-foo");
+        run.cluster().intercept = this::respond;
+        run.cluster().snapshotFilter = snapshot -> StuckClusters.withFoo(snapshot, this::addSymptoms);
+    }
+
+    boolean hasEndedUnharmed() {
+        return !isBlocked && billingReplicas == 1 && !wasBillingReset;
+    }
+
+    private Optional<String> respond(String subject, String payload) {
+        switch (subject) {
+            case "$JS.API.CONSUMER.DELETE.foo.new" -> isBlocked = blocker != Blocker.EPHEMERAL;
+            case "$JS.API.CONSUMER.DURABLE.CREATE.foo.billing" ->
+                billingReplicas = JsonText.parseOrMissing(payload)
+                        .at("/config/num_replicas")
+                        .asInt();
+            case "$JS.API.STREAM.PEER.REMOVE.foo" -> {
+                wasBillingReset |= billingReplicas == 1;
+                isBlocked = false;
+            }
+            default -> {
+                return Optional.empty();
+            }
+        }
+        requests.add(subject.substring("$JS.API.".length()));
+        return Optional.of(SUCCESS);
+    }
+
+    private StreamState addSymptoms(StreamState stream) {
+        var peers = new ArrayList<>(stream.members());
+        var consumers =
+                new ArrayList<>(List.of(consumer("billing", "durable_name", peers.subList(0, billingReplicas))));
+        if (isBlocked) {
+            Member oldPeer = StuckClusters.currentPeer(OLD_PEER);
+            peers.add(oldPeer);
+            consumers.add(
+                    blocker == Blocker.DURABLE
+                            ? consumer("new", "durable_name", List.of(oldPeer, peers.get(0), peers.get(1)))
+                            : consumer("new", "name", List.of(oldPeer)));
+        }
+        return stream.with(peers, consumers, stream.now());
+    }
+
+    private static ConsumerState consumer(String name, String nameKey, List<Member> peers) {
+        String config = "{\"%s\":\"%s\",\"num_replicas\":%d}".formatted(nameKey, name, peers.size());
+        var position = new ConsumerState.Now(Objects.requireNonNull(peers.get(0).name()), 1, 1, 1, 1, 0, 0);
+        return new ConsumerState(name, nameKey.equals("durable_name"), peers.size(), config, peers, position);
+    }
+}
