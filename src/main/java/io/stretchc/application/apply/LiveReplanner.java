@@ -14,6 +14,7 @@ import io.stretchc.recovery.run.PlannedEnd;
 import io.stretchc.recovery.run.Replanner;
 import java.util.List;
 import java.util.SortedSet;
+import java.util.TreeSet;
 
 /** Plans the rest of an approved plan from the live cluster. */
 record LiveReplanner(Console console, Plan approved, LiveTopology topology, ApplyCluster cluster, ApplyBackups backups)
@@ -38,7 +39,7 @@ record LiveReplanner(Console console, Plan approved, LiveTopology topology, Appl
 
     /** A successor can meet accounts in which the approved plan had nothing to do. */
     private SortedSet<String> findAccountsWithoutCredentials(ClusterSnapshot snapshot) throws QueryFault {
-        SortedSet<String> accounts = approved.accountsWithoutCredentials();
+        var accounts = new TreeSet<>(approved.accountsWithoutCredentials());
         if (approved.limits() != null) {
             LiveAccounts live = cluster.accounts();
             SortedSet<String> required = RequiredCredentials.accounts(approved.steps());
