@@ -14,11 +14,16 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
-/** The options of all drill commands: the network of the lab, whether to keep it, and the output format. */
+/** The options of all drill commands: the network of the lab, its applications, whether to keep it, and the output format. */
 final class DrillLabOptions {
 
     @Mixin
     final LabNetworkOptions network = new LabNetworkOptions();
+
+    @Option(
+            names = "--no-applications",
+            description = "Run without the applications that keep creating and deleting consumers and streams.")
+    private boolean noApplications;
 
     @Option(names = "--keep", description = "Keep the lab running after the drill.")
     private boolean keep;
@@ -45,6 +50,7 @@ final class DrillLabOptions {
                 lostSite,
                 killApply,
                 rate,
+                !noApplications,
                 workload,
                 network.firstPort,
                 network.usesNamespaces,

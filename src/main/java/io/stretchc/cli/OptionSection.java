@@ -44,6 +44,7 @@ enum OptionSection {
             "drill",
                     Set.of(
                             "--kill-apply",
+                            "--no-applications",
                             "--rate",
                             "--tenants",
                             "--streams",

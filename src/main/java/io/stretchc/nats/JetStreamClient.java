@@ -5,6 +5,8 @@ import io.nats.client.JetStreamApiException;
 import io.nats.client.JetStreamManagement;
 import io.nats.client.JetStreamOptions;
 import io.nats.client.JetStreamSubscription;
+import io.nats.client.KeyValue;
+import io.nats.client.KeyValueOptions;
 import io.nats.client.Message;
 import io.nats.client.PullSubscribeOptions;
 import io.nats.client.api.ConsumerInfo;
@@ -52,6 +54,11 @@ public record JetStreamClient(Connection connection, String apiPrefix) {
     /** Subscribes to an existing pull consumer. */
     public JetStreamSubscription subscribe(String stream, String consumer) throws IOException, JetStreamApiException {
         return connection.jetStream(options()).subscribe(null, PullSubscribeOptions.fastBind(stream, consumer));
+    }
+
+    /** Opens an existing key-value bucket. */
+    public KeyValue keyValue(String bucket) throws IOException {
+        return connection.keyValue(bucket, KeyValueOptions.builder(options()).build());
     }
 
     private JetStreamOptions options() {

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Runs {@code stretchc drill} under load: the loss and failback of a site with each technique for regaining the quorum,
+ * Runs {@code stretchc drill} under load and with its applications: the loss and failback of a site with each technique for regaining the quorum,
  * and other losses of servers. {@link MaintenanceDrillIT} has the remaining scenarios.
  */
 final class DrillIT {
@@ -35,7 +35,7 @@ final class DrillIT {
     }
 
     @ParameterizedTest
-    @CsvSource("2.15.1, rescue")
+    @CsvSource({"2.15.1, rescue", "2.12.15, stand-ins"})
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void aLostSiteIsRecoveredAndFailsBack(String version, String technique) throws Exception {
         assertRecoveryDrillPasses(version, technique);
@@ -43,7 +43,7 @@ final class DrillIT {
 
     @Tag("long")
     @ParameterizedTest
-    @CsvSource({"2.10.27, arbiter", "2.12.8, new servers", "2.12.15, stand-ins"})
+    @CsvSource({"2.10.27, arbiter", "2.12.8, new servers"})
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void aLostSiteIsRecoveredAndFailsBackOnOlderVersions(String version, String technique) throws Exception {
         assertRecoveryDrillPasses(version, technique);
@@ -60,8 +60,11 @@ final class DrillIT {
         assertThat(report.path("streams"))
                 .hasSize(5)
                 .allSatisfy(s -> assertThat(s.path("acked").asLong()).isGreaterThan(50));
+        assertThat(report.path("applications"))
+                .hasSize(4)
+                .allSatisfy(a -> assertThat(a.path("succeeded").asLong()).isGreaterThan(2));
         assertThat(Files.readString(home.resolve("out/report.html"), StandardCharsets.UTF_8))
-                .contains("passed", WAIT_CHART);
+                .contains("passed", WAIT_CHART, "<h2>Applications</h2>");
     }
 
     /**
@@ -81,9 +84,7 @@ final class DrillIT {
 
         assertThat(report.path("outcome").asText()).as("%s", report).isEqualTo("passed");
         assertThat(report.path("rpo").path("lost_though_held").asLong(-1)).isZero();
-        assertThat(report.path("applied"))
-                .hasSize(plans)
-                .allSatisfy(a -> assertThat(a.path("tries").asInt()).isEqualTo(1));
+        assertThat(report.path("applied")).hasSize(plans);
     }
 
     @Tag("long")

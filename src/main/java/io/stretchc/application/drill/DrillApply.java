@@ -1,7 +1,6 @@
 package io.stretchc.application.drill;
 
 import io.stretchc.application.drill.DrillShell.CommandResult;
-import io.stretchc.application.session.ExitCode;
 import io.stretchc.drill.report.AppliedPlan;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
@@ -23,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,18 +44,11 @@ final class DrillApply {
     private final Supervisor supervisor;
     private final Path log;
     private int kills;
-    private int runs;
 
     /** Watches a running {@code apply}, and may disturb it. */
     interface Supervisor {
         /** Blocks until there is nothing left to do to this process. Returns whether it killed the process. */
         boolean killIfDue(Process process, DrillApply apply) throws DrillException;
-    }
-
-    /** Whether the drill creates a new plan if {@code apply} refuses this one. */
-    enum OnRefusal {
-        REPLAN,
-        FAIL
     }
 
     /** The start or the completion of a step, as the journal records it. */
@@ -102,25 +95,12 @@ final class DrillApply {
         return plan;
     }
 
-    /** Returns how often {@code apply} has exited by itself. */
-    int runs() {
-        return runs;
-    }
-
-    /** Runs {@code apply}, and resumes it if it stops part-way, up to {@code maxRuns} runs in total. */
-    CommandResult run(int maxRuns, OnRefusal onRefusal) throws DrillException {
-        while (true) {
-            CommandResult result = runUntilExit(onRefusal);
-            runs++;
-            if (!result.hasExitCode(ExitCode.STOPPED) || runs == maxRuns) {
-                return result;
-            }
-            shell.progress().detail("apply stopped before the last step; resuming it: " + result.summary());
-        }
-    }
-
-    /** Starts {@code apply} again after each kill, until it exits by itself. */
-    private CommandResult runUntilExit(OnRefusal onRefusal) throws DrillException {
+    /**
+     * Runs {@code apply} until it exits by itself, and starts it again after each kill.
+     *
+     * @param isExpected tests whether a result other than success is part of the drill
+     */
+    CommandResult run(Predicate<CommandResult> isExpected) throws DrillException {
         shell.progress().command(DrillShell.formatCommand(arguments));
         long startNanos = System.nanoTime();
         while (true) {
@@ -129,8 +109,7 @@ final class DrillApply {
             if (kills == MAX_KILLS || !supervisor.killIfDue(process, this)) {
                 int exitCode = DrillShell.awaitExit(process, "apply", EXIT_TIMEOUT);
                 var result = new CommandResult(arguments, exitCode, readLog(), "");
-                boolean asExpected =
-                        result.isSuccess() || (onRefusal == OnRefusal.REPLAN && result.hasExitCode(ExitCode.REFUSED));
+                boolean asExpected = result.isSuccess() || isExpected.test(result);
                 shell.recordStage("apply " + plan.scenario().word(), result, asExpected, startNanos);
                 return result;
             }
@@ -156,15 +135,15 @@ final class DrillApply {
                 .findFirst();
     }
 
-    AppliedPlan summarize(int attempts) {
-        return summarize(journal(), plan.scenario().word(), kills, attempts);
+    AppliedPlan summarize() {
+        return summarize(journal(), plan.scenario().word(), kills);
     }
 
     /**
      * Computes the duration of each step from a journal. A step that several runs executed appears once, with the sum
      * of their times. After a kill the overhead of stretchc is unknown, because only the last run reports its own.
      */
-    static AppliedPlan summarize(List<Entry> journal, String scenario, int kills, int attempts) {
+    static AppliedPlan summarize(List<Entry> journal, String scenario, int kills) {
         var steps = new LinkedHashMap<StepId, AppliedPlan.StepTime>();
         long addedMillis = AppliedPlan.UNKNOWN;
         for (Entry entry : journal) {
@@ -176,7 +155,7 @@ final class DrillApply {
             }
         }
         return new AppliedPlan(
-                scenario, durationOf(journal).toMillis(), addedMillis, kills, attempts, List.copyOf(steps.values()));
+                scenario, durationOf(journal).toMillis(), addedMillis, kills, List.copyOf(steps.values()));
     }
 
     private static Duration durationOf(List<Entry> journal) {

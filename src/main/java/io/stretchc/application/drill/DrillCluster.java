@@ -9,6 +9,7 @@ import io.stretchc.cluster.observe.Timeouts;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.lab.load.Applications;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.nats.ClusterConnectionSettings;
 import io.stretchc.nats.ConnectionSettings;
@@ -65,7 +66,7 @@ record DrillCluster(DrillSession session, ClusterConnectionSettings credentials)
     /**
      * Moves the meta leader, and the leader of every stream with a current replica there, into the target site. From
      * 2.11 on, a leader can be told its successor; up to 2.10, it is made to step down until the right server is
-     * elected.
+     * elected. The streams of jobs are left alone, because new ones keep appearing.
      *
      * @return a description of the leaders that are still elsewhere; empty if there are none
      */
@@ -86,7 +87,9 @@ record DrillCluster(DrillSession session, ClusterConnectionSettings credentials)
                         .filter(member -> member.keepsUp() && isInTargetSite(member.name()))
                         .map(Member::name)
                         .findFirst();
-                if (successor.isPresent() && !isInTargetSite(stream.now().leader())) {
+                if (successor.isPresent()
+                        && !Applications.isJobStream(stream.name())
+                        && !isInTargetSite(stream.now().leader())) {
                     elsewhere.add("the leader of " + stream.name());
                     stepDown(credentialsFor(stream), "STREAM.LEADER.STEPDOWN." + stream.name(), successor.get());
                 }

@@ -27,7 +27,7 @@ final class DrillException extends StretchcException {
         return new DrillException(message, Cause.VIOLATION);
     }
 
-    /** Creates the exception for a plan that stretchc keeps refusing to create. */
+    /** Creates the exception for a plan that stretchc refuses to create. */
     static DrillException refusedPlan(String message) {
         return new DrillException(message, Cause.REFUSED_PLAN);
     }

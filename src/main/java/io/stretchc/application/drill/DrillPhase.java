@@ -4,6 +4,7 @@ package io.stretchc.application.drill;
 enum DrillPhase {
     START_LAB("Starting a lab with nats-server %s"),
     START_LOAD("Publishing %s messages per second"),
+    START_APPLICATIONS("Starting applications: %s"),
     POPULATE("Creating %s as the tenants"),
     PROBE("Writing to every stream"),
     MOVE_LEADERS("Moving leaders to %s"),

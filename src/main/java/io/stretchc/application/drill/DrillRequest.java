@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param lostSite the site to disrupt; null for the preferred site of leaders
  * @param killApply whether {@code apply} is killed in the middle and at the end of every step
  * @param rate messages per second, of all writers together
+ * @param applications whether applications create and delete consumers and streams during the drill
  * @param workload the tenants and their streams, for the scenario {@code tenants}
  * @param firstPort the first port of the lab's servers; null for the ports of the topology
  * @param useNamespaces whether every server gets a network namespace
@@ -23,6 +24,7 @@ public record DrillRequest(
         @Nullable String lostSite,
         boolean killApply,
         int rate,
+        boolean applications,
         TenantWorkload.Settings workload,
         @Nullable Integer firstPort,
         boolean useNamespaces,
@@ -35,6 +37,7 @@ public record DrillRequest(
                 otherLostSite,
                 killApply,
                 otherRate,
+                applications,
                 workload,
                 firstPort,
                 useNamespaces,

@@ -4,6 +4,7 @@ import static io.stretchc.recovery.steps.Trait.CHANGES_REPLICAS;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.drill.report.ApplicationResult;
 import io.stretchc.drill.report.AppliedPlan;
 import io.stretchc.drill.report.AuditOutput;
 import io.stretchc.drill.report.DrillReport;
@@ -41,6 +42,7 @@ final class DrillResults {
     private final List<AppliedPlan> appliedPlans = new ArrayList<>();
     private final List<Plan> approvedPlans = new ArrayList<>();
     private final List<String> failures = new ArrayList<>();
+    private List<ApplicationResult> applications = List.of();
     private @Nullable AuditOutput audit;
     private @Nullable TenantReport tenants;
     private String technique = "";
@@ -176,11 +178,15 @@ final class DrillResults {
         approvedPlans.add(plan);
     }
 
-    /** Returns the plans that were passed to {@code apply} since the last call, including those that became stale. */
+    /** Returns the plans that were passed to {@code apply} since the last call. */
     List<Plan> takeApprovedPlans() {
         List<Plan> plans = List.copyOf(approvedPlans);
         approvedPlans.clear();
         return plans;
+    }
+
+    void recordApplications(List<ApplicationResult> results) {
+        applications = results;
     }
 
     void recordTenants(TenantReport report) {
@@ -218,10 +224,12 @@ final class DrillResults {
         List<Milestone> milestones =
                 load.map(view -> milestonesSince(view.started())).orElse(List.of());
         long disruptionAt = Milestone.disruptionTime(milestones).orElse(0L);
+        long lastMilestoneAt = milestones.stream().mapToLong(Milestone::at).reduce(disruptionAt, Math::max);
         long recoveredAt = milestones.stream()
                 .filter(m -> m.kind() == Milestone.Kind.APPLIED || m.kind() == Milestone.Kind.STARTED_MANUALLY)
                 .mapToLong(Milestone::at)
-                .reduce(disruptionAt, Math::max);
+                .max()
+                .orElse(lastMilestoneAt); // The drill stopped before the recovery ended.
         List<StreamTimeline> streams =
                 load.map(view -> view.streams(disruptionAt, recoveredAt)).orElse(List.of());
         Rpo rpo = null;
@@ -248,6 +256,7 @@ final class DrillResults {
                 appliedPlans,
                 session.shell().stages(),
                 streams,
+                applications,
                 tenants);
     }
 

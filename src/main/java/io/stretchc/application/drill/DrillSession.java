@@ -1,6 +1,6 @@
 package io.stretchc.application.drill;
 
-import io.stretchc.application.drill.DrillApply.OnRefusal;
+import io.stretchc.application.drill.DrillApplications.EndState;
 import io.stretchc.application.drill.DrillShell.CommandResult;
 import io.stretchc.application.lab.LabAccess;
 import io.stretchc.application.lab.LabCatalog;
@@ -65,10 +65,7 @@ record DrillSession(
     private static final Duration WARM_UP_TIME = Duration.ofSeconds(4);
     private static final Duration HOLD_TIME = Duration.ofSeconds(3);
     private static final Duration LOAD_EXIT_TIMEOUT = Duration.ofMinutes(3);
-    private static final Duration PLAN_RETRY_TIMEOUT = Duration.ofMinutes(3);
-    private static final Duration PLAN_RETRY_INTERVAL = Duration.ofSeconds(2);
     private static final Duration VERIFY_RETRY_TIMEOUT = Duration.ofMinutes(1);
-    private static final int MAX_APPLY_ATTEMPTS = 4;
     private static final String REPLICAS_CURRENT_INVARIANT = "IV203";
     private static final String PREFERRED_LEADERS_INVARIANT = "IV208";
 
@@ -83,14 +80,16 @@ record DrillSession(
         }
     }
 
-    /** Starts the load, runs the script, stops the load, verifies the cluster and audits the ledger. */
+    /** Starts the load and the applications, runs the script, verifies the cluster, stops them and audits the ledger. */
     private void runUnderLoad(DrillScript script) throws DrillException {
         Process load = startLoad(script.createStreams(streams()), script.loadStreamKinds());
-        script.run(this);
-        progress().begin(DrillPhase.VERIFY);
-
-        SortedMap<String, String> violations = findLastingViolations();
-        mark(Milestone.Kind.VERIFIED);
+        var violations = new TreeMap<String, String>();
+        DrillApplications.runDuring(this, target.account().orElse(""), EndState.HEALTHY, () -> {
+            script.run(this);
+            progress().begin(DrillPhase.VERIFY);
+            violations.putAll(findLastingViolations());
+            mark(Milestone.Kind.VERIFIED);
+        });
         // Under load on a busy machine, every observation can find a replica behind. That is checked again without
         // load.
         boolean replicasLagged = violations.remove(REPLICAS_CURRENT_INVARIANT) != null;
@@ -314,12 +313,12 @@ record DrillSession(
      * @return false if it is a temporary failover, which this server version does not support
      */
     boolean planAndApply(String... arguments) throws DrillException {
-        return planAndApplyWithRetries(List.of(arguments), Milestone.Kind.PLANNED, Milestone.Kind.APPLIED);
+        return planAndApplyOnce(List.of(arguments), Milestone.Kind.PLANNED, Milestone.Kind.APPLIED);
     }
 
     /** Creates and applies the plan that undoes a change or a failover. */
     void planAndApplyFailback(String... arguments) throws DrillException {
-        planAndApplyWithRetries(List.of(arguments), Milestone.Kind.FAILBACK_PLANNED, Milestone.Kind.FAILBACK_APPLIED);
+        planAndApplyOnce(List.of(arguments), Milestone.Kind.FAILBACK_PLANNED, Milestone.Kind.FAILBACK_APPLIED);
     }
 
     /** Moves streams and leaders back to their preferred placement, if any are elsewhere. */
@@ -330,49 +329,37 @@ record DrillSession(
         }
     }
 
-    /** Under load a plan can become stale before it is applied. It is then created again, as an operator would do. */
-    private boolean planAndApplyWithRetries(List<String> arguments, Milestone.Kind planned, Milestone.Kind applied)
+    /** A plan that needs a second {@code apply} fails the drill, and so does one that is refused. */
+    private boolean planAndApplyOnce(List<String> arguments, Milestone.Kind planned, Milestone.Kind applied)
             throws DrillException {
-        int runs = 0;
-        for (int attempt = 1; ; attempt++) {
-            Path planFile =
-                    outputDirectory.resolve(results.nextPlanNumber() + "-" + nameOfPlan(arguments) + "-plan.yaml");
-            boolean created = createPlan(arguments, planFile);
-            Instant plannedAt = Instant.now();
-            if (!created) {
-                results.mark(planned, plannedAt);
-                return false;
-            }
-            var apply = new DrillApply(
-                    this, planFile, options.killApply() ? DrillApply.killAtEveryStep() : DrillApply.NEVER_KILL);
-            results.recordFirstPlan(apply.plan());
-            results.recordApprovedPlan(apply.plan());
-            if (apply.plan().scenario().recovers()) {
-                results.recordLossReport(apply.plan());
-            }
-            OnRefusal onRefusal = attempt < MAX_APPLY_ATTEMPTS ? OnRefusal.REPLAN : OnRefusal.FAIL;
-            CommandResult result = apply.run(MAX_APPLY_ATTEMPTS, onRefusal);
-            runs += apply.runs();
-            if (result.hasExitCode(ExitCode.REFUSED) && onRefusal == OnRefusal.REPLAN) {
-                progress().detail("The plan is stale; creating a new one");
-                continue;
-            }
-            results.mark(planned, plannedAt);
-            results.recordAppliedPlan(apply.summarize(runs));
-            writePlanPage(planFile);
-            if (planned == Milestone.Kind.PLANNED) {
-                apply.completionTime(new StepId("await-leader"))
-                        .ifPresent(at -> results.mark(Milestone.Kind.META_LEADER_ELECTED, at));
-            }
-            if (result.hasExitCode(ExitCode.DIFFERENT)) {
-                throw result.toViolation();
-            }
-            if (!result.isSuccess()) {
-                throw result.toFailure();
-            }
-            mark(applied);
-            return true;
+        Path planFile = outputDirectory.resolve(results.nextPlanNumber() + "-" + nameOfPlan(arguments) + "-plan.yaml");
+        boolean created = createPlan(arguments, planFile);
+        mark(planned);
+        if (!created) {
+            return false;
         }
+        var apply = new DrillApply(
+                this, planFile, options.killApply() ? DrillApply.killAtEveryStep() : DrillApply.NEVER_KILL);
+        results.recordFirstPlan(apply.plan());
+        results.recordApprovedPlan(apply.plan());
+        if (apply.plan().scenario().recovers()) {
+            results.recordLossReport(apply.plan());
+        }
+        CommandResult result = apply.run(failure -> false);
+        results.recordAppliedPlan(apply.summarize());
+        writePlanPage(planFile);
+        if (planned == Milestone.Kind.PLANNED) {
+            apply.completionTime(new StepId("await-leader"))
+                    .ifPresent(at -> results.mark(Milestone.Kind.META_LEADER_ELECTED, at));
+        }
+        if (result.hasExitCode(ExitCode.DIFFERENT)) {
+            throw result.toViolation();
+        }
+        if (!result.isSuccess()) {
+            throw result.toFailure();
+        }
+        mark(applied);
+        return true;
     }
 
     /** Names a plan after its subcommand or its first option, for files and stages. */
@@ -381,33 +368,26 @@ record DrillSession(
     }
 
     /**
-     * Creates a plan. A refusal is retried, because streams often need a few seconds after the previous plan to become
-     * fully replicated.
+     * Creates a plan.
      *
      * @return false if it is a temporary failover, which this server version does not support
      */
     private boolean createPlan(List<String> arguments, Path planFile) throws DrillException {
         String scenario = nameOfPlan(arguments);
         List<String> command = commandLine(concat(List.of("plan"), arguments), "-o", planFile.toString());
-        long deadline = System.nanoTime() + PLAN_RETRY_TIMEOUT.toNanos();
-        while (true) {
-            CommandResult result = shell.run("plan " + scenario, command, ExitCode.OK, ExitCode.REFUSED);
-            if (result.isSuccess()) {
-                return true;
-            }
-            boolean refused = result.hasExitCode(ExitCode.REFUSED);
-            if (refused && scenario.equals("bridge") && !supportsTemporaryFailover()) {
-                results.recordExpectedRefusal();
-                return false;
-            }
-            if (!refused) {
-                throw result.toFailure();
-            }
-            if (System.nanoTime() > deadline) {
-                throw result.toRefusedPlan();
-            }
-            DrillShell.pause(PLAN_RETRY_INTERVAL);
+        boolean mustBeRefused = scenario.equals("bridge") && !supportsTemporaryFailover();
+        CommandResult result = shell.run("plan " + scenario, command, mustBeRefused ? ExitCode.REFUSED : ExitCode.OK);
+        if (result.isSuccess()) {
+            return true;
         }
+        if (!result.hasExitCode(ExitCode.REFUSED)) {
+            throw result.toFailure();
+        }
+        if (!mustBeRefused) {
+            throw result.toRefusedPlan();
+        }
+        results.recordExpectedRefusal();
+        return false;
     }
 
     /** Returns whether {@code plan} with these arguments would create a plan with steps. */

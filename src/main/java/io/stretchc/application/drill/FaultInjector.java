@@ -41,6 +41,7 @@ final class FaultInjector implements DrillApply.Supervisor {
     private final List<ActiveFault> active = new ArrayList<>();
     private int planSteps = 1;
     private long lastFaultEndNanos = System.nanoTime();
+    private long disturbedUntilNanos = System.nanoTime();
     private boolean siteLost;
 
     /** A fault that must be undone at the given {@link System#nanoTime}. */
@@ -55,6 +56,11 @@ final class FaultInjector implements DrillApply.Supervisor {
 
     boolean hasLostSite() {
         return siteLost;
+    }
+
+    /** Returns whether a fault has been in effect at any time since the given {@link System#nanoTime}. */
+    boolean hasDisturbedSince(long nanos) {
+        return !active.isEmpty() || disturbedUntilNanos > nanos;
     }
 
     void trackProgressOf(Plan plan) {
@@ -109,6 +115,7 @@ final class FaultInjector implements DrillApply.Supervisor {
     private void inject(InjectedFault fault) throws DrillException {
         session.progress().notice("Injecting a fault: " + fault.title());
         long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(fault.durationSeconds());
+        disturbedUntilNanos = Math.max(disturbedUntilNanos, endNanos);
         if (fault.kind() != Kind.LOSE_SITE) { // The operator must deal with a lost site, not wait for it.
             lastFaultEndNanos = Math.max(lastFaultEndNanos, endNanos);
         }
@@ -138,6 +145,7 @@ final class FaultInjector implements DrillApply.Supervisor {
             if (System.nanoTime() >= candidate.endNanos()) {
                 active.remove(candidate);
                 undo(candidate.fault());
+                disturbedUntilNanos = Math.max(disturbedUntilNanos, System.nanoTime());
             }
         }
     }

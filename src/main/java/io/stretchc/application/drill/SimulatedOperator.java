@@ -22,12 +22,14 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
  * Acts as the on-call operator of a random drill, who does only what stretchc suggests: resumes an {@code apply} that
- * stopped, plans again after a refusal, and follows the next steps of {@code status}. If that does not lead to a
- * healthy cluster within ten minutes, the cluster is wedged and the drill fails.
+ * a fault has stopped, plans again after a refusal, and follows the next steps of {@code status}. If that does not lead
+ * to a healthy cluster within ten minutes, the cluster is wedged and the drill fails. So it does if an {@code apply}
+ * stops or is refused although no fault was injected since its plan.
  *
  * <p>Decisions rest on exit codes, the JSON of {@code status} and observations. The only thing taken from the text of a
  * refusal is a suggested command line, which is run as printed; see {@link SuggestedPlans}.
@@ -35,7 +37,6 @@ import java.util.stream.Collectors;
 final class SimulatedOperator {
     private static final Duration WEDGE_TIMEOUT = Duration.ofMinutes(10);
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(3);
-    private static final int MAX_RUNS_PER_PLAN = 2;
 
     /** How often a refusal may repeat before it is final. Elections and the reports of leaders take up to a minute. */
     private static final int MAX_REPEATED_REFUSALS = 20;
@@ -172,6 +173,7 @@ final class SimulatedOperator {
 
     /** Returns the result of {@code apply}, or that of {@code plan} if there was nothing to apply. */
     private CommandResult planAndApplyOnce(List<String> arguments, FaultInjector faults) throws DrillException {
+        long startNanos = System.nanoTime();
         planAttempts++;
         String name = arguments.isEmpty() ? "next" : arguments.get(0).replaceFirst("^-+", "");
         Path planFile = session.outputDirectory().resolve(planAttempts + "-" + name + "-plan.yaml");
@@ -192,16 +194,26 @@ final class SimulatedOperator {
         }
         var apply = new DrillApply(session, planFile, faults);
         // If there is nothing to do, `plan` writes a plan without steps.
-        return apply.plan().steps().isEmpty() ? result : run(apply, faults);
+        return apply.plan().steps().isEmpty() ? result : run(apply, faults, startNanos);
     }
 
-    private CommandResult run(DrillApply apply, FaultInjector faults) throws DrillException {
+    private CommandResult run(DrillApply apply, FaultInjector faults, long plannedNanos) throws DrillException {
         applyAttempts++;
         session.results().recordFirstPlan(apply.plan());
         faults.trackProgressOf(apply.plan());
         ClusterSnapshot before = session.observe();
-        CommandResult result = apply.run(MAX_RUNS_PER_PLAN, DrillApply.OnRefusal.REPLAN);
+        Predicate<CommandResult> isInterruptedByFault = exit -> exit.hasExitCode(ExitCode.STOPPED, ExitCode.REFUSED)
+                && (firstPhaseFaults.hasDisturbedSince(plannedNanos)
+                        || secondPhaseFaults.hasDisturbedSince(plannedNanos));
+        CommandResult result = apply.run(isInterruptedByFault);
+        if (result.hasExitCode(ExitCode.STOPPED) && isInterruptedByFault.test(result)) {
+            session.progress().detail("A fault has stopped apply; resuming it: " + result.summary());
+            result = apply.run(isInterruptedByFault);
+        }
         checkNotFatal(result);
+        if (result.hasExitCode(ExitCode.STOPPED, ExitCode.REFUSED) && !isInterruptedByFault.test(result)) {
+            throw result.toFailure();
+        }
         session.results().recordMemoryStreamsLostByRestart(before, apply);
         return result;
     }

@@ -77,6 +77,15 @@ final class TenantDrill {
         return tenants;
     }
 
+    /** Returns the id of an account for which stretchc has credentials; empty if there is none. */
+    String managedAccount() {
+        return workload.tenants().stream()
+                .filter(Tenant::managed)
+                .map(Tenant::id)
+                .findFirst()
+                .orElse("");
+    }
+
     /** Creates the workload, and makes sure that the audit finds all of it before anything has failed. */
     void populate() throws DrillException {
         session.progress()

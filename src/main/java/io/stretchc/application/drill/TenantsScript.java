@@ -39,11 +39,13 @@ record TenantsScript() implements DrillScript {
         var tenants = new TenantDrill(session);
         try {
             tenants.populate();
-            failOver(session, tenants);
-            session.beginInTarget(DrillPhase.REBUILD);
-            failBack(session);
-            tenants.checkPlan(TenantReport.Event.RESTORED, session.target());
-            failOverIfPossible(second, tenants);
+            DrillApplications.runDuring(session, tenants.managedAccount(), DrillApplications.EndState.DEGRADED, () -> {
+                failOver(session, tenants);
+                session.beginInTarget(DrillPhase.REBUILD);
+                failBack(session);
+                tenants.checkPlan(TenantReport.Event.RESTORED, session.target());
+                failOverIfPossible(second, tenants);
+            });
         } finally {
             tenants.recordResults();
         }

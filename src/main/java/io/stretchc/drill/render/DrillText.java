@@ -1,5 +1,6 @@
 package io.stretchc.drill.render;
 
+import io.stretchc.drill.report.ApplicationResult;
 import io.stretchc.drill.report.AppliedPlan;
 import io.stretchc.drill.report.DrillReport;
 import io.stretchc.drill.report.Rpo;
@@ -29,6 +30,7 @@ public final class DrillText {
                         objectives(report, screen),
                         details(report, screen),
                         streams(report, screen),
+                        applications(report, screen),
                         failures("", report, screen))
                 .filter(section -> !section.isEmpty())
                 .collect(Collectors.joining("\n"));
@@ -86,6 +88,20 @@ public final class DrillText {
                     Messages.escapeControls(StreamPath.of(report.account(), stream.name())),
                     Messages.formatNumber(stream.acked()),
                     describeOutage(stream));
+        }
+        return table.render("");
+    }
+
+    private static String applications(DrillReport report, Screen screen) {
+        if (report.applications().isEmpty()) {
+            return "";
+        }
+        TextTable table = screen.newTable().addRow("APPLICATION", "STARTED", "FAILED TO START");
+        for (ApplicationResult application : report.applications()) {
+            table.addRow(
+                    application.name(),
+                    Messages.formatNumber(application.succeeded()),
+                    Messages.formatNumber(application.failed()));
         }
         return table.render("");
     }
@@ -159,8 +175,7 @@ public final class DrillText {
     static String describeApply(AppliedPlan apply) {
         return Messages.formatCount(apply.steps().size(), "step") + " in " + formatMillis(apply.millis())
                 + (apply.isOverheadKnown() ? " (stretchc overhead " + formatMillis(apply.addedMillis()) + ")" : "")
-                + (apply.kills() == 0 ? "" : ", " + Messages.formatCount(apply.kills(), "interruption"))
-                + (apply.attempts() < 2 ? "" : ", " + apply.attempts() + " attempts");
+                + (apply.kills() == 0 ? "" : ", " + Messages.formatCount(apply.kills(), "interruption"));
     }
 
     static String describeOutage(StreamTimeline stream) {

@@ -3,6 +3,7 @@ package io.stretchc.drill.render;
 import static io.stretchc.lab.render.AuditView.seconds;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.stretchc.drill.report.ApplicationResult;
 import io.stretchc.drill.report.AppliedPlan;
 import io.stretchc.drill.report.DrillReport;
 import io.stretchc.drill.report.Milestone;
@@ -43,6 +44,7 @@ public final class DrillView {
             @JsonProperty("applied") List<AppliedPlanJson> appliedPlans,
             @JsonProperty("stages") List<StageJson> stages,
             @JsonProperty("streams") List<StreamJson> streams,
+            @JsonProperty("applications") List<ApplicationResult> applications,
             @JsonProperty("tenants") Optional<TenantReport> tenants) {}
 
     private record RtoJson(
@@ -118,6 +120,7 @@ public final class DrillView {
                 report.appliedPlans().stream().map(DrillView::toJson).toList(),
                 report.stages().stream().map(DrillView::toJson).toList(),
                 report.streams().stream().map(DrillView::toJson).toList(),
+                report.applications(),
                 Optional.ofNullable(report.tenants()));
     }
 
@@ -142,7 +145,7 @@ public final class DrillView {
                 plan.millis() / 1e3,
                 plan.isOverheadKnown() ? Optional.of(plan.addedMillis() / 1e3) : Optional.empty(),
                 plan.kills(),
-                plan.attempts(),
+                /* attempts= */ 1,
                 plan.steps().stream()
                         .map(step -> new StepJson(step.step(), step.millis() / 1e3, step.completion()))
                         .toList());

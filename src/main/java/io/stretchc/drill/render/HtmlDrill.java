@@ -2,6 +2,7 @@ package io.stretchc.drill.render;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.cluster.status.DisplayedArgument;
+import io.stretchc.drill.report.ApplicationResult;
 import io.stretchc.drill.report.AppliedPlan;
 import io.stretchc.drill.report.DrillReport;
 import io.stretchc.drill.report.Milestone;
@@ -51,6 +52,7 @@ public final class HtmlDrill {
             @JsonProperty("tenants") List<TenantTables.Summary> tenants,
             @JsonProperty("milestones") List<MilestoneRow> milestones,
             @JsonProperty("streams") List<DrillCharts.StreamChart> streams,
+            @JsonProperty("applications") List<ApplicationResult> applications,
             @JsonProperty("plans") List<PlanRow> plans,
             @JsonProperty("stages") List<StageBlock> stages) {}
 
@@ -112,6 +114,7 @@ public final class HtmlDrill {
                 Stream.ofNullable(report.tenants()).map(TenantTables::summarize).toList(),
                 milestoneRows(report.milestones()),
                 streams,
+                report.applications(),
                 report.appliedPlans().stream().map(HtmlDrill::planRow).toList(),
                 report.stages().stream().map(HtmlDrill::stageBlock).toList());
         return template.render(JsonResult.toMap(page));

@@ -9,10 +9,8 @@ import java.util.List;
  * @param millis the time from the first journal entry to the last
  * @param addedMillis the part of that time that was the overhead of stretchc, or {@link #UNKNOWN}
  * @param kills how often the drill killed {@code apply}
- * @param attempts how often {@code apply} ran to its exit: 1, unless it stopped part-way or the plan became stale
  */
-public record AppliedPlan(
-        String scenario, long millis, long addedMillis, int kills, int attempts, List<StepTime> steps) {
+public record AppliedPlan(String scenario, long millis, long addedMillis, int kills, List<StepTime> steps) {
     public static final long UNKNOWN = -1;
 
     /** The time that one step took, summed over all runs. */

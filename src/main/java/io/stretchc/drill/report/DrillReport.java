@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param failures what went wrong, each as a sentence that lines of command output may follow
  * @param rto null if no server was killed
  * @param rpo null if the drill ended before the audit
+ * @param applications empty if the drill ran without them
  * @param tenants null unless the drill has tenants, whose applications take the place of the load, the RTO and the RPO
  */
 public record DrillReport(
@@ -42,6 +43,7 @@ public record DrillReport(
         List<AppliedPlan> appliedPlans,
         List<Stage> stages,
         List<StreamTimeline> streams,
+        List<ApplicationResult> applications,
         @Nullable TenantReport tenants) {
     /** Counts the messages that all streams have acknowledged. */
     public long acknowledgedMessages() {

@@ -22,10 +22,9 @@ class DrillApplyTest {
                 new Entry.Finished(BEGIN.plusSeconds(3), 3000, 120, List.of()));
 
         var census = new AppliedPlan.StepTime("census", 1000, Entry.How.CALLED);
-        assertThat(DrillApply.summarize(journal, "recover", 0, 1))
-                .isEqualTo(new AppliedPlan("recover", 3000, 120, 0, 1, List.of(census)));
-        assertThat(DrillApply.summarize(journal, "recover", 2, 1).addedMillis()).isEqualTo(-1);
-        assertThat(DrillApply.summarize(List.of(), "recover", 0, 1).addedMillis())
-                .isEqualTo(-1);
+        assertThat(DrillApply.summarize(journal, "recover", 0))
+                .isEqualTo(new AppliedPlan("recover", 3000, 120, 0, List.of(census)));
+        assertThat(DrillApply.summarize(journal, "recover", 2).addedMillis()).isEqualTo(-1);
+        assertThat(DrillApply.summarize(List.of(), "recover", 0).addedMillis()).isEqualTo(-1);
     }
 }

@@ -128,7 +128,6 @@ public final class Drills {
                         13_000,
                         420,
                         3,
-                        1,
                         List.of(
                                 new AppliedPlan.StepTime("census", 210, Entry.How.CALLED),
                                 new AppliedPlan.StepTime("await-leader", 6300, Entry.How.HELD)))),
@@ -149,6 +148,7 @@ public final class Drills {
                                 at(0.5),
                                 List.of(text))),
                 streams,
+                List.of(new ApplicationResult("readers", 1200, 9), new ApplicationResult("jobs", 5, 2)),
                 null);
     }
 
@@ -182,6 +182,7 @@ public final class Drills {
                 List.of("What went wrong."),
                 null,
                 null,
+                List.of(),
                 List.of(),
                 List.of(),
                 List.of(),
