@@ -74,7 +74,10 @@ record ShellChecks(Plan plan, ShellContexts contexts) implements Condition.Visit
 
     @Override
     public ShellCheck metaSnapshotSaved(MetaCondition.MetaSnapshotSaved condition) {
-        return manual("Wait until no stream or consumer has been created, changed or deleted for one minute.");
+        return manual(
+                condition.throughIndex() > 0
+                        ? "Wait until the plan is at least one minute old."
+                        : "Wait until no stream or consumer has been created, changed or deleted for one minute.");
     }
 
     @Override

@@ -7,8 +7,10 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.json.Stored;
 import io.stretchc.platform.text.Messages;
 import java.util.List;
+import java.util.Optional;
 
 /** A condition on the meta group. */
 public sealed interface MetaCondition extends Condition {
@@ -77,17 +79,42 @@ public sealed interface MetaCondition extends Condition {
      * <p>An empty server that gets a stream assignment from the log, and not from a snapshot, treats the stream as new.
      * If the server that has the messages stalls for some seconds, the empty servers then elect a stream leader without
      * it (2.12.15).
+     *
+     * @param throughIndex the last entry that must be in the snapshot; 0 for all entries
      */
     @JsonTypeName("meta_saved")
-    record MetaSnapshotSaved(@JsonProperty("servers") List<ServerName> servers)
+    record MetaSnapshotSaved(
+            @JsonProperty("servers") List<ServerName> servers,
+
+            @JsonProperty("through") @Stored(optional = true)
+            long throughIndex)
             implements MetaCondition, Condition.OfServers {
+        /** Requires all entries, which takes at most a minute only if the log has stopped growing. */
+        public MetaSnapshotSaved(List<ServerName> servers) {
+            this(servers, 0);
+        }
+
+        /** Requires the entries that exist now. While there is a meta leader, applications keep adding others. */
+        public static MetaSnapshotSaved ofPresentEntries(List<ServerName> servers, ClusterSnapshot snapshot) {
+            long lastIndex = servers.stream()
+                    .flatMap(server -> findUnsavedLog(snapshot, server).stream())
+                    .mapToLong(ServerState.MetaLog::lastIndex)
+                    .reduce(0, Math::max);
+            return new MetaSnapshotSaved(servers, lastIndex);
+        }
+
         @Override
         public boolean holds(ClusterSnapshot snapshot, ServerName server) {
+            return findUnsavedLog(snapshot, server)
+                    .map(log -> throughIndex > 0 && log.lastIndex() - log.entriesSinceSnapshot() >= throughIndex)
+                    .orElse(true);
+        }
+
+        private static Optional<ServerState.MetaLog> findUnsavedLog(ClusterSnapshot snapshot, ServerName server) {
             return snapshot.server(server)
                     .map(state -> state.now().meta())
                     .map(ServerState.MetaView::log)
-                    .filter(log -> log.entriesSinceSnapshot() > 0)
-                    .isEmpty();
+                    .filter(log -> log.entriesSinceSnapshot() > 0);
         }
 
         @Override

@@ -162,7 +162,7 @@ public final class ReadmitPlanner extends StreamFailbackPlanner {
      */
     private List<Condition> conditionsForEmptyStart(List<ServerName> members) {
         return ServerFact.EMPTY_VOTES_NEED_ALL_MEMBERS.isTrueFor(context.version())
-                ? List.of(new MetaSnapshotSaved(members))
+                ? List.of(MetaSnapshotSaved.ofPresentEntries(members, context.snapshot()))
                 : List.of();
     }
 
