@@ -83,7 +83,9 @@ final class PlanCommand extends AbstractCommand {
     @Option(
             names = "--lost",
             paramLabel = "NAMES",
-            description = "Declare these sites or servers permanently lost, and fail over. Separate names with commas.")
+            description =
+                    "Declare these sites or servers permanently lost, and fail over. Once that is complete, plan the other"
+                            + " changes without them. Separate names with commas.")
     private List<String> lost = List.of();
 
     @Option(
@@ -163,7 +165,7 @@ final class PlanCommand extends AbstractCommand {
             return making.createPlan(making.upgradeGoal(upgradeVersion, direct));
         }
         var change = new ConfigChangeGoal(console, oldTopology, targets, restart);
-        if (restart || !targets.isEmpty()) {
+        if (lost.isEmpty() && (restart || !targets.isEmpty())) {
             return making.createPlan(change);
         }
         return making.createRecommendedPlan(
@@ -195,7 +197,7 @@ final class PlanCommand extends AbstractCommand {
                         !unavailable.isEmpty(),
                         !toDrain.isEmpty(),
                         upgradeVersion != null,
-                        restart || !targets.isEmpty())
+                        lost.isEmpty() && (restart || !targets.isEmpty()))
                 .filter(isGiven -> isGiven)
                 .count();
         if (goals + overridingGoals > 1) {

@@ -22,7 +22,6 @@ import io.stretchc.render.VerifyView;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -69,6 +68,12 @@ final class VerifyCommand extends AbstractCommand {
     @Option(names = "--strict", description = "Also exit with code 3 if a result is UNKNOWN.")
     private boolean strict;
 
+    @Option(
+            names = "--allow-failover",
+            description =
+                    "Exit with code 0 if the cluster is failed over, and only the checks fail that need the lost servers.")
+    private boolean allowsFailover;
+
     @Option(names = "--format", paramLabel = "F", description = "Output format: text or json.")
     private ViewFormat format = ViewFormat.text;
 
@@ -100,8 +105,11 @@ final class VerifyCommand extends AbstractCommand {
                 var all = new ArrayList<>(findings);
                 ReplacementResolver replacements = ReplacementResolver.of(declared.topology(), snapshot);
                 declared.hosts().ifPresent(hosts -> all.addAll(new FailoverReadiness(hosts).check(replacements)));
+                List<ServerName> removed = findRemovedServers(console, declared, context, clusterArguments);
                 VerifyView view = VerifyView.of(declared.topology(), all)
-                        .withExpected(findExpected(console, declared, context, findings, clusterArguments));
+                        .withExpected(
+                                StatusReader.findExpected(context, findings, removed),
+                                StatusReader.findLostServers(context, removed));
                 return report(console, declared, snapshot, view, clusterArguments);
             }
             previous = snapshot;
@@ -110,13 +118,12 @@ final class VerifyCommand extends AbstractCommand {
     }
 
     /** Only the planner can tell servers that a failover removed from those that are new in the topology. */
-    private static Set<Finding> findExpected(
-            Console console, LiveTopology declared, CheckContext context, List<Finding> findings, String arguments) {
-        List<ServerName> removed = context.membership().unreachable().isEmpty()
+    private static List<ServerName> findRemovedServers(
+            Console console, LiveTopology declared, CheckContext context, String arguments) {
+        return context.membership().unreachable().isEmpty()
                 ? List.of()
                 : RecommendationPresenter.guidance(console, declared, context.snapshot(), arguments)
                         .removedServers();
-        return StatusReader.findExpected(context, findings, removed);
     }
 
     private ExitCode report(
@@ -134,7 +141,8 @@ final class VerifyCommand extends AbstractCommand {
                 console.say("Next: stretchc status " + clusterArguments);
             }
         }
-        boolean fails = view.count(Verdict.BROKEN) > 0 || (strict && view.count(Verdict.UNKNOWN) > 0);
+        boolean isAllowed = allowsFailover && view.failsOnlyByFailover();
+        boolean fails = (view.count(Verdict.BROKEN) > 0 && !isAllowed) || (strict && view.count(Verdict.UNKNOWN) > 0);
         return fails ? ExitCode.DIFFERENT : ExitCode.OK;
     }
 

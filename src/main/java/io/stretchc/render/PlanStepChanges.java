@@ -54,6 +54,7 @@ import io.stretchc.recovery.steps.UpgradeServer;
 import io.stretchc.render.PlanChange.Kind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -151,7 +152,8 @@ record PlanStepChanges(Plan plan, Step step) implements Action.Visitor<List<Plan
         }
         details.set(0, details.get(0) + (action.restart() ? " (restart)" : " (reload)"));
         Kind kind = action.restart() ? Kind.RESTART : Kind.CHANGE;
-        return List.of(new PlanChange(kind, subject(Role.SERVER, action.server()), details));
+        return List.of(new PlanChange(
+                kind, subject(Objects.requireNonNullElse(action.role(), Role.SERVER), action.server()), details));
     }
 
     @Override

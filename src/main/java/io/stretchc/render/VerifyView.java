@@ -3,9 +3,11 @@ package io.stretchc.render;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.cluster.status.Finding;
 import io.stretchc.cluster.status.Invariant;
+import io.stretchc.cluster.status.ProblemKind;
 import io.stretchc.cluster.status.Remedy;
 import io.stretchc.cluster.status.Verdict;
 import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.JsonResult;
 import io.stretchc.platform.text.Messages;
 import java.util.LinkedHashMap;
@@ -23,8 +25,10 @@ import java.util.stream.Collectors;
  * @param findings the findings, those of violated invariants first
  * @param accepted the number of violated invariants that the topology accepts; their findings are omitted
  * @param expected the violations that a failover or a drain has made on purpose, and that last until the failback
+ * @param lostServers the servers that the cluster has failed over from
  */
-public record VerifyView(String cluster, List<Finding> findings, int accepted, Set<Finding> expected) {
+public record VerifyView(
+        String cluster, List<Finding> findings, int accepted, Set<Finding> expected, List<ServerName> lostServers) {
     private static final int MAX_LISTED = 10;
     private static final int FILE_COLUMNS = 90;
     private static final String EXPECTED =
@@ -40,6 +44,7 @@ public record VerifyView(String cluster, List<Finding> findings, int accepted, S
             @JsonProperty("unknown") long unknown,
             @JsonProperty("hold") long satisfied,
             @JsonProperty("accepted") Optional<Integer> accepted,
+            @JsonProperty("failed_over_from") Optional<List<String>> lostServers,
             @JsonProperty("findings") List<FindingJson> findings) {}
 
     private record FindingJson(
@@ -58,11 +63,29 @@ public record VerifyView(String cluster, List<Finding> findings, int accepted, S
                 .filter(finding -> !isAccepted(finding, topology))
                 .toList();
         return new VerifyView(
-                topology.backbone().name(), reported, reported.size() < findings.size() ? 1 : 0, new LinkedHashSet<>());
+                topology.backbone().name(),
+                reported,
+                reported.size() < findings.size() ? 1 : 0,
+                new LinkedHashSet<>(),
+                List.of());
     }
 
-    public VerifyView withExpected(Set<Finding> violations) {
-        return new VerifyView(cluster, findings, accepted, violations);
+    /** Marks the expected violations. While servers are lost, the hosts cannot be ready for the failover of the topology. */
+    public VerifyView withExpected(Set<Finding> violations, List<ServerName> lost) {
+        Set<Finding> all = new LinkedHashSet<>(violations);
+        findingsWith(Verdict.BROKEN).stream()
+                .filter(finding -> finding.invariant().needsHosts() && !lost.isEmpty())
+                .forEach(all::add);
+        return new VerifyView(cluster, findings, accepted, all, lost);
+    }
+
+    /** Returns whether the cluster is failed over, and no check fails for another reason, such as a drain. */
+    public boolean failsOnlyByFailover() {
+        return !lostServers.isEmpty()
+                && findingsWith(Verdict.BROKEN).stream()
+                        .allMatch(finding -> expected.contains(finding)
+                                && (finding.problem() == null
+                                        || finding.problem().kind() != ProblemKind.DRAINED));
     }
 
     private static boolean isAccepted(Finding finding, ResolvedTopology topology) {
@@ -100,6 +123,7 @@ public record VerifyView(String cluster, List<Finding> findings, int accepted, S
                 countInvariants(Verdict.UNKNOWN),
                 countInvariants(Verdict.HOLDS),
                 accepted > 0 ? Optional.of(accepted) : Optional.empty(),
+                Optional.of(lostServers.stream().map(ServerName::text).toList()).filter(names -> !names.isEmpty()),
                 findings.stream().map(this::toJson).toList()));
     }
 

@@ -11,6 +11,7 @@ import io.stretchc.binary.ServerBinary;
 import io.stretchc.binary.WantedVersion;
 import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.driver.Binaries;
 import io.stretchc.driver.CommandDriver;
@@ -30,6 +31,7 @@ import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.run.Driver;
 import io.stretchc.recovery.run.StepLabels;
 import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.Trait;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -134,7 +136,11 @@ record DriverFactory(
         Path copiesDirectory = Path.of(options.copies() == null ? options.file() + ".stores" : options.copies())
                 .resolve(runName); // a directory for each run, so that earlier copies are never mistaken for new ones
         Binaries binaries = v -> findBinary(v).executable();
-        ClusterModel declared = topology.topology().backbone();
+        ClusterModel backbone = topology.topology().backbone();
+        // A call that has only the name of a server, such as reverting its configuration, must then find the stand-in.
+        ClusterModel declared = backbone.withStandInsAsServers(backbone.standbys(Role.STAND_IN).stream()
+                .filter(this::isConfigured)
+                .toList());
         List<Scenario.Former> leaving = plan.scenario().former();
         ClusterModel cluster = declared.withStandbys(Stream.concat(
                         declared.standbys().stream(),
@@ -180,6 +186,14 @@ record DriverFactory(
         } catch (LocalServerException e) {
             throw ApplyFailure.refused(Reason.DRIVER_UNAVAILABLE, "%s", e.getMessage());
         }
+    }
+
+    private boolean isConfigured(ServerModel standIn) {
+        return plan.steps().stream()
+                .map(Step::action)
+                .anyMatch(action -> action.is(Trait.CONFIGURES_SERVER)
+                        && action.role() == Role.STAND_IN
+                        && standIn.name().equals(action.server()));
     }
 
     private ServerBinary findBinary(ServerVersion version) throws LocalServerException {

@@ -4,6 +4,7 @@ import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.Scenario;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -76,7 +77,12 @@ final class ScenarioArguments implements Scenario.Visitor<List<String>> {
 
     @Override
     public List<String> converge(Scenario.Converge scenario) {
-        return scenario.options();
+        var arguments = new ArrayList<>(scenario.options());
+        if (!scenario.lostServers().isEmpty()) {
+            arguments.addAll(List.of(
+                    "--lost", FailureScope.encode(scenario.lostServers()).text()));
+        }
+        return arguments;
     }
 
     @Override

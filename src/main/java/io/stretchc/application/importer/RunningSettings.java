@@ -13,6 +13,7 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.status.ConfigComparison;
 import io.stretchc.cluster.status.MembershipView;
+import io.stretchc.cluster.status.RunningStandbys;
 import io.stretchc.compiler.compile.ConfigCompiler;
 import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.resolve.ClusterModel;
@@ -43,7 +44,9 @@ public final class RunningSettings {
      * @param files the configuration files of the servers; empty to compare only the settings that servers report
      */
     public static ConfigComparison of(
-            LiveTopology topology, ClusterSnapshot snapshot, List<String> files, Console console) {
+            LiveTopology declared, ClusterSnapshot snapshot, List<String> files, Console console) {
+        LiveTopology topology = declared.withStandbys(
+                RunningStandbys.addTo(declared.topology(), snapshot).backbone().standbys());
         try {
             List<ServerConf> running = files.isEmpty()
                     ? ReportedServers.readAll(snapshot)
@@ -70,7 +73,11 @@ public final class RunningSettings {
             LiveTopology topology, ClusterSnapshot snapshot, ServerName name, Console console) {
         ClusterModel cluster = topology.topology().backbone();
         ServerState server = snapshot.server(name).orElse(null);
-        ServerModel model = cluster.server(name).orElse(null);
+        ServerModel model = RunningStandbys.findStandIns(cluster, snapshot).stream()
+                .filter(standIn -> standIn.name().equals(name))
+                .findFirst()
+                .or(() -> cluster.server(name))
+                .orElse(null);
         if (server == null || model == null || topology.topology().source().acceptsOtherConfigurations()) {
             return Optional.empty();
         }

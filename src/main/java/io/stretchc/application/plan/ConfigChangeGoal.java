@@ -19,6 +19,7 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.importer.ServerConf;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
@@ -26,6 +27,7 @@ import io.stretchc.recovery.plan.Refusal;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,8 +62,21 @@ public record ConfigChangeGoal(Console console, @Nullable String from, List<Stri
         };
     }
 
+    /** Plans the change. Servers that the cluster has failed over from stay away. */
     @Override
     public PlanResult plan(LiveTopology topology, PlanInput input) {
+        return plan(topology, input, ChangePlanner::findLostServers);
+    }
+
+    /** Plans the change for a cluster that has failed over from exactly these servers. */
+    PlanResult planWithout(List<ServerName> lost, LiveTopology topology, PlanInput input) {
+        return plan(topology, input, (planner, previous) -> lost);
+    }
+
+    private PlanResult plan(
+            LiveTopology topology,
+            PlanInput input,
+            BiFunction<ChangePlanner, PreviousConfiguration, List<ServerName>> lostServers) {
         ResolvedTopology target = topology.withCurrentNames(input.snapshot()).topology();
         var scope = new ChangeScope(targets, input.snapshot(), target);
         Optional<Refusal> unknownTarget = scope.findUnknownTarget();
@@ -70,7 +85,13 @@ public record ConfigChangeGoal(Console console, @Nullable String from, List<Stri
         }
         PreviousConfiguration previous = readPreviousConfiguration(topology, input.snapshot(), target);
         ChangePlanner planner = plannerFor(console, topology, input, target);
-        return printNotices(console, planner.planChange(previous, scope, restarts ? Restarts.ALL : Restarts.AS_NEEDED));
+        return printNotices(
+                console,
+                planner.planChange(
+                        previous,
+                        scope,
+                        restarts ? Restarts.ALL : Restarts.AS_NEEDED,
+                        lostServers.apply(planner, previous)));
     }
 
     @Override

@@ -124,7 +124,8 @@ public final class PlanCreator {
     }
 
     /**
-     * Creates the plan that the cluster needs next. Refuses to replace a plan whose application was interrupted.
+     * Creates the plan that the cluster needs next. A plan whose application was interrupted is kept: {@code apply}
+     * resumes it, and {@code plan} refuses.
      *
      * @param technique the way to restore a quorum; null for the best one
      * @param backups the directory with backups of streams that may be lost; null for none
@@ -136,6 +137,10 @@ public final class PlanCreator {
             @Nullable String backups) {
         String file = Objects.requireNonNullElse(request.output(), DEFAULT_FILE);
         if (request.snapshot() == null && answers.equals(RecommendationPresenter.Answers.NONE) && canBeResumed(file)) {
+            if (request.isAppliedNext()) {
+                console.say("The apply of " + Messages.quote(file) + " has not finished, so no new plan is created.");
+                return ExitCode.DIFFERENT;
+            }
             return console.fail(
                     ExitCode.REFUSED,
                     "cannot create a plan: the apply of " + Messages.quote(file) + " has not finished\n\n"

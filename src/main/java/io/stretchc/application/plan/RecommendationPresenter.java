@@ -23,6 +23,7 @@ import io.stretchc.recovery.simulate.UnsafePlanException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -83,15 +84,17 @@ public record RecommendationPresenter(
         ScenarioSelector selector = selectorFor(topology, input);
         if (!answers.lost().isEmpty()) {
             LOG.debug("The operator declared {} permanently lost", answers.lost());
-            return selector.planPermanentLoss(FailureScope.encode(answers.lost()));
+            return selector.planWithout(FailureScope.encode(answers.lost()));
         }
         if (!answers.away().isEmpty()) {
             LOG.debug("The operator expects {} to return", answers.away());
             return selector.planTemporaryLoss(FailureScope.encode(answers.away()));
         }
-        Recommendation recommendation = decide(selector).recommendation();
+        Decision decision = decide(selector);
+        Recommendation recommendation = decision.recommendation();
         if (recommendation instanceof Proposal proposal) {
             console.say(proposal.reason());
+            selector.describeDeferredChanges(decision, commandArguments).ifPresent(console::say);
             return proposal.result();
         }
         return recommendation instanceof LossQuestion question ? ask(question, input) : (PlanResult) recommendation;
@@ -112,7 +115,11 @@ public record RecommendationPresenter(
         return new ScenarioSelector(
                 input,
                 (scoped, scenario) -> verifier.verify(scoped, Planner.plan(scoped, scenario)),
-                () -> verifier.verify(input, change.plan(topology, input)));
+                lost -> verifier.verify(input, change.planWithout(lost, topology, input)),
+                topology.hosts()
+                        .<Set<String>>map(
+                                hosts -> hosts.inventory().unreachable().keySet())
+                        .orElse(Set.of()));
     }
 
     private static Decision decide(ScenarioSelector selector) {

@@ -72,7 +72,13 @@ public final class ConfComparison {
         List<ServerConf> comparable = installed.stream()
                 .map(conf -> conf.withSettings(withRouteAddresses(conf.settings(), after.backbone())))
                 .toList();
-        return servers(comparable, after, s -> s.role() == Role.SERVER, /* includeRequirements= */ true, routes);
+        List<ServerModel> regular = after.backbone().servers();
+        return servers(
+                comparable,
+                after,
+                s -> s.role() == Role.SERVER || regular.contains(s),
+                /* includeRequirements= */ true,
+                routes);
     }
 
     /** Adds what a server needs besides its configuration: new files, and new variables, which need a restart. */

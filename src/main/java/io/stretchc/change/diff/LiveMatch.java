@@ -3,6 +3,7 @@ package io.stretchc.change.diff;
 import io.stretchc.change.diff.ServerChange.ClassifiedChange;
 import io.stretchc.change.diff.ServerChange.Effect;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.status.RunningStandbys;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;
@@ -26,10 +27,11 @@ public record LiveMatch(Verdict verdict, ServerChange difference) {
         CONTRADICTED
     }
 
-    /** Compares each server of the topology that runs. */
+    /** Compares each server of the topology that runs. A stand-in is compared with its own configuration. */
     public static Map<ServerName, LiveMatch> of(
             TopologyComparison topologyComparison, ClusterSnapshot snapshot, ResolvedTopology topology) {
-        var comparison = new SnapshotComparison(topologyComparison, snapshot, topology, null);
+        var comparison = new SnapshotComparison(
+                topologyComparison, snapshot, RunningStandbys.withStandInsAsServers(topology, snapshot), null);
         var matches = new TreeMap<ServerName, LiveMatch>();
         for (ServerChange change : comparison.servers()) {
             if (change.effect() == Effect.NONE) {

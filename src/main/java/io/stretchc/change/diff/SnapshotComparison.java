@@ -11,6 +11,7 @@ import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.conf.ConfReader;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.importer.PodDigests;
 import io.stretchc.importer.ServerConf;
@@ -62,7 +63,11 @@ final class SnapshotComparison {
         ClusterModel cluster = after.backbone();
         String accounts = comparison.compiler().accounts(cluster).text();
         ConfReader reader = ConfReader.forCompiled(accounts, comparison.environment());
-        Map<ServerName, String> podDigests = PodDigests.of(cluster, comparison.compiler(), comparison.environment());
+        List<ServerModel> standIns = cluster.servers().stream()
+                .filter(server -> server.role() == Role.STAND_IN)
+                .toList();
+        Map<ServerName, String> podDigests =
+                PodDigests.of(cluster.without(standIns), comparison.compiler(), comparison.environment());
         var changes = new ArrayList<ServerChange>();
         Map<ServerName, String> texts = comparison.compiler().texts(cluster);
         for (ServerModel server : cluster.servers()) {

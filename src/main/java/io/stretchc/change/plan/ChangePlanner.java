@@ -11,6 +11,7 @@ import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.cluster.status.MembershipView;
 import io.stretchc.cluster.status.ReplacementResolver;
+import io.stretchc.cluster.status.RunningStandbys;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ResolvedTopology;
@@ -27,11 +28,14 @@ import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.recovery.plan.diagnosis.ClusterDiagnosis;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,6 +93,7 @@ public final class ChangePlanner {
     private final ClusterSnapshot snapshot;
     private final ResolvedTopology target;
     private final InstalledState installed;
+    private final List<ServerName> standIns;
     private final List<String> notices = new ArrayList<>();
 
     /**
@@ -112,24 +117,35 @@ public final class ChangePlanner {
         this.input = input;
         this.hosting = hosting;
         this.snapshot = input.snapshot();
-        this.target = target;
+        this.target = RunningStandbys.withStandInsAsServers(target, snapshot);
+        standIns = ServerModel.names(RunningStandbys.findStandIns(this.target.backbone(), snapshot));
     }
 
-    /** Plans the change of the servers and streams in a scope. */
-    public Result planChange(PreviousConfiguration previous, ChangeScope scope, Restarts restarts) {
+    /**
+     * Plans the change of the servers and streams in a scope.
+     *
+     * @param lost the declared servers that a failover has removed or replaced with stand-ins, and that are to stay away
+     */
+    public Result planChange(
+            PreviousConfiguration previous, ChangeScope scope, Restarts restarts, List<ServerName> lost) {
+        List<ServerName> removed = Lists.without(lost, standIns);
         var baseline = new ServerBaseline(comparison, snapshot, target);
         ResolvedTopology previousTopology = topologyOf(previous);
         if (previousTopology != null) {
             noteManualChanges(previousTopology);
-            Optional<Refusal> removed = findRemovedServers(previousTopology, scope);
-            if (removed.isPresent()) {
-                return resultOf(new PlanResult.Refused(List.of(removed.get())));
-            }
         }
-        Differences differences = findDifferences(previous, scope, baseline);
+        List<ServerName> mustNotJoin = Lists.concat(
+                scope.filter(Lists.without(findRemovedServers(previous), lost)),
+                removed.stream().filter(scope.targetedServers()::contains).toList());
+        if (!mustNotJoin.isEmpty()) {
+            return resultOf(new PlanResult.Refused(List.of(refuseRemovedServers(mustNotJoin))));
+        }
+        Differences differences = findDifferences(previous, scope, baseline, removed);
         notices.addAll(baseline.notices());
 
-        List<ServerChange> allChanges = installed.addSecretChanges(differences.servers());
+        List<ServerChange> allChanges = installed.addSecretChanges(differences.servers()).stream()
+                .filter(change -> !removed.contains(change.name()))
+                .toList();
         List<ServerChange> changes = allChanges.stream()
                 .filter(change -> scope.includes(change.name()))
                 .toList();
@@ -137,7 +153,8 @@ public final class ChangePlanner {
         if (!refusals.isEmpty()) {
             return resultOf(new PlanResult.Refused(refusals));
         }
-        Scenario.Converge scenario = buildScenario(changes, differences, scope, restarts);
+        Scenario.Converge scenario =
+                buildScenario(changes, differences, scope, restarts).withLostServers(lost);
         List<ObservedConfiguration> observed =
                 hosting == Hosting.LOCAL ? List.of() : baseline.observedConfigurations(scenario.reconfigured());
         PlanResult result = Planner.plan(
@@ -151,9 +168,9 @@ public final class ChangePlanner {
                 .filter(change -> scenario.changes(change.name()))
                 .toList();
         Optional<String> unchecked = baseline.describeUnchecked(planned);
-        if (unchecked.isPresent() && result instanceof PlanResult.NothingToDo) {
-            return resultOf(
-                    new PlanResult.NothingToDo("No differences from the topology were found. " + unchecked.get()));
+        if (unchecked.isPresent() && result instanceof PlanResult.NothingToDo nothing) {
+            String found = lost.isEmpty() ? "No differences from the topology were found." : nothing.why();
+            return resultOf(new PlanResult.NothingToDo(found + " " + unchecked.get()));
         }
         if (result instanceof PlanResult.Planned) {
             unchecked.ifPresent(notices::add);
@@ -210,7 +227,8 @@ public final class ChangePlanner {
     }
 
     private ResolvedTopology asItRuns(ResolvedTopology topology) {
-        return ReplacementResolver.of(topology, snapshot).topology();
+        return RunningStandbys.withStandInsAsServers(
+                ReplacementResolver.of(topology, snapshot).topology(), snapshot);
     }
 
     /** Names the parts of the change that no plan makes: servers of leaf clusters, and new files with secrets. */
@@ -226,30 +244,47 @@ public final class ChangePlanner {
                 .ifPresent(notices::add);
     }
 
+    /**
+     * Returns the servers that the cluster has failed over from. With the previous topology, those are known; without
+     * it, the routes of the running servers are the evidence.
+     */
+    public List<ServerName> findLostServers(PreviousConfiguration previous) {
+        var lost = new TreeSet<>(standIns);
+        lost.addAll(
+                topologyOf(previous) == null
+                        ? ClusterDiagnosis.findServersEvidentlyRemoved(input)
+                        : findRemovedServers(previous));
+        return List.copyOf(lost);
+    }
+
     /** An absent server that both topologies declare is not new. Starting it as a new server would empty its store. */
-    private Optional<Refusal> findRemovedServers(ResolvedTopology previous, ChangeScope scope) {
-        List<ServerName> absentBefore = absentServers(asItRuns(previous));
-        List<ServerName> removed = scope.filter(
-                absentServers(target).stream().filter(absentBefore::contains).toList());
-        if (removed.isEmpty()) {
-            return Optional.empty();
-        }
+    private List<ServerName> findRemovedServers(PreviousConfiguration previous) {
+        ResolvedTopology topology = topologyOf(previous);
+        List<ServerName> absentBefore = topology == null ? List.of() : absentServers(asItRuns(topology));
+        return absentServers(target).stream().filter(absentBefore::contains).toList();
+    }
+
+    private static Refusal refuseRemovedServers(List<ServerName> removed) {
         String site = DisplayedArgument.quote(FailureScope.encode(removed).text());
 
-        return Optional.of(Refusal.of(Refusal.Reason.UNFINISHED, """
+        return Refusal.of(Refusal.Reason.UNFINISHED, """
                 %s [was|were] removed from the meta group, probably by a failover. The old stores may have
                 messages that no other server has, so do not start these servers manually.
 
                 To rebuild them, run `stretchc plan --rebuild %s TOPOLOGY`. If they are no longer needed,
-                remove them from the topology.""", removed, site));
+                remove them from the topology.""", removed, site);
     }
 
-    private Differences findDifferences(PreviousConfiguration previous, ChangeScope scope, ServerBaseline baseline) {
+    private Differences findDifferences(
+            PreviousConfiguration previous, ChangeScope scope, ServerBaseline baseline, List<ServerName> removed) {
         if (previous instanceof PreviousConfiguration.ConfigurationFiles files) {
             TopologyDiff diff = comparison.of(files.files(), target);
             notices.addAll(diff.configurationProblems());
             return new Differences(
-                    baseline.changesFromFiles(files, diff.servers()), retaggedServers(), List.of(), List.of());
+                    baseline.changesFromFiles(files, withReportsOfStandIns(diff.servers())),
+                    retaggedServers(),
+                    List.of(),
+                    List.of());
         }
         if (previous instanceof PreviousConfiguration.ClaimedTopology claimed) {
             ResolvedTopology running = asItRuns(claimed.topology());
@@ -259,7 +294,7 @@ public final class ChangePlanner {
         if (previous instanceof PreviousConfiguration.AppliedTopology applied) {
             return differencesFrom(applied.topology(), comparison.servers(asItRuns(applied.topology()), target));
         }
-        List<ServerName> absent = absentServers(target);
+        List<ServerName> absent = Lists.without(absentServers(target), removed);
         if (!absent.isEmpty()) {
             notices.add(Messages.format("""
                 %s will be added as [a new server with an empty store|new servers with empty stores]. If a
@@ -275,6 +310,18 @@ public final class ChangePlanner {
                 retaggedServers(),
                 installed.undeclared(),
                 List.of());
+    }
+
+    /** The files of a cluster have no configuration of a stand-in, so its own report counts. */
+    private List<ServerChange> withReportsOfStandIns(List<ServerChange> changes) {
+        if (standIns.isEmpty()) {
+            return changes;
+        }
+        return Stream.concat(
+                        changes.stream().filter(change -> !standIns.contains(change.name())),
+                        comparison.servers(snapshot, target).stream()
+                                .filter(change -> standIns.contains(change.name())))
+                .toList();
     }
 
     private Differences differencesFrom(ResolvedTopology previous, List<ServerChange> changes) {

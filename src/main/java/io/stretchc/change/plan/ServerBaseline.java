@@ -8,6 +8,7 @@ import io.stretchc.change.diff.TopologyComparison;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.status.ReplacementResolver;
+import io.stretchc.cluster.status.RunningStandbys;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.importer.ServerConf;
 import io.stretchc.language.topology.ServerName;
@@ -142,7 +143,8 @@ final class ServerBaseline {
     }
 
     private Candidate toCandidate(ResolvedTopology revision) {
-        ResolvedTopology running = ReplacementResolver.of(revision, snapshot).topology();
+        ResolvedTopology running = RunningStandbys.withStandInsAsServers(
+                ReplacementResolver.of(revision, snapshot).topology(), snapshot);
         return new Candidate(
                 LiveMatch.of(comparison, snapshot, running),
                 comparison.servers(running, target).stream()

@@ -4,6 +4,8 @@ import static io.stretchc.cluster.status.Invariant.IV101;
 import static io.stretchc.cluster.status.Invariant.IV103;
 import static io.stretchc.cluster.status.Invariant.IV104;
 import static io.stretchc.cluster.status.Invariant.IV105;
+import static io.stretchc.cluster.status.Invariant.IV107;
+import static io.stretchc.cluster.status.Invariant.IV109;
 import static io.stretchc.cluster.status.Invariant.IV202;
 import static io.stretchc.cluster.status.Invariant.IV203;
 import static io.stretchc.cluster.status.Invariant.IV204;
@@ -15,8 +17,10 @@ import static io.stretchc.cluster.status.Invariant.IV209;
 import static io.stretchc.cluster.status.Invariant.IV210;
 import static io.stretchc.cluster.status.Invariant.IV212;
 
+import io.stretchc.language.topology.ServerName;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
@@ -25,6 +29,8 @@ import java.util.function.Predicate;
 public enum Expectation {
     /** Every server runs, and streams and leaders are where the topology prefers them. */
     FULLY_CONVERGED(Invariant::isEstablishedByPlans),
+    /** Lost servers are back, and streams have left their fallbacks. Edits of the topology are left to the next plan. */
+    FAILED_BACK(i -> i.isEstablishedByPlans() && i != IV107 && i != IV109),
     /** Every server runs the new version. Streams and tags are unchanged, so a drained site stays drained. */
     UPGRADED(EnumSet.of(IV101, IV103, IV104, IV105, IV202, IV203, IV204, IV206, IV209, IV210, IV212)::contains),
     /**
@@ -50,14 +56,34 @@ public enum Expectation {
         this.isExpected = isExpected;
     }
 
-    /** Describes each violation of the expected invariants in a sentence. */
-    public List<String> describeViolations(CheckContext context) {
-        return describeViolations(context, (account, stream) -> false);
+    private static boolean isPendingEdit(Finding finding) {
+        Problem problem = finding.problem();
+        return problem != null
+                && (problem.kind() == ProblemKind.CONFIG_DIFFERS || problem.kind() == ProblemKind.STREAM_MISSING);
     }
 
-    /** Describes the violations, except those of the streams that a filter selects by account and name. */
-    public List<String> describeViolations(CheckContext context, BiPredicate<String, String> isExempt) {
-        return HealthChecks.evaluateInvariants(context).stream()
+    /** Describes each violation of the expected invariants in a sentence. */
+    public List<String> describeViolations(CheckContext context) {
+        return describeViolations(context, (account, stream) -> false, server -> false);
+    }
+
+    /**
+     * Describes the violations that a plan is answerable for.
+     *
+     * @param isExempt selects streams by account and name, whose violations are left out
+     * @param staysAsItIs selects the servers that may remain lost or drained, with all that follows from that
+     */
+    public List<String> describeViolations(
+            CheckContext context, BiPredicate<String, String> isExempt, Predicate<ServerName> staysAsItIs) {
+        List<Finding> findings = HealthChecks.evaluateInvariants(context);
+        List<ServerName> removed = context.membership().unreachable().stream()
+                .filter(server -> !context.snapshot().meta().mayHaveMember(server))
+                .toList();
+        Set<Finding> intended =
+                IntendedState.of(context, removed).limitedTo(staysAsItIs).findExplained(findings);
+        return findings.stream()
+                .filter(f -> !intended.contains(f))
+                .filter(f -> this != FAILED_BACK || !isPendingEdit(f))
                 .filter(f ->
                         f.about().stream().isEmpty() || !isExempt.test(f.about().account(), f.about().stream()))
                 .filter(f -> f.verdict() == Verdict.BROKEN && isExpected.test(f.invariant()))

@@ -1,7 +1,7 @@
 package io.stretchc.cluster.status;
 
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.compiler.resolve.Role;
+import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.platform.text.StreamPath;
@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -21,16 +22,24 @@ import java.util.stream.Stream;
  * @param standIns those of them for which a stand-in runs
  */
 record IntendedState(CheckContext context, List<ServerName> lost, List<ServerName> standIns, List<ServerName> drained) {
-    static IntendedState of(CheckContext context, List<ServerStatus> servers, List<ServerName> removed) {
-        List<ServerName> standIns = servers.stream()
-                .filter(s -> s.role() == Role.STAND_IN
-                        && context.declaredCluster().server(s.name()).isPresent())
-                .map(ServerStatus::name)
+    static IntendedState of(CheckContext context, List<ServerName> removed) {
+        List<ServerName> standIns = RunningStandbys.findStandIns(context.declaredCluster(), context.snapshot()).stream()
+                .map(ServerModel::name)
+                .filter(name -> context.declaredCluster().server(name).isPresent())
                 .toList();
         Stream<ServerName> stopped = context.membership().unreachable().stream().filter(removed::contains);
         List<ServerName> lost =
                 Stream.concat(standIns.stream(), stopped).sorted().toList();
         return new IntendedState(context, lost, standIns, context.snapshot().drainedServers(context.declaredCluster()));
+    }
+
+    /** Returns this state if only the selected servers may remain lost or drained. */
+    IntendedState limitedTo(Predicate<ServerName> servers) {
+        return new IntendedState(
+                context,
+                lost.stream().filter(servers).toList(),
+                standIns.stream().filter(servers).toList(),
+                drained.stream().filter(servers).toList());
     }
 
     /** Returns whether the problem is an intended result of the failover or the drain. */
@@ -42,7 +51,9 @@ record IntendedState(CheckContext context, List<ServerName> lost, List<ServerNam
         return switch (problem.kind()) {
             case SERVER_UNREACHABLE, SERVER_LEFT_OUT ->
                 !problem.servers().isEmpty() && lost.containsAll(problem.servers());
-            case DRAINED, META_LEADER_MISPLACED, LEADER_MISPLACED, ON_FALLBACK, ON_TEMPORARY_TAGS -> true;
+            case DRAINED -> drained.containsAll(problem.servers());
+            case WRONG_PLACEMENT -> !problem.servers().isEmpty() && standIns.containsAll(problem.servers());
+            case META_LEADER_MISPLACED, LEADER_MISPLACED, ON_FALLBACK, ON_TEMPORARY_TAGS -> true;
             case STANDBY_RUNNING -> !lost.isEmpty();
             case ONE_SITE ->
                 !phrase(lost).sites().isEmpty() || !phrase(drained).sites().isEmpty();

@@ -2,9 +2,12 @@ package io.stretchc.cluster.status;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.check.DerivedStandbys;
+import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.Tag;
+import java.util.List;
 
 /** Recognises the {@linkplain DerivedStandbys derived standby servers} that a failover has started. */
 public final class RunningStandbys {
@@ -18,6 +21,28 @@ public final class RunningStandbys {
                                 .filter(standby -> isRunning(standby, snapshot))
                                 .toList()))
                 .orElse(topology);
+    }
+
+    /** Returns the topology with the running stand-ins as its servers, so that each is compared with its own configuration. */
+    public static ResolvedTopology withStandInsAsServers(ResolvedTopology topology, ClusterSnapshot snapshot) {
+        ClusterModel cluster = addTo(topology, snapshot).backbone();
+        List<ServerModel> standIns = findStandIns(cluster, snapshot);
+        return standIns.isEmpty()
+                ? topology
+                : new ResolvedTopology(
+                        topology.source(),
+                        cluster.withStandInsAsServers(standIns),
+                        topology.leafClusters(),
+                        topology.doubts());
+    }
+
+    /** Returns the declarations of the stand-ins that run. */
+    public static List<ServerModel> findStandIns(ClusterModel cluster, ClusterSnapshot snapshot) {
+        var membership = new MembershipView(cluster, snapshot);
+        return membership.responding().stream()
+                .flatMap(server -> membership.declarationOf(server).stream())
+                .filter(model -> model.role() == Role.STAND_IN)
+                .toList();
     }
 
     private static boolean isRunning(ServerModel standby, ClusterSnapshot snapshot) {

@@ -94,8 +94,16 @@ public final class StatusReader {
      */
     public static Set<Finding> findExpected(
             CheckContext context, List<Finding> findings, List<ServerName> removedServers) {
-        return IntendedState.of(context, serverStatuses(context), removedServers)
-                .findExplained(findings);
+        return IntendedState.of(context, removedServers).findExplained(findings);
+    }
+
+    /**
+     * Returns the servers that the cluster has failed over from.
+     *
+     * @param removedServers as in {@link Guidance}
+     */
+    public static List<ServerName> findLostServers(CheckContext context, List<ServerName> removedServers) {
+        return IntendedState.of(context, removedServers).lost();
     }
 
     private static StatusInputs collectInputs(
@@ -104,7 +112,7 @@ public final class StatusReader {
                 new CheckContext(topology, survey.snapshot(), survey.previous(), baseline, ConfigComparison.UNKNOWN);
         List<Problem> problems = HealthChecks.findProblems(context);
         List<ServerStatus> servers = serverStatuses(context);
-        IntendedState intended = IntendedState.of(context, servers, guidance.removedServers());
+        IntendedState intended = IntendedState.of(context, guidance.removedServers());
         List<Problem> unintended =
                 problems.stream().filter(problem -> !intended.explains(problem)).toList();
         return new StatusInputs(

@@ -46,7 +46,10 @@ public record ConfigCompiler(Templates templates) {
 
     /** Returns the configuration text of each server of a cluster, without its standbys. */
     public Map<ServerName, String> texts(ClusterModel cluster) {
-        return texts(cluster, s -> s.role() == Role.SERVER);
+        return texts(
+                cluster,
+                s -> s.role() == Role.SERVER
+                        || (s.role() == Role.STAND_IN && cluster.servers().contains(s)));
     }
 
     /** Returns the configuration text of each server and standby that matches the predicate. */

@@ -183,6 +183,21 @@ public record ClusterModel(
                 standbys.stream().filter(r -> !generation.contains(r)).toList());
     }
 
+    /** Returns the cluster in which these stand-ins are servers, in the place of those whose names they have. */
+    public ClusterModel withStandInsAsServers(List<ServerModel> standIns) {
+        List<ServerModel> newServers = servers.stream()
+                .map(server -> standIns.stream()
+                        .filter(standIn -> standIn.name().equals(server.name()))
+                        .findFirst()
+                        .orElse(server))
+                .toList();
+        return withServers(
+                newServers,
+                standbys.stream()
+                        .filter(standby -> !newServers.contains(standby))
+                        .toList());
+    }
+
     public ClusterModel without(List<ServerModel> selected) {
         return withServers(servers.stream().filter(s -> !selected.contains(s)).toList(), standbys);
     }

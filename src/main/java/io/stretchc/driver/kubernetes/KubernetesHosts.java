@@ -9,6 +9,7 @@ import io.stretchc.compiler.compile.ConfigCompiler;
 import io.stretchc.compiler.compile.PodLayout;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.Workload;
 import io.stretchc.driver.CompiledServer;
 import io.stretchc.driver.HostException;
@@ -155,7 +156,7 @@ public final class KubernetesHosts implements Hosts {
     public List<ConfigurationSource> findConfigurations() {
         var sources = new ArrayList<ConfigurationSource>();
         for (SiteInspection site : reachableSites()) {
-            for (ServerLocation server : findRunningRegularServers(site)) {
+            for (ServerLocation server : findRunningServers(site)) {
                 Pod pod = site.objects().pod(workloadOf(server)).orElseThrow();
                 String path = PodLayout.fileOf(pod.name());
                 site.objects()
@@ -174,8 +175,11 @@ public final class KubernetesHosts implements Hosts {
     public List<ServerName> findOutdatedPods() {
         var outdated = new ArrayList<ServerName>();
         for (SiteInspection site : reachableSites()) {
-            for (ServerLocation server : findRunningRegularServers(site)) {
+            for (ServerLocation server : findRunningServers(site)) {
                 Workload workload = workloadOf(server);
+                if (workload.isStandby()) {
+                    continue; // Helm does not own its template.
+                }
                 Pod pod = site.objects().pod(workload).orElseThrow();
                 boolean isOutdated = site.objects()
                         .statefulSet(workload)
@@ -190,9 +194,10 @@ public final class KubernetesHosts implements Hosts {
         return outdated;
     }
 
-    private static List<ServerLocation> findRunningRegularServers(SiteInspection site) {
+    /** Returns the running servers and stand-ins. */
+    private static List<ServerLocation> findRunningServers(SiteInspection site) {
         return site.occupants().stream()
-                .filter(server -> !server.role().votesOnly() && site.runsServer(workloadOf(server)))
+                .filter(server -> server.role() != Role.ARBITER && site.runsServer(workloadOf(server)))
                 .filter(server -> site.site().servers().stream()
                         .anyMatch(declared -> declared.location().equals(server)))
                 .toList();

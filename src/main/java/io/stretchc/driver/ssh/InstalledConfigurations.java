@@ -3,6 +3,7 @@ package io.stretchc.driver.ssh;
 import io.stretchc.cluster.host.InstalledServer;
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.conf.ConfException;
+import io.stretchc.compiler.resolve.Role;
 import io.stretchc.driver.CompiledServer;
 import io.stretchc.driver.HostException;
 import io.stretchc.driver.Hosts.ChangedSecret;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads what the hosts have installed, and compares it with the topology and the secrets of this machine. */
 record InstalledConfigurations(SshHosts hosts) {
-    /** Returns the configuration files of the running regular servers whose hosts were inspected. */
+    /** Returns the configuration files of the running servers and stand-ins whose hosts were inspected. */
     List<ConfigurationSource> findSources() {
         var sources = new ArrayList<ConfigurationSource>();
         for (CompiledServer server : findRunningServers()) {
@@ -63,7 +64,7 @@ record InstalledConfigurations(SshHosts hosts) {
 
     private List<CompiledServer> findRunningServers() {
         return hosts.servers().stream()
-                .filter(server -> !server.model().role().votesOnly())
+                .filter(server -> server.model().role() != Role.ARBITER)
                 .filter(server -> hosts.findReport(server.host())
                         .filter(host -> host.server(server.location()).isRunning())
                         .isPresent())

@@ -476,6 +476,7 @@ public sealed interface Scenario {
      * @param observed what the servers that get a new configuration ran when the plan was created
      * @param droppedSettings the settings of streams that only the previous topology declared
      * @param configurationChanges the values of the changed settings that are not in {@code observed}
+     * @param lostServers the declared servers that a failover has removed, or replaced with stand-ins; they stay away
      */
     @JsonTypeName("converge")
     record Converge(
@@ -506,10 +507,39 @@ public sealed interface Scenario {
             List<DroppedSettings> droppedSettings,
 
             @JsonProperty("configuration_changes") @Stored(optional = true)
-            List<ConfigurationChange> configurationChanges)
+            List<ConfigurationChange> configurationChanges,
+
+            @JsonProperty("lost_servers") @Stored(optional = true)
+            List<ServerName> lostServers)
             implements Scenario {
         /** Stands in {@link #settings} for all settings of accounts, which all servers share. */
         public static final String ACCOUNTS = "accounts";
+
+        /** Creates the change of a cluster that is not failed over. */
+        public Converge(
+                List<ServerName> reload,
+                List<ServerName> restart,
+                List<ServerName> reroute,
+                List<ServerName> onlyServers,
+                List<StreamId> onlyStreams,
+                List<Former> former,
+                List<String> settings,
+                List<ObservedConfiguration> observed,
+                List<DroppedSettings> droppedSettings,
+                List<ConfigurationChange> configurationChanges) {
+            this(
+                    reload,
+                    restart,
+                    reroute,
+                    onlyServers,
+                    onlyStreams,
+                    former,
+                    settings,
+                    observed,
+                    droppedSettings,
+                    configurationChanges,
+                    List.of());
+        }
 
         /** Creates a change without the values of its settings. */
         public Converge(
@@ -559,7 +589,8 @@ public sealed interface Scenario {
                     settings,
                     configurations,
                     droppedSettings,
-                    configurationChanges);
+                    configurationChanges,
+                    lostServers);
         }
 
         /** Returns this change extended by resetting these stream settings to their defaults. */
@@ -574,7 +605,8 @@ public sealed interface Scenario {
                     settings,
                     observed,
                     dropped,
-                    configurationChanges);
+                    configurationChanges,
+                    lostServers);
         }
 
         /** Returns this change with the old and new values of its settings. */
@@ -589,7 +621,24 @@ public sealed interface Scenario {
                     settings,
                     observed,
                     droppedSettings,
-                    changes);
+                    changes,
+                    lostServers);
+        }
+
+        /** Returns this change for a cluster that has failed over from these servers. */
+        public Converge withLostServers(List<ServerName> lost) {
+            return new Converge(
+                    reload,
+                    restart,
+                    reroute,
+                    onlyServers,
+                    onlyStreams,
+                    former,
+                    settings,
+                    observed,
+                    droppedSettings,
+                    configurationChanges,
+                    lost);
         }
 
         /** The servers that get a new configuration. */

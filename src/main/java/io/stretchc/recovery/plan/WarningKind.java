@@ -147,6 +147,8 @@ public enum WarningKind {
     FOLLOW_UP_PLAN,
     /** A part of the topology is left to a later plan. */
     CHANGE_DEFERRED,
+    /** Stopping the host of a drained server would also stop stand-ins. */
+    STAND_INS_ON_DRAINED_HOST,
     /** Configurations may still have routes to purged servers. */
     STALE_ROUTES_REMAIN,
 

@@ -12,6 +12,7 @@ import io.stretchc.recovery.steps.RetagServer;
 import io.stretchc.recovery.steps.StartServer;
 import io.stretchc.recovery.steps.StopServer;
 import io.stretchc.recovery.steps.UpgradeServer;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -57,7 +58,9 @@ public interface Driver {
             return written;
         }
         return action.restart()
-                ? restart(new RestartServer(action.server(), Role.SERVER), isReachable)
+                ? restart(
+                        new RestartServer(action.server(), Objects.requireNonNullElse(action.role(), Role.SERVER)),
+                        isReachable)
                 : new Outcome.Acted(
                         "Installed the new configuration of server " + Messages.quote(action.server()) + ".");
     }

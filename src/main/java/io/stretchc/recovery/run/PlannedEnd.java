@@ -9,13 +9,17 @@ import io.stretchc.cluster.status.ConfigComparison;
 import io.stretchc.cluster.status.ReplacementResolver;
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.OwnerTask;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.simulate.ExpectedEndStates;
 import io.stretchc.recovery.simulate.World;
+import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.recovery.steps.Trait;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -74,7 +78,26 @@ public record PlannedEnd(ResolvedTopology topology, Plan plan, Comparison compar
                                 earlier,
                                 null,
                                 ConfigComparison.UNKNOWN),
-                        (account, stream) -> unrepaired.contains(new StreamId(account, stream)));
+                        (account, stream) -> unrepaired.contains(new StreamId(account, stream)),
+                        server -> !isReturnedToService(server, current));
+    }
+
+    /** An earlier failover or drain is no violation, unless this plan is to end it. */
+    private boolean isReturnedToService(ServerName server, ResolvedTopology current) {
+        Scenario scenario = plan.scenario();
+        SiteName site = scenario.site();
+        boolean isInReturningSite = site != null
+                && scenario.lost() == null
+                && current.backbone()
+                        .server(server)
+                        .filter(model -> site.equals(model.site()))
+                        .isPresent();
+        return isInReturningSite
+                || plan.steps().stream()
+                        .map(Step::action)
+                        .filter(action -> action.role() != Role.STAND_IN)
+                        .anyMatch(action -> server.equals(action.startedServer())
+                                || (action.is(Trait.CONFIGURES_SERVER) && server.equals(action.server())));
     }
 
     /**

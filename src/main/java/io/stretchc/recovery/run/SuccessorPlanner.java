@@ -133,7 +133,8 @@ public final class SuccessorPlanner {
                         .filter(observed -> !configured.contains(observed.server()))
                         .toList(),
                 change.droppedSettings(),
-                change.configurationChanges());
+                change.configurationChanges(),
+                change.lostServers());
     }
 
     /** If nothing is left to change, the successor only verifies that. */

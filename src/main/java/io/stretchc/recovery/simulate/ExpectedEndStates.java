@@ -5,12 +5,14 @@ import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.language.topology.Tag;
 import io.stretchc.language.topology.Topology;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.simulate.ExpectedEndState.FullyReplicated;
 import io.stretchc.recovery.simulate.ExpectedEndState.ServerGoal;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Set;
@@ -18,6 +20,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Derives the {@link ExpectedEndState} of each scenario. */
@@ -52,7 +55,7 @@ public final class ExpectedEndStates implements Scenario.Visitor<ExpectedEndStat
                 scenario,
                 /* forbidsDegradation= */ false,
                 servers,
-                allowedStandbys,
+                withStayingStandIns(allowedStandbys),
                 retagged,
                 streams,
                 fullyReplicated,
@@ -66,24 +69,38 @@ public final class ExpectedEndStates implements Scenario.Visitor<ExpectedEndStat
                 scenario,
                 /* forbidsDegradation= */ true,
                 servers,
-                allowedStandbys,
+                withStayingStandIns(allowedStandbys),
                 retagged,
                 streams,
                 fullyReplicated,
                 invariants);
     }
 
+    /** Only the rebuilding of their site, or a purge, ends the service of stand-ins. */
+    private Set<Role> withStayingStandIns(Set<Role> allowedStandbys) {
+        if (!hasStandIns() || scenario instanceof Scenario.Restore || scenario instanceof Scenario.Purge) {
+            return allowedStandbys;
+        }
+        Set<Role> roles = EnumSet.of(Role.STAND_IN);
+        roles.addAll(allowedStandbys);
+        return roles;
+    }
+
+    private boolean hasStandIns() {
+        return start.nodes().values().stream()
+                .anyMatch(n ->
+                        n.role() == Role.STAND_IN && start.reachableServers().contains(n.name()));
+    }
+
+    private Expectation failedOver() {
+        return hasStandIns() ? Expectation.SITE_ON_STAND_INS : Expectation.SITE_REMOVED;
+    }
+
     @Override
     public ExpectedEndState recover(Scenario.Recover recover) {
         expectPeers(ServerGoal.STAYS);
         expectUnreachableRemoved(recover.site());
-        boolean hasStandIns = start.nodes().values().stream()
-                .anyMatch(n ->
-                        n.role() == Role.STAND_IN && start.reachableServers().contains(n.name()));
-        return endState(
-                Set.of(Role.STAND_IN),
-                FullyReplicated.ALL,
-                hasStandIns ? Expectation.SITE_ON_STAND_INS : Expectation.SITE_REMOVED);
+        return endState(Set.of(Role.STAND_IN), FullyReplicated.ALL, failedOver());
     }
 
     @Override
@@ -99,7 +116,7 @@ public final class ExpectedEndStates implements Scenario.Visitor<ExpectedEndStat
         if (restore.sameNames()) {
             expectRunning(start.of(restore.site()));
         }
-        return endState(NO_STANDBY, FullyReplicated.ALL, Expectation.FULLY_CONVERGED);
+        return endState(NO_STANDBY, FullyReplicated.ALL, Expectation.FAILED_BACK);
     }
 
     @Override
@@ -111,7 +128,7 @@ public final class ExpectedEndStates implements Scenario.Visitor<ExpectedEndStat
     public ExpectedEndState readmit(Scenario.Readmit readmit) {
         expectPeers(ServerGoal.STAYS);
         expectRunning(readmit.servers());
-        return endState(ANY_STANDBY, FullyReplicated.PLACEABLE, Expectation.FULLY_CONVERGED);
+        return endState(ANY_STANDBY, FullyReplicated.PLACEABLE, Expectation.FAILED_BACK);
     }
 
     @Override
@@ -176,12 +193,23 @@ public final class ExpectedEndStates implements Scenario.Visitor<ExpectedEndStat
         if (topology != null) {
             topology.streams().stream()
                     .filter(s -> converge.changes(StreamId.of(s)))
+                    .filter(s -> !includesLostServer(topology.placementTags(s), converge))
                     .forEach(s -> streams.put(
                             StreamId.of(s), new ExpectedEndState.StreamGoal(topology.placementTags(s), s.replicas())));
         }
-        return converge.partial()
-                ? endStateWithoutDegradation(ANY_STANDBY, FullyReplicated.ALL, Expectation.CHANGING)
-                : endStateWithoutDegradation(NO_STANDBY, FullyReplicated.ALL, Expectation.FULLY_CONVERGED);
+        if (converge.partial()) {
+            return endStateWithoutDegradation(ANY_STANDBY, FullyReplicated.ALL, Expectation.CHANGING);
+        }
+        return endStateWithoutDegradation(
+                NO_STANDBY,
+                FullyReplicated.ALL,
+                converge.lostServers().isEmpty() ? Expectation.FULLY_CONVERGED : failedOver());
+    }
+
+    /** The original of a running stand-in is among the standbys of a world. */
+    private boolean includesLostServer(List<String> tags, Scenario.Converge converge) {
+        return Stream.concat(start.nodes().values().stream(), start.standbys().stream())
+                .anyMatch(node -> converge.lostServers().contains(node.name()) && Tag.matches(node.tags(), tags));
     }
 
     @Override

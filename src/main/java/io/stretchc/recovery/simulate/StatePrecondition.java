@@ -14,6 +14,7 @@ import static io.stretchc.recovery.simulate.SafetyRule.UNIQUE;
 import static io.stretchc.recovery.simulate.SafetyRule.WORKS;
 
 import io.stretchc.cluster.status.Remedy;
+import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.recovery.plan.Scenario;
@@ -87,10 +88,10 @@ enum StatePrecondition {
             Set.of(WORKS, END),
             "A declared peer of the meta group is unreachable.",
             "Start it, then run this command again. `stretchc status TOPOLOGY` shows which peer it is."),
-    /** Applies to a refill, which removes no standby server but must end without one. */
+    /** Applies to a refill, which removes no arbiter but must end without one. */
     NO_STANDBY_IS_A_META_PEER(
             Set.of(END),
-            "An arbiter or stand-in is a peer of the meta group.",
+            "An arbiter is a peer of the meta group.",
             "Remove it with `nats server raft peer-remove` and stop it. Then run this command again."),
     QUORUMS_TOLERATE_A_RESTART(
             Set.of(BEFORE, RESTART),
@@ -187,8 +188,8 @@ enum StatePrecondition {
 
     private static boolean hasStandbyPeer(World start) {
         return start.nodes().values().stream()
-                .anyMatch(
-                        node -> node.role().votesOnly() && start.meta().peers().contains(node.name()));
+                .anyMatch(node ->
+                        node.role() == Role.ARBITER && start.meta().peers().contains(node.name()));
     }
 
     /** Streams with fewer than three peers do not count: they pause during any restart. */

@@ -9,27 +9,39 @@ import static io.stretchc.recovery.steps.Trait.RETAGS_SERVER;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.json.Stored;
 import io.stretchc.release.ServerFact;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Deploys the configuration that the topology compiles to, with the given tags, and makes the running server use it.
  *
  * @param tags all tags that the server has afterwards: those of the topology, and former ones that streams still need
  * @param restart whether the server is restarted with its store. If false, its version can reload all changed settings
+ * @param role {@link Role#STAND_IN} for a stand-in, which has the name of a lost server; null for any other server
  */
 @JsonTypeName("configure_server")
 public record ConfigureServer(
         @JsonProperty("server") ServerName server,
         @JsonProperty("tags") @Stored(mayBeEmpty = true) List<String> tags,
-        @JsonProperty("restart") boolean restart)
+        @JsonProperty("restart") boolean restart,
+
+        @JsonProperty("role") @Stored(optional = true) @Nullable
+        Role role)
         implements Action.OnServer {
+    /** Creates the action for a regular server. */
+    public ConfigureServer(ServerName server, List<String> tags, boolean restart) {
+        this(server, tags, restart, null);
+    }
+
     /**
      * The placeholder for the server id in the reload command. The id changes at every start, so no plan contains it.
      */
@@ -65,7 +77,8 @@ public record ConfigureServer(
 
     @Override
     public String title() {
-        return (restart ? "Restart" : "Reload") + " server " + server + " with its new configuration";
+        String subject = NameLists.describeServer(Objects.requireNonNullElse(role, Role.SERVER), server);
+        return (restart ? "Restart " : "Reload ") + subject + " with its new configuration";
     }
 
     @Override

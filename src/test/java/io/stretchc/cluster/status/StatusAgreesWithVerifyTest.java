@@ -201,7 +201,7 @@ final class StatusAgreesWithVerifyTest {
                 .extracting(Finding::invariant)
                 .containsExactly(Invariant.IV210);
         assertThat(VerifyView.of(World.TOPOLOGY, findings)
-                        .withExpected(expected)
+                        .withExpected(expected, List.of())
                         .renderText(Screen.FILE, "t.yaml"))
                 .contains("expected until failback)")
                 .doesNotContain("start the unreachable servers");

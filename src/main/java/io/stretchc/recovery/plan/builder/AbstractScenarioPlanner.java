@@ -167,6 +167,18 @@ public abstract class AbstractScenarioPlanner {
                 "The stream is being moved. That move must end before the next change.");
     }
 
+    /** Says which streams stay as a failover left them, so that the verification does not expect more of them. */
+    protected final void leaveUnrecoveredStreamsToOwners() {
+        context.streams(stream -> stream.isLeftUnrecovered(context))
+                .forEach(stream -> findings.leaveToOwner(
+                        stream.id(),
+                        stream.hasQuorum() ? OwnerTask.State.UNDER_REPLICATED : OwnerTask.State.UNAVAILABLE,
+                        stream.hasNoSurvivor()
+                                ? "No replica survives. Delete the stream, then create it again or restore it from a backup."
+                                : "The stream lacks replicas since a failover. Changing it needs the account's credentials.",
+                        List.of()));
+    }
+
     protected final void removeServers(Collection<ServerName> servers) {
         removeServers(servers, server -> {});
     }
@@ -292,7 +304,7 @@ public abstract class AbstractScenarioPlanner {
                 moveLeaderToPreferredSite(stream);
             }
         }
-        List<ServerName> preferred = context.preferredLeaders(finalHosts());
+        List<ServerName> preferred = placements.preferredMetaLeaders();
         ServerName metaLeader = context.metaLeader();
         boolean staysInPreferredSite = onlyEditsStreams && metaLeader != null && preferred.contains(metaLeader);
         // A meta group that is shared with connected clusters has no preferred site.

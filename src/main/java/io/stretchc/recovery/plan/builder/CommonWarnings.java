@@ -37,8 +37,20 @@ final class CommonWarnings {
         if (context.hasSite() && context.sharesMetaGroup()) {
             warnAboutServersOfConnectedClusters();
         }
-        warnAboutObservationGaps(Lists.concat(context.allNamesInSite(), expectedToBeDown));
+        warnAboutObservationGaps(
+                Lists.concat(Lists.concat(context.allNamesInSite(), expectedToBeDown), findFormerMembers()));
         warnAboutMissingCredentials();
+    }
+
+    /** A server that the meta leader does not list, because it was removed or replaced, has nothing to inspect. */
+    private List<ServerName> findFormerMembers() {
+        return context.topology().sites().stream()
+                .flatMap(site -> site.servers().stream())
+                .map(ServerSpec::currentName)
+                .filter(server -> !context.isRunning(server)
+                        && context.hasMetaLeader()
+                        && !context.snapshot().meta().mayHaveMember(server))
+                .toList();
     }
 
     private void warnAboutMissingCredentials() {
@@ -78,8 +90,8 @@ final class CommonWarnings {
                 `--lost` if it is permanently lost.""", notJoined);
         } else {
             findings.warn(WarningKind.SERVERS_NOT_JOINED, """
-                %s [has|have] not joined the meta group. After this plan, add [it|them] with `stretchc plan
-                TOPOLOGY`.""", notJoined);
+                %s [is|are] not in the meta group: new, or removed by an earlier failover. This plan does not add
+                    [it|them]; `stretchc plan TOPOLOGY` does afterwards.""", notJoined);
         }
     }
 

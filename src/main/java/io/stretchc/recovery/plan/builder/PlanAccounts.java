@@ -33,6 +33,11 @@ record PlanAccounts(PlanningContext context, PlanFindings findings) {
         var commands = new ArrayList<String>();
         List<String> tags = placements.findHomeTags(stream).orElse(stream.tags());
         int replicas = placements.preferredReplicas(stream);
+        if (!placements.canHold(tags, replicas)
+                && !(context.absentServers().isEmpty()
+                        && context.runningStandIns().isEmpty())) {
+            return; // Its servers come back with the failback.
+        }
         if (!Tag.areEquivalent(tags, stream.tags())) {
             commands.add(owner.move(tags));
         }

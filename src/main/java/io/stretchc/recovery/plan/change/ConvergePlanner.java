@@ -1,6 +1,7 @@
 package io.stretchc.recovery.plan.change;
 
 import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.cluster.status.ServerPhrase;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.RouteAuthorization;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -22,6 +23,7 @@ import io.stretchc.recovery.plan.builder.RollingRestart;
 import io.stretchc.recovery.plan.builder.ServerSteps.Readiness;
 import io.stretchc.recovery.plan.builder.ServerSteps.Store;
 import io.stretchc.recovery.plan.builder.StreamMoves;
+import io.stretchc.recovery.plan.context.DerivedStandIns;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
@@ -36,6 +38,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -61,9 +64,13 @@ import java.util.stream.Collectors;
  *       must follow the removals.
  *   <li>Move leaders to their preferred sites, and verify the cluster.
  * </ol>
+ *
+ * <p>In a cluster that is failed over, the lost servers stay away, and their stand-ins are configured like any server.
+ * {@link StreamTargets} says where the streams go meanwhile.
  */
 public final class ConvergePlanner extends AbstractScenarioPlanner {
     private final Scenario.Converge change;
+    private final StreamTargets targets;
     private final List<ServerModel> joiningMembers;
     private final List<ServerName> leavingMembers;
     private final List<StreamAssessment> deletedStreams;
@@ -83,8 +90,10 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         super(context, scenario, finalHostTags(context, scenario));
         change = scenario;
         deletedStreams = streamsToDelete;
+        targets = new StreamTargets(context, placements, scenario.lostServers());
         joiningMembers = context.cluster().voters().stream()
                 .filter(model -> change.changes(model.name()) && !context.isReachable(model.name()))
+                .filter(model -> !change.lostServers().contains(model.name()))
                 .sorted(Comparator.comparing(ServerModel::name))
                 .toList();
         leavingMembers = findLeavingMembers(context, scenario);
@@ -112,8 +121,10 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
             }
         }
         context.cluster().voters().stream()
-                .filter(model -> change.changes(model.name()))
+                .filter(model ->
+                        change.changes(model.name()) && !change.lostServers().contains(model.name()))
                 .forEach(model -> hosts.put(model.name(), model.tags()));
+        context.runningStandIns().forEach(standIn -> hosts.put(standIn, context.tagsOf(standIn)));
         return hosts;
     }
 
@@ -140,7 +151,8 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
     /** Returns the declared streams that this plan creates, origins before their mirrors. */
     private List<StreamSpec> findMissingStreams() {
         return context.missingStreams().stream()
-                .filter(spec -> change.changes(StreamId.of(spec)))
+                .filter(spec -> change.changes(StreamId.of(spec))
+                        && targets.findTags(spec).isPresent())
                 .sorted(Comparator.comparing(spec -> !spec.config().origins().isEmpty()))
                 .toList();
     }
@@ -150,6 +162,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
     @Override
     protected void decide() {
         checkDeclaredVersionRuns();
+        checkStandInsAreAccountedFor();
         Lists.concat(change.reload(), change.reroute()).forEach(this::checkReloadCanBeVerified);
         if (findings.hasRefusals()) {
             return; // Further refusals could be mere consequences.
@@ -212,6 +225,25 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
                 %s""", declared, running, remedy);
     }
 
+    private void checkStandInsAreAccountedFor() {
+        List<ServerName> unexpected = Lists.without(context.runningStandIns(), change.lostServers());
+        if (!unexpected.isEmpty()) {
+            findings.refuse(Reason.UNFINISHED, """
+                The cluster has failed over: stand-ins run for %s.
+
+                Create the plan again: %s.""", unexpected, SuggestedCommands.plan("--lost", unexpected));
+        }
+        boolean changesTheirSite = DerivedStandIns.find(context).stream()
+                .anyMatch(standIn ->
+                        joiningMembers.stream().anyMatch(server -> Objects.equals(server.site(), standIn.site())));
+        if (changesTheirSite || !leavingMembers.isEmpty()) {
+            DerivedStandIns.refuseUnlessDeclared(
+                            context,
+                            "Adding or removing a server can change the host and the ports that are derived for them")
+                    .ifPresent(findings::addRefusal);
+        }
+    }
+
     /** The time at which a server loaded its configuration is the only evidence of a reload. */
     private void checkReloadCanBeVerified(ServerName server) {
         if (context.snapshot()
@@ -240,9 +272,13 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
 
     private void checkPartialChangeHasEnoughServers(StreamAssessment stream) {
         int replicas = context.declarationOf(stream).map(StreamSpec::replicas).orElse(0);
-        List<String> tags = placements.homeTags(stream);
+        List<String> tags = targets.tags(stream);
         int candidates = placements.candidates(tags).size();
-        if (change.partial() && candidates < replicas && isInScope(stream)) {
+        if (change.partial()
+                && candidates < replicas
+                && isInScope(stream)
+                && !targets.isDeferred(stream)
+                && !stream.hasStandInPeer(context)) {
             findings.refuse(Reason.TOO_FEW_SERVERS, """
                 Stream `%s` has too few servers. It needs %s with the tags %s, but only %s would have them after
                 this partial change.
@@ -257,7 +293,9 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
     protected PlanResult buildSteps() {
         warnIfEvacuationEnds();
         steps.cluster()
-                .addPreflightCheck(Lists.without(context.reachableServers().keySet(), leavingMembers));
+                .addPreflightCheck(
+                        Lists.without(context.reachableServers().keySet(), leavingMembers),
+                        Lists.without(change.lostServers(), context.runningStandIns()));
         awaitMovesUnderWay();
         deletedStreams.forEach(this::deleteStream);
         joinServers(
@@ -280,11 +318,44 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         consumerChanges.forEach(consumers -> consumers.addSteps(steps, findings));
         removeServers(serversToRemove());
         change.reroute().forEach(server -> configureServer(server, List.of()));
-        missingStreams.forEach(this::moveLeaderToPreferredSite);
+        missingStreams.stream()
+                .filter(spec -> targets.findTags(spec)
+                        .equals(Optional.of(context.topology().placementTags(spec))))
+                .forEach(this::moveLeaderToPreferredSite);
         addWarnings();
         LeaderScope leaders = change.partial() ? LeaderScope.INVOLVED_STREAMS : LeaderScope.ALL;
         String subject = change.partial() ? "The selected part of the cluster" : "The cluster";
-        return finishWithLeadersAndVerification(leaders, describeStrategy(), subject + " matches the topology.");
+        List<String> deferred = describeDeferredChanges();
+        deferred.forEach(text -> findings.addWarning(WarningKind.CHANGE_DEFERRED, text));
+        String match = change.lostServers().isEmpty()
+                ? " matches the topology."
+                : " matches the topology as far as it can without " + describeLostServers() + ".";
+        return finishWithLeadersAndVerification(
+                leaders, describeStrategy(), String.join(" ", Lists.concat(List.of(subject + match), deferred)));
+    }
+
+    private String describeLostServers() {
+        return ServerPhrase.of(context.input().topology(), change.lostServers()).text();
+    }
+
+    private List<String> describeDeferredChanges() {
+        var sentences = new ArrayList<String>();
+        List<String> displaced =
+                context.streamPaths(stream -> change.changes(stream.id()) && targets.isDeferred(stream));
+        if (!displaced.isEmpty()) {
+            sentences.add(Messages.format(
+                    "%s [gets its|get their] declared placement and replicas only with the failback.", displaced));
+        }
+        List<StreamId> uncreated = context.missingStreams().stream()
+                .filter(spec -> targets.findTags(spec).isEmpty())
+                .map(StreamId::of)
+                .filter(change::changes)
+                .toList();
+        if (!uncreated.isEmpty()) {
+            sentences.add(Messages.format(
+                    "%s cannot be created before the failback, because too few servers are left.", uncreated));
+        }
+        return sentences;
     }
 
     private void deleteStream(StreamAssessment stream) {
@@ -326,7 +397,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
     }
 
     private void configureServer(ServerName server, List<ServerName> serversThatMustBeUp) {
-        ServerModel model = context.model(server).orElse(null);
+        ServerModel model = context.runningModel(server).orElse(null);
         ServerState observed = context.reachableServers()
                 .getOrDefault(server, context.serversWithoutJetStream().get(server));
         if (model == null || observed == null) {
@@ -343,7 +414,10 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
                             retained, " until no stream needs it there.", " until no stream needs them there.");
         }
         var action = new ConfigureServer(
-                server, Lists.concat(model.tags(), retained), change.restart().contains(server));
+                server,
+                Lists.concat(model.tags(), retained),
+                change.restart().contains(server),
+                context.isRunningStandIn(server) ? Role.STAND_IN : null);
         steps.servers().configure(model, action, observed, serversThatMustBeUp).addWithReason(reason);
     }
 
@@ -370,7 +444,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
     /** Creates a declared stream, from its backup if the plan was given one. */
     private void createStream(StreamSpec spec) {
         StreamId id = StreamId.of(spec);
-        List<String> tags = context.topology().placementTags(spec);
+        List<String> tags = targets.findTags(spec).orElseThrow();
         Backup backup = context.input().backups().get(id);
         String reason = "The stream is in the topology, but not in the cluster.";
         if (backup == null) {
@@ -400,7 +474,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
                 : "The topology declares this placement.";
         moves.moveToGoal(
                 stream,
-                new StreamMoves.Goal(placements.homeTags(stream), finalReplicas(stream), peersToLeave(stream), reason));
+                new StreamMoves.Goal(targets.tags(stream), finalReplicas(stream), peersToLeave(stream), reason));
     }
 
     /** Returns the leaving members, undeclared servers that were removed but still run, and leftover arbiters. */
@@ -439,11 +513,11 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
     }
 
     private boolean keepsPlacement(StreamAssessment stream) {
-        return Tag.areEquivalent(stream.tags(), placements.homeTags(stream));
+        return Tag.areEquivalent(stream.tags(), targets.tags(stream));
     }
 
     private int finalReplicas(StreamAssessment stream) {
-        return canChangePeers(stream) ? placements.homeReplicas(stream) : stream.replicas();
+        return canChangePeers(stream) ? targets.replicas(stream) : stream.replicas();
     }
 
     private boolean canChangePeers(StreamAssessment stream) {
@@ -457,14 +531,15 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         if (!keepsPlacement(stream)) {
             return List.of();
         }
-        return placements.peersOutside(stream.peersAfterMove(context), placements.homeTags(stream)).stream()
+        return placements.peersOutside(stream.peersAfterMove(context), targets.tags(stream)).stream()
+                .filter(peer -> !change.lostServers().contains(peer))
                 .filter(peer -> change.changes(peer) || change.changes(stream.id()))
                 .toList();
     }
 
     /** Returns the tags that a server runs with but that the topology no longer gives it. */
     private List<String> obsoleteTags(ServerName server) {
-        return context.model(server)
+        return context.runningModel(server)
                 .map(model -> TagLists.missing(model.tags(), context.tagsOf(server)))
                 .orElse(List.of());
     }
@@ -472,7 +547,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
     /** Returns whether a stream's placement has a tag now, but not after the change. */
     private boolean dropsTag(StreamAssessment stream, String tag) {
         return Tag.normalizeAll(stream.tags()).contains(tag)
-                && !Tag.normalizeAll(placements.homeTags(stream)).contains(tag);
+                && !Tag.normalizeAll(targets.tags(stream)).contains(tag);
     }
 
     // Texts for the operator
@@ -492,6 +567,9 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
     }
 
     private void addWarnings() {
+        if (!change.lostServers().isEmpty()) {
+            leaveUnrecoveredStreamsToOwners();
+        }
         if (!leavingMembers.isEmpty() && !joiningMembers.isEmpty()) {
             findings.warn(
                     WarningKind.SEPARATE_ADDRESSES_NEEDED, """
@@ -510,6 +588,9 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
 
     private String describeStrategy() {
         String approach = "Servers change one at a time; streams may change in parallel.";
+        if (!change.lostServers().isEmpty()) {
+            approach = "The cluster stays failed over from " + describeLostServers() + ". " + approach;
+        }
         if (change.settings().isEmpty()) {
             return approach;
         }

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * Finds the subjects that a stream cannot get, because another stream of its account has them at that point of the
  * plan. Edits that give up subjects run first, at the same time. Creations and the other edits follow.
  */
-final class SubjectClaims {
+public final class SubjectClaims {
     private final PlanningContext context;
     private final List<StreamEditPlanner> edits;
     private final Map<StreamId, List<String>> editedSubjects = new HashMap<>();
@@ -27,6 +27,13 @@ final class SubjectClaims {
         this.context = context;
         this.edits = edits;
         edits.forEach(edit -> edit.newSubjects().ifPresent(subjects -> editedSubjects.put(edit.streamId(), subjects)));
+    }
+
+    /** Returns whether a stream can be created without an edit of another one. */
+    public static boolean areFree(PlanningContext context, StreamSpec created) {
+        return new SubjectClaims(context, List.of())
+                .findRefusals(List.of(created))
+                .isEmpty();
     }
 
     List<Refusal> findRefusals(List<StreamSpec> createdStreams) {

@@ -215,7 +215,10 @@ final class MetaGroupPreconditions {
         boolean hasSpareVote = context.reachableMembers().size()
                 > Quorum.of(context.metaMembers().size());
         boolean toleratesUndeclared = purpose == Purpose.UPGRADE || context.sharesMetaGroup();
-        return new TreeSet<>(toleratesUndeclared && hasSpareVote ? context.declaredVoters() : context.metaMembers());
+        return new TreeSet<>(
+                toleratesUndeclared && hasSpareVote
+                        ? Lists.without(context.declaredVoters(), context.absentServers())
+                        : context.metaMembers());
     }
 
     List<Refusal> checkQuorumCanBeRestored() {

@@ -77,6 +77,18 @@ public final class PlacementSearch {
         return servers.stream().filter(hosts()::contains).sorted().toList();
     }
 
+    /** Returns whether a host is a stand-in or drained, and remains so. No leader belongs on it. */
+    public boolean isOutOfService(ServerName server) {
+        return tagsOf(server).contains(Tag.NO_STREAMS) && context.isStandInOrDrained(server);
+    }
+
+    /** Returns the hosts that should lead the meta group. */
+    public List<ServerName> preferredMetaLeaders() {
+        List<ServerName> inService =
+                hosts().stream().filter(host -> !isOutOfService(host)).toList();
+        return context.preferredLeaders(inService.isEmpty() ? hosts() : inService);
+    }
+
     /** Returns the hosts that match the tags, one for each unique tag. */
     public List<ServerName> candidates(List<String> tags) {
         return candidatesByTags.computeIfAbsent(tags, key -> candidates(key, List.of()));
@@ -228,7 +240,7 @@ public final class PlacementSearch {
             return List.of();
         }
         return servers.stream()
-                .filter(server -> context.declaredSiteOf(server).equals(preferred.text()))
+                .filter(server -> context.declaredSiteOf(server).equals(preferred.text()) && !isOutOfService(server))
                 .sorted()
                 .toList();
     }

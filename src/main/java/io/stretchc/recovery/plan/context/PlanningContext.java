@@ -251,6 +251,23 @@ public final class PlanningContext {
         return Optional.ofNullable(models.get(server));
     }
 
+    /** Returns the declaration of the process that runs under a name, which may be a stand-in. */
+    public Optional<ServerModel> runningModel(ServerName server) {
+        return isRunningStandIn(server)
+                ? cluster().standbys(Role.STAND_IN).stream()
+                        .filter(standIn -> standIn.name().equals(server))
+                        .findFirst()
+                : model(server);
+    }
+
+    /** Returns the declared voters that neither run nor are members: a failover has removed them, or they are new. */
+    public List<ServerName> absentServers() {
+        return declaredVoters().stream()
+                .filter(server -> !isRunning(server) && !snapshot.meta().mayHaveMember(server))
+                .sorted()
+                .toList();
+    }
+
     /** Returns the servers that the topology declares as members of the meta group. */
     public List<ServerName> declaredVoters() {
         return ServerModel.names(cluster().voters());
@@ -421,6 +438,15 @@ public final class PlanningContext {
         return snapshot.ownClusterServers().stream()
                 .anyMatch(server ->
                         server.name().equals(standIn.name()) && standIn.isRunningAsStandIn(server.tags(), original));
+    }
+
+    /** Returns whether a server runs with the tag that excludes streams, although its name is declared without it. */
+    public boolean isStandInOrDrained(ServerName server) {
+        return isRunningStandIn(server)
+                || (tagsOf(server).contains(Tag.NO_STREAMS)
+                        && model(server)
+                                .filter(model -> !model.tags().contains(Tag.NO_STREAMS))
+                                .isPresent());
     }
 
     public List<ServerName> runningArbiters() {

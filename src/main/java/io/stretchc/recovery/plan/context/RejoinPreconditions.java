@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 final class RejoinPreconditions {
     private static final Set<Purpose> BLOCKED_BY_ARBITERS = Set.of(Purpose.REPLACE, Purpose.FALLBACK, Purpose.HOME);
 
+    private static final Set<Purpose> BLOCKED_BY_STAND_INS =
+            Set.of(Purpose.READMIT, Purpose.FALLBACK, Purpose.HOME, Purpose.REBALANCE);
+
     private final Purpose purpose;
     private final PlanningContext context;
     private final ReturningServers returningServers;
@@ -78,7 +81,8 @@ final class RejoinPreconditions {
 
     /** A stand-in and its original are the same Raft peer, so they must never run at the same time. */
     List<Refusal> checkNoStandbysRun() {
-        var standbys = new TreeSet<>(context.runningStandIns());
+        var standbys = new TreeSet<ServerName>(
+                BLOCKED_BY_STAND_INS.contains(purpose) ? context.runningStandIns() : context.standInsForSite());
         if (BLOCKED_BY_ARBITERS.contains(purpose)) {
             standbys.addAll(context.runningArbiters());
         }

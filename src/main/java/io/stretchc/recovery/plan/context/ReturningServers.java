@@ -69,7 +69,7 @@ public record ReturningServers(
                 .flatMap(server -> context.model(server).stream())
                 .toList();
         return new ReturningServers(
-                originals, List.of(), List.of(), context.runningStandIns(), context.runningArbiters());
+                originals, List.of(), List.of(), new TreeSet<>(context.standInsForSite()), context.runningArbiters());
     }
 
     private static List<ServerSpec> votersOfSite(PlanningContext context) {

@@ -159,6 +159,14 @@ public record StreamAssessment(
                 : peers();
     }
 
+    /** Returns whether the stream lacks replicas since servers were removed, and only its owner can change that. */
+    public boolean isLeftUnrecovered(PlanningContext context) {
+        return isDegraded
+                && (hasNoSurvivor() || !context.hasCredentialsFor(id))
+                && !hasEmptyPeer(context)
+                && !context.absentServers().isEmpty();
+    }
+
     public boolean hasStandInPeer(PlanningContext context) {
         return peers().stream().anyMatch(context::isRunningStandIn);
     }

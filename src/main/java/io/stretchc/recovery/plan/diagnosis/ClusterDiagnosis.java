@@ -5,6 +5,7 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.Site;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.context.PlanPreconditions;
 import io.stretchc.recovery.plan.context.PlanningContext;
@@ -32,6 +33,12 @@ public final class ClusterDiagnosis {
         this.context = context;
         this.unmetPreconditions = PlanPreconditions.refusals(PlanPreconditions.Purpose.DIAGNOSIS, context);
         this.missingPeers = new MissingPeers(context);
+    }
+
+    /** Returns the declared servers that the snapshot shows to be removed by a failover, or replaced with stand-ins. */
+    public static List<ServerName> findServersEvidentlyRemoved(PlanInput input) {
+        var missingPeers = new MissingPeers(new PlanningContext(input.withRunningReplacements(), null));
+        return missingPeers.findRenameEvidence().isPresent() ? List.of() : missingPeers.evidentlyRemovedServers();
     }
 
     /** Returns the reasons that rule out every plan, such as a split-brain or a snapshot of another cluster. */
@@ -118,13 +125,7 @@ public final class ClusterDiagnosis {
 
     /** Returns the declared servers that neither run nor are peers, whatever the reason; none during a rename. */
     List<ServerName> absentServers() {
-        if (isRenameSuspected()) {
-            return List.of();
-        }
-        return context.declaredVoters().stream()
-                .filter(server -> !context.isRunning(server) && !isPeer(server))
-                .sorted()
-                .toList();
+        return isRenameSuspected() ? List.of() : context.absentServers();
     }
 
     private boolean isRenameSuspected() {

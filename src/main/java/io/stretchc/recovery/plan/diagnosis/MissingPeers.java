@@ -80,6 +80,12 @@ final class MissingPeers {
         return serversWith(EnumSet.complementOf(EnumSet.of(Kind.NEW_SERVERS)));
     }
 
+    /** Returns the servers whose removal rests on more than an assumption. */
+    List<ServerName> evidentlyRemovedServers() {
+        return serversWith(
+                EnumSet.of(Kind.REMOVED_WITH_STAND_IN, Kind.REMOVED_BUT_IN_STREAMS, Kind.REMOVED_BUT_ROUTED));
+    }
+
     private List<ServerName> serversWith(Set<Kind> kinds) {
         return evidence.keySet().stream()
                 .filter(server -> kinds.contains(evidence.get(server)))

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan.diagnosis;
 
+import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.cluster.status.ReplacementResolver;
 import io.stretchc.cluster.status.ServerPhrase;
 import io.stretchc.compiler.resolve.FailureScope;
@@ -9,6 +10,7 @@ import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.Site;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Recommendation;
@@ -18,7 +20,11 @@ import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.context.PlanningContext;
+import io.stretchc.recovery.plan.context.SuggestedCommands;
+import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ShellWord;
+import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.Trait;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -30,9 +36,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Selects the scenario that a cluster needs next, from a {@link ClusterDiagnosis} and an ordered decision table. The
@@ -57,6 +63,8 @@ import org.jspecify.annotations.Nullable;
  * STREAM_LACKS_PEERS   a stream has fewer peers than replicas      try fallback
  * SERVER_JUST_STARTED  a non-peer started in the last minute       refuse
  * RECOVERY_UNFINISHED  servers were removed; streams lack quorum   try recover
+ * LOST_HOSTS_          servers were removed, and their hosts are   the rest of the failover, else converge or
+ *   UNREACHABLE        known to be unreachable                     upgrade without these servers
  * SERVERS_REMOVED      servers were removed                        restore or readmit
  * TEMPORARY_FAILOVER   an arbiter runs, or the quorum is lowered   try return
  * TOPOLOGY_DIFFERS     always                                      try converge
@@ -71,29 +79,36 @@ import org.jspecify.annotations.Nullable;
 public final class ScenarioSelector {
 
     private static final String TOPOLOGY_DIFFERS = "The cluster differs from the topology.";
+    private static final int MAX_LISTED_CHANGES = 10;
     private static final Scenario FALLBACK = new Scenario.Fallback(List.of(), /* undo= */ false);
 
     private record Row(DecisionRule rule, BooleanSupplier condition, Supplier<Optional<Recommendation>> action) {}
 
     private final PlanInput input;
     private final BiFunction<PlanInput, Scenario, PlanResult> planner;
-    private final Supplier<PlanResult> changePlanner;
+    private final Function<List<ServerName>, PlanResult> changePlanner;
+    private final Set<String> unreachableHosts;
     private final PlanningContext context;
     private final ClusterDiagnosis diagnosis;
 
     private final List<Decision.Attempt> attempts = new ArrayList<>();
     private final Map<Scenario, PlanResult> results = new HashMap<>();
-    private @Nullable PlanResult changeResult;
+    private final Map<List<ServerName>, PlanResult> changesByLostServers = new HashMap<>();
 
     /**
      * Creates a selector for one snapshot.
      *
      * @param planner plans and verifies a scenario
-     * @param changePlanner plans and verifies the change from the running configuration to the topology; it is called
-     *     at most once, and only if no more urgent rule answers
+     * @param changePlanner plans and verifies the change from the running configuration to the topology, without the
+     *     lost servers that it is given; it is called only if no more urgent rule answers
+     * @param unreachableHosts the hosts that a driver could not inspect
      */
     public ScenarioSelector(
-            PlanInput input, BiFunction<PlanInput, Scenario, PlanResult> planner, Supplier<PlanResult> changePlanner) {
+            PlanInput input,
+            BiFunction<PlanInput, Scenario, PlanResult> planner,
+            Function<List<ServerName>, PlanResult> changePlanner,
+            Set<String> unreachableHosts) {
+        this.unreachableHosts = unreachableHosts;
         this.input = input;
         this.planner = planner;
         this.changePlanner = changePlanner;
@@ -136,9 +151,13 @@ public final class ScenarioSelector {
                         this::isRecoveryUnfinished,
                         () -> tryFinishingRecovery(diagnosis.removedServers())),
                 new Row(
+                        DecisionRule.LOST_HOSTS_UNREACHABLE,
+                        this::mustStayFailedOver,
+                        () -> Optional.of(stayFailedOver())),
+                new Row(
                         DecisionRule.SERVERS_REMOVED,
                         () -> !diagnosis.removedServers().isEmpty(),
-                        () -> Optional.of(proposeRestoreOrReadmit(diagnosis.removedServers()))),
+                        () -> Optional.of(proposeRestoreOrReadmit(findServersThatCanReturn()))),
                 new Row(
                         DecisionRule.TEMPORARY_FAILOVER,
                         diagnosis::isTemporaryFailoverActive,
@@ -178,8 +197,84 @@ public final class ScenarioSelector {
         return decision.rule() == DecisionRule.SERVERS_ABSENT ? diagnosis.absentServers() : diagnosis.removedServers();
     }
 
-    /** Plans for servers and sites that the operator has declared permanently lost. */
-    public PlanResult planPermanentLoss(SiteName scope) {
+    /**
+     * Plans what is missing to run the topology without servers and sites that the operator has declared permanently
+     * lost: the failover or the rest of it, and once that is complete, the changes of the topology.
+     */
+    public PlanResult planWithout(SiteName scope) {
+        if (!diagnosis.streamsWithStaleLeader().isEmpty()
+                && diagnosis.unreachablePeers().isEmpty()) {
+            return plan(new Scenario.Refill());
+        }
+        PlanResult failover = planPermanentLoss(scope);
+        boolean isComplete = failover instanceof PlanResult.NothingToDo
+                || (failover instanceof PlanResult.Planned planned && onlyTidiesUp(planned.plan()));
+        if (!isComplete) {
+            return failover;
+        }
+        PlanResult change = planChangeOrUpgrade(findLostServers(scope));
+        if (failover instanceof PlanResult.NothingToDo complete && change instanceof PlanResult.NothingToDo unchanged) {
+            return new PlanResult.NothingToDo(complete.why() + " " + unchanged.why());
+        }
+        return change instanceof PlanResult.Planned || failover instanceof PlanResult.NothingToDo ? change : failover;
+    }
+
+    /** Returns whether a failover only waits, moves leaders and creates new streams, which a change does too. */
+    private static boolean onlyTidiesUp(Plan failover) {
+        return changingActions(failover)
+                .allMatch(action -> (action.is(Trait.CREATES_STREAM) && !action.is(Trait.RECREATES_STREAM))
+                        || action.consumerAction().isPresent());
+    }
+
+    private static Stream<Action> changingActions(Plan plan) {
+        return plan.steps().stream()
+                .map(Step::action)
+                .filter(action -> !action.is(Trait.WAITS) && !action.is(Trait.MOVES_LEADER))
+                .filter(action -> action.completionEvidence() != Action.CompletionEvidence.OPERATOR_CONFIRMATION
+                        && action.completionEvidence() != Action.CompletionEvidence.INVARIANTS);
+    }
+
+    private List<ServerName> findLostServers(SiteName scope) {
+        List<String> named = FailureScope.decode(scope);
+        var lost = new TreeSet<>(diagnosis.removedServers());
+        context.absentServers().stream()
+                .filter(server -> named.contains(server.text()) || named.contains(context.declaredSiteOf(server)))
+                .forEach(lost::add);
+        return List.copyOf(lost);
+    }
+
+    private PlanResult planChangeOrUpgrade(List<ServerName> lost) {
+        PlanResult change = planChange(lost);
+        Optional<ServerVersion> version = diagnosis.pendingUpgrade();
+        boolean isUpgradeNext = version.isPresent()
+                && !(change instanceof PlanResult.Planned)
+                && !isRefusedFor(change, Set.of(Reason.UNSUPPORTED_CHANGE));
+        return isUpgradeNext ? plan(new Scenario.Upgrade(version.get(), /* direct= */ false)) : change;
+    }
+
+    /** Returns a notice with the changes of the topology that a recommended failback leaves to the next plan, if any. */
+    public Optional<String> describeDeferredChanges(Decision decision, String commandArguments) {
+        boolean isFailback =
+                decision.rule() == DecisionRule.SERVERS_REMOVED || decision.rule() == DecisionRule.SERVERS_ABSENT;
+        List<ServerName> lost = removedServers(decision);
+        if (!isFailback || !(planChangeOrUpgrade(lost) instanceof PlanResult.Planned change)) {
+            return Optional.empty();
+        }
+        List<String> titles = changingActions(change.plan())
+                .map(Action::title)
+                .map(Messages::sanitizeSentence)
+                .toList();
+        if (titles.isEmpty()) {
+            return Optional.empty();
+        }
+        String command = SuggestedCommands.PLAN_COMMAND + "--lost "
+                + DisplayedArgument.quote(scopeOf(lost).text()) + " " + commandArguments;
+        return Optional.of("The failback defers these changes to the next plan: "
+                + Messages.joinAbbreviated(titles, MAX_LISTED_CHANGES, MAX_LISTED_CHANGES)
+                + ".\nTo make them now and stay failed over, run: " + command);
+    }
+
+    private PlanResult planPermanentLoss(SiteName scope) {
         PlanResult result = replaceOrRecover(scope);
         List<String> outdatedNames =
                 ReplacementResolver.of(input.topology(), input.snapshot()).notes();
@@ -198,11 +293,15 @@ public final class ScenarioSelector {
     }
 
     private PlanResult replaceOrRecover(SiteName scope) {
-        boolean isOneServer = context.declaredVoters().stream()
+        boolean isOneServer = Stream.concat(
+                        context.declaredVoters().stream(),
+                        ServerModel.names(input.topology().backbone().voters()).stream())
                 .anyMatch(server -> server.text().equals(scope.text()));
         if (isOneServer && diagnosis.hasMetaLeader()) {
             PlanResult replacement = plan(new Scenario.Replace(new ServerName(scope.text()), null));
-            if (replacement instanceof PlanResult.Planned) {
+            boolean isReplaced = replacement instanceof PlanResult.NothingToDo;
+            boolean wasRemovedWithoutReplacement = context.absentServers().contains(new ServerName(scope.text()));
+            if (isReplaced || (replacement instanceof PlanResult.Planned && !wasRemovedWithoutReplacement)) {
                 return replacement;
             }
         }
@@ -215,6 +314,24 @@ public final class ScenarioSelector {
         return !diagnosis.unreachablePeers().isEmpty()
                 && diagnosis.hasMetaLeader()
                 && diagnosis.unreachableSites().isEmpty();
+    }
+
+    private boolean mustStayFailedOver() {
+        return !diagnosis.removedServers().isEmpty()
+                && findServersThatCanReturn().isEmpty();
+    }
+
+    /** Returns the removed servers, without those of a site in which the host of one is unreachable. */
+    private List<ServerName> findServersThatCanReturn() {
+        List<String> blockedSites = diagnosis.removedServers().stream()
+                .filter(server -> context.model(server)
+                        .filter(model -> unreachableHosts.contains(model.host()))
+                        .isPresent())
+                .map(context::failureScopeOf)
+                .toList();
+        return diagnosis.removedServers().stream()
+                .filter(server -> !blockedSites.contains(context.failureScopeOf(server)))
+                .toList();
     }
 
     private boolean isRecoveryUnfinished() {
@@ -256,7 +373,11 @@ public final class ScenarioSelector {
     }
 
     private boolean isChangeRefusedFor(Set<Reason> reasons) {
-        return planChange() instanceof PlanResult.Refused refused
+        return isRefusedFor(planChange(), reasons);
+    }
+
+    private static boolean isRefusedFor(PlanResult result, Set<Reason> reasons) {
+        return result instanceof PlanResult.Refused refused
                 && refused.reasons().stream().map(Refusal::reason).anyMatch(reasons::contains);
     }
 
@@ -326,7 +447,9 @@ public final class ScenarioSelector {
             lost.retainAll(ServerModel.names(
                     input.withoutUnjoinedServers(site).topology().backbone().voters()));
         }
-        lost.addAll(context.runningStandIns()); // these names were declared lost before
+        if (!diagnosis.hasMetaLeader() || areOnlyStandInsMissing()) {
+            lost.addAll(context.runningStandIns()); // these names were declared lost before
+        }
         if (!context.sharesMetaGroup()) {
             lost.addAll(context.unreachableMembersOutsideSite()); // including peers that are no longer declared
         }
@@ -376,6 +499,20 @@ public final class ScenarioSelector {
         String reason = Messages.format("""
                 The failover from %s is unfinished: some streams still have no quorum.""", removed);
         return tryPlan(reason, new Scenario.Recover(scopeOf(removed)));
+    }
+
+    private Recommendation stayFailedOver() {
+        List<ServerName> removed = diagnosis.removedServers();
+        String reason = Messages.format(
+                "The failback is deferred until all hosts of %s are reachable.",
+                ServerPhrase.of(context.input().topology(), removed).text());
+        PlanResult result = planWithout(scopeOf(removed));
+        if (result instanceof PlanResult.Planned planned) {
+            return new Proposal(reason, planned);
+        }
+        return result instanceof PlanResult.NothingToDo nothing
+                ? new PlanResult.NothingToDo(nothing.why() + " " + reason)
+                : result;
     }
 
     /** Prefers to rebuild a site under new names, because a removed name is hard to readmit. */
@@ -488,11 +625,17 @@ public final class ScenarioSelector {
     }
 
     private PlanResult planChange() {
-        if (changeResult == null) {
-            changeResult = changePlanner.get();
-            attempts.add(new Decision.Attempt("converge", changeResult));
+        return planChange(List.of());
+    }
+
+    private PlanResult planChange(List<ServerName> lost) {
+        PlanResult result = changesByLostServers.get(lost);
+        if (result == null) {
+            result = changePlanner.apply(lost);
+            changesByLostServers.put(lost, result);
+            attempts.add(new Decision.Attempt("converge", result));
         }
-        return changeResult;
+        return result;
     }
 
     /** Names servers as one failure scope, in which a site stands for all of its servers. */

@@ -112,7 +112,7 @@ public final class ReturnPlanner extends AbstractScenarioPlanner {
     }
 
     private void reportMissingStreams() {
-        List<StreamSpec> missing = context.missingStreams();
+        List<StreamSpec> missing = context.possiblyLostStreams();
         missing.forEach(spec -> findings.addLoss(LossReport.forTemporaryOutage(spec)));
         if (!missing.isEmpty()) {
             findings.warn(

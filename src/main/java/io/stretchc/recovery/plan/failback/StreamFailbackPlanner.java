@@ -94,7 +94,7 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
                 decideGoal(stream);
             }
         }
-        for (StreamSpec missing : context.missingStreams()) {
+        for (StreamSpec missing : context.possiblyLostStreams()) {
             streamsWithoutSurvivor.add(StreamId.of(missing).path());
             findings.addLoss(LossReport.forPermanentLoss(missing));
         }
@@ -150,7 +150,7 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
             return;
         }
         List<String> homeTags = placements.homeTags(stream);
-        int candidates = placements.candidates(homeTags).size();
+        int candidates = placements.candidates(homeTags).size() + countDrainedPeersAtHome(stream, homeTags);
         boolean hasLeavingPeer = !finalHosts().containsAll(stream.peers());
         boolean hasStalePeer =
                 stream.hasUnnamedPeer() || !finalHosts().containsAll(context.filterUnreachable(stream.peers()));
@@ -179,6 +179,15 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
         if (isAlreadyAtGoal && hasStalePeer && context.hasCredentialsFor(stream.id())) {
             decideDetour(stream, homeTags);
         }
+    }
+
+    /** A drained server gets no new replica, but keeps that of a stream whose placement does not change. */
+    private int countDrainedPeersAtHome(StreamAssessment stream, List<String> homeTags) {
+        return Tag.areEquivalent(stream.tags(), homeTags)
+                ? (int) stream.peers().stream()
+                        .filter(placements::isOutOfService)
+                        .count()
+                : 0;
     }
 
     private boolean isAllowedToScale(StreamAssessment stream, int replicas) {
@@ -350,9 +359,27 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
             findings.warn(
                     WarningKind.STREAM_CANNOT_MOVE_HOME,
                     "%s will not move back, because [its|their] placement has too few servers. Give more"
-                            + " servers its tags.",
+                            + " servers its tags, or end the drain of those that have them.",
                     streamsWithTooSmallHome);
         }
         warnAboutStreamsWithoutSurvivor(streamsWithoutSurvivor);
+        List<StreamId> newStreams =
+                context.newStreams().stream().map(StreamId::of).toList();
+        if (!newStreams.isEmpty()) {
+            findings.warn(
+                    WarningKind.CHANGE_DEFERRED,
+                    "%s [does|do] not exist yet. The next plan creates [it|them]: `stretchc plan TOPOLOGY`.",
+                    newStreams);
+        }
+        List<ServerName> drained = finalHosts().stream()
+                .filter(placements::isOutOfService)
+                .filter(server -> !context.isRunningStandIn(server))
+                .toList();
+        if (!drained.isEmpty()) {
+            findings.warn(
+                    WarningKind.CHANGE_DEFERRED,
+                    "%s [stays|stay] drained. After the maintenance, end the drain with `stretchc plan TOPOLOGY`.",
+                    drained);
+        }
     }
 }

@@ -53,7 +53,7 @@ public final class BridgePlanner extends QuorumRecoveryPlanner {
 
         context.streams(StreamAssessment::isDegraded)
                 .forEach(stream -> findings.addLoss(LossReport.forTemporaryOutage(stream)));
-        context.missingStreams().forEach(spec -> findings.addLoss(LossReport.forTemporaryOutage(spec)));
+        context.possiblyLostStreams().forEach(spec -> findings.addLoss(LossReport.forTemporaryOutage(spec)));
         addWarnings();
         return finish(strategy);
     }

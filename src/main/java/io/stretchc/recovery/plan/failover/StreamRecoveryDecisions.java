@@ -15,10 +15,12 @@ import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.LossReport;
 import io.stretchc.recovery.plan.builder.PlanFindings;
+import io.stretchc.recovery.plan.change.SubjectClaims;
 import io.stretchc.recovery.plan.context.AccountLimits;
 import io.stretchc.recovery.plan.context.PlacementSearch;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
+import io.stretchc.recovery.plan.context.SuggestedCommands;
 import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.Quorum;
@@ -308,14 +310,17 @@ final class StreamRecoveryDecisions {
             return;
         }
         Optional<List<String>> tags = placements.findAvailableTags(spec);
-        if (tags.isPresent() && context.hasCredentialsFor(StreamId.of(spec))) {
+        if (tags.isPresent()
+                && context.hasCredentialsFor(StreamId.of(spec))
+                && SubjectClaims.areFree(context, spec)
+                && limits.reserveStream(spec).isEmpty()) {
             creations.put(spec, tags.get());
         } else {
             findings.warn(
                     WarningKind.CHANGE_DEFERRED,
-                    "Stream `%s` does not exist, and is not created: %s.",
+                    "Stream `%s` does not exist, and the failover cannot create it. Afterwards, run %s again.",
                     StreamId.of(spec),
-                    tags.isEmpty() ? "too few servers survive" : "there are no credentials for its account");
+                    SuggestedCommands.planForSite("--lost", context));
         }
     }
 
@@ -472,13 +477,19 @@ final class StreamRecoveryDecisions {
         if (backup == null
                 || !context.hasCredentialsFor(stream.loss().id())
                 || tags.isEmpty()
-                || !context.unreachableOutsideSite().isEmpty()) {
+                || mayOtherServersReturn()) {
             return false;
         }
         findings.addLoss(stream.loss().restoredFrom(backup));
         recreations.add(
                 new Recreation(stream.loss().id(), stream.replicas(), tags.get(), backup, stream.revivedByRemovals()));
         return true;
+    }
+
+    /** A server that the meta leader does not list was removed by an earlier failover, or has never joined. */
+    private boolean mayOtherServersReturn() {
+        return !(context.hasMetaLeader() ? context.unreachableMembersOutsideSite() : context.unreachableOutsideSite())
+                .isEmpty();
     }
 
     private void decideWithoutSurvivor(LostStream stream) {
@@ -512,7 +523,7 @@ final class StreamRecoveryDecisions {
             leaveUnrecovered(stream, "it is not in the topology. Delete it, then restore it from a backup.");
         } else if (tags.isEmpty()) {
             leaveUnrecovered(stream, "too few servers survive. Add servers to its placement.");
-        } else if (!context.unreachableOutsideSite().isEmpty()) {
+        } else if (mayOtherServersReturn()) {
             leaveUnrecovered(stream, "other unreachable servers may still have a replica. Start them.");
         } else {
             findings.addLoss(loss);

@@ -61,7 +61,7 @@ public final class StartPlanner extends AbstractScenarioPlanner {
         steps.cluster().verify(null).addWithReason("Runs the checks of `stretchc verify`.");
         String strategy = scenario.isFirstDeployment()
                 ? "All hosts were inspected, and none had a store before this deployment."
-                : "No host has a record that these servers were declared lost, so they start with their stores.";
+                : "These servers were running before the outage, and were not declared lost since, so they start with their stores.";
         return finish(new Strategy(null, strategy));
     }
 
@@ -70,7 +70,7 @@ public final class StartPlanner extends AbstractScenarioPlanner {
         startServers();
         findings.warn(WarningKind.FOLLOW_UP_PLAN, """
                 The cluster may have no quorum without %s. After this plan, run the same `plan` command again to \
-                create the failover.""", context.describeScope());
+                plan what is left of the failover.""", context.describeScope());
         return finish(new Strategy(null, "The servers of the reachable hosts start with their stores."));
     }
 

@@ -96,7 +96,7 @@ public final class EvacuatePlanner extends AbstractScenarioPlanner {
 
     private void decideForStream(StreamAssessment stream) {
         List<ServerName> drainedHolders = drainedHolders(stream);
-        if (drainedHolders.isEmpty()) {
+        if (drainedHolders.isEmpty() || stream.isLeftUnrecovered(context)) {
             return;
         }
         List<ServerName> stayingHolders = Lists.without(holdersOf(stream), drainedServers).stream()
@@ -173,13 +173,15 @@ public final class EvacuatePlanner extends AbstractScenarioPlanner {
                 .moveLeader(stream.id(), candidates)
                 .addWithReason("The stream keeps its quorum without the drained servers, so only its leader moves."));
         steps.cluster()
-                .moveMetaLeader(context.preferredLeaders(finalHosts()), "lead-meta")
+                .moveMetaLeader(placements.preferredMetaLeaders(), "lead-meta")
                 .addWithReason("The meta leader must not be on a drained server.");
 
         findings.warn(WarningKind.FOLLOW_UP_PLAN, """
                 Run `stretchc ok-to-stop` before you stop the servers. After the maintenance, move streams and
                 leaders back with `stretchc plan TOPOLOGY`.""");
         warnAboutArbitersWithoutStandIn();
+        warnAboutStandInsOnDrainedHosts();
+        leaveUnrecoveredStreamsToOwners();
         PlacementWarnings.describeManualFailback(context, fallbacks.keySet()).ifPresent(findings::addWarning);
         List<String> movedWithinPlacement = context.streamPaths(leavingReplicas::containsKey);
         if (!movedWithinPlacement.isEmpty()) {
@@ -190,6 +192,22 @@ public final class EvacuatePlanner extends AbstractScenarioPlanner {
         return finishIfNeeded(
                 "All servers are up, so no data is at risk. Only streams that would lose their quorum are" + " moved.",
                 "These servers are already drained.");
+    }
+
+    private void warnAboutStandInsOnDrainedHosts() {
+        List<String> hosts = drainedServers.stream()
+                .flatMap(server -> context.runningModel(server).stream())
+                .map(ServerModel::host)
+                .toList();
+        List<ServerName> standIns = Lists.without(context.runningStandIns(), drainedServers).stream()
+                .filter(standIn -> hosts.contains(
+                        context.runningModel(standIn).orElseThrow().host()))
+                .toList();
+        if (!standIns.isEmpty()) {
+            findings.warn(WarningKind.STAND_INS_ON_DRAINED_HOST, """
+                The stand-ins for %s share a host with a drained server, and vote in the meta group. Before you stop
+                that host, include them in `stretchc ok-to-stop`.""", standIns);
+        }
     }
 
     /** A lost site takes its arbiters with it, and some versions then need a server in the place of every member. */

@@ -2,7 +2,6 @@ package io.stretchc.recovery.plan.maintenance;
 
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.snapshot.StreamState.Replica;
-import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.LossEntry;
@@ -82,7 +81,8 @@ public final class RefillPlanner extends AbstractScenarioPlanner {
                 The repair would cost the meta group its quorum. %s must be stopped, which leaves %s/%s peers
                 up.
 
-                Start the unreachable peers, then run this command again.""", laggingServers, remainingVotes, groupSize);
+                Start the unreachable peers, then run this command again. If they are permanently lost, complete their
+                    failover first with `--lost`.""", laggingServers, remainingVotes, groupSize);
         }
     }
 
@@ -196,21 +196,12 @@ public final class RefillPlanner extends AbstractScenarioPlanner {
             List<ServerName> stillStopped = List.copyOf(laggingServers.tailSet(server));
             boolean isFirst = server.equals(laggingServers.first());
             steps.servers()
-                    .start(runningModelOf(server), Store.EMPTY, Readiness.REACHABLE)
+                    .start(context.runningModel(server).orElseThrow(), Store.EMPTY, Readiness.REACHABLE)
                     .requires(new MetaLeaderElected(), new Unreachable(stillStopped))
                     .requires(emptyPeersCanElect && !isFirst ? ledByCompleteReplicas : List.of())
                     .irreversible()
                     .addWithReason("The server replicates all its streams from the other peers.");
         }
-    }
-
-    /** Returns the declaration of the process that runs under a name, which may be a stand-in. */
-    private ServerModel runningModelOf(ServerName server) {
-        return context.cluster()
-                .all()
-                .filter(model -> model.name().equals(server) && model.role() == context.roleOf(server))
-                .findFirst()
-                .orElseThrow();
     }
 
     private static LossEntry describeLoss(StreamAssessment stream) {

@@ -191,7 +191,9 @@ public final class ReplacePlanner extends AbstractScenarioPlanner {
         List<ServerName> stayingPeers = Lists.without(stream.peers(), List.of(lostServer));
         List<ServerName> deadCandidates =
                 context.filterUnreachable(ServerModel.names(context.cluster().votersMatching(stream.tags()))).stream()
-                        .filter(server -> !server.equals(lostServer) && !stayingPeers.contains(server))
+                        .filter(server -> !server.equals(lostServer)
+                                && !stayingPeers.contains(server)
+                                && context.isMetaMember(server))
                         .toList();
         if (!deadCandidates.isEmpty()) {
             findings.refuse(Reason.SURVIVORS_MISSING, """

@@ -11,6 +11,7 @@ import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
 import io.stretchc.recovery.plan.builder.RollingRestart;
+import io.stretchc.recovery.plan.context.DerivedStandIns;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.steps.UpgradeServer;
 import io.stretchc.release.KnownVersions;
@@ -76,6 +77,11 @@ public final class UpgradePlanner extends AbstractScenarioPlanner {
 
                 Pass version %s or later.""", newer.get(), target, newer.get());
         }
+        if (Technique.bestOn(target) != Technique.STAND_INS) {
+            DerivedStandIns.refuseUnlessDeclared(
+                            context, "For nats-server " + target + ", stretchc derives no stand-ins")
+                    .ifPresent(findings::addRefusal);
+        }
         List<ServerModel> closed = context.cluster().servers().stream()
                 .filter(server -> server.rejectsAllClientsOn(target))
                 .toList();
@@ -100,6 +106,7 @@ public final class UpgradePlanner extends AbstractScenarioPlanner {
         var rollingRestart =
                 new RollingRestart(context, steps, context.reachableServers().keySet());
         withThirdReplicas(() -> rounds.forEach(version -> upgradeOlderServers(rollingRestart, version)));
+        leaveUnrecoveredStreamsToOwners();
         warnAboutClients();
         warnAboutConsumerLimit();
         warnAboutOperations();
@@ -118,7 +125,7 @@ public final class UpgradePlanner extends AbstractScenarioPlanner {
     }
 
     private void upgradeServer(ServerName server, List<ServerName> serversThatMustBeUp, ServerVersion version) {
-        ServerModel model = context.model(server).orElseThrow();
+        ServerModel model = context.runningModel(server).orElseThrow();
         var action = new UpgradeServer(
                 server, model.role(), Objects.requireNonNull(versions.get(server)), version, usesFeatureFlag);
         String ready = context.serversWithoutJetStream().containsKey(server)

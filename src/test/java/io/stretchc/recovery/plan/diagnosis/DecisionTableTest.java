@@ -11,6 +11,7 @@ import io.stretchc.cluster.snapshot.ServerState.Links;
 import io.stretchc.cluster.status.World;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
@@ -18,9 +19,11 @@ import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Recommendation;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
+import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.diagnosis.DiagnosticFinding.Kind;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -89,6 +92,8 @@ class DecisionTableTest {
                         decide(unfinishedRecovery(), "recover", "restore"),
                         "recover --lost us",
                         Kind.STREAMS_WITHOUT_QUORUM);
+            case LOST_HOSTS_UNREACHABLE ->
+                example(decideWithHostsOfUsUnreachable(), "converge", Kind.REMOVED_BY_ASSUMPTION);
             case SERVERS_REMOVED ->
                 example(decide(withoutUs(), "recover", "restore"), "restore --site us", Kind.REMOVED_BY_ASSUMPTION);
             case TEMPORARY_FAILOVER ->
@@ -142,7 +147,8 @@ class DecisionTableTest {
                 (input, scenario) -> {
                     throw failure;
                 },
-                DecisionTableTest::anyPlan);
+                lost -> anyPlan(),
+                Set.of());
 
         assertThatThrownBy(selector::decide).isSameAs(failure);
     }
@@ -191,7 +197,8 @@ class DecisionTableTest {
         PlanInput input = inputOf(World.TOPOLOGY, unfinishedRecovery().snapshot())
                 .withoutCredentialsFor(new TreeSet<>(List.of("APP")));
 
-        Decision decision = new ScenarioSelector(input, (unused, scenario) -> anyPlan(), () -> NOTHING).decide();
+        Decision decision =
+                new ScenarioSelector(input, (unused, scenario) -> anyPlan(), lost -> NOTHING, Set.of()).decide();
 
         assertThat(decision.rule()).isEqualTo(DecisionRule.SERVERS_REMOVED);
     }
@@ -328,6 +335,17 @@ class DecisionTableTest {
         return decide(World.TOPOLOGY, world.snapshot(), change, plannable);
     }
 
+    private static Decision decideWithHostsOfUsUnreachable() {
+        String host =
+                World.TOPOLOGY.backbone().serversIn(new SiteName("us")).get(0).host();
+        return new ScenarioSelector(
+                        inputOf(World.TOPOLOGY, withoutUs().snapshot()),
+                        (input, scenario) -> scenario instanceof Scenario.Restore ? anyPlan() : NOTHING,
+                        lost -> anyPlan(),
+                        Set.of(host))
+                .decide();
+    }
+
     /**
      * Applies the table with a stub planner.
      *
@@ -339,7 +357,8 @@ class DecisionTableTest {
         return new ScenarioSelector(
                         inputOf(topology, snapshot),
                         (input, scenario) -> List.of(plannable).contains(scenario.word()) ? anyPlan() : NOTHING,
-                        () -> change)
+                        lost -> change,
+                        Set.of())
                 .decide();
     }
 

@@ -12,6 +12,7 @@ import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.plan.Recommendation.LossQuestion;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -23,7 +24,7 @@ final class LossAdviceTest {
     private static LossAdvice adviceOn(String version) {
         var input = new PlanInput(
                 LostSite.RICH, LostSite.SOURCE, LostSite.of(version).snapshot(), "sha256:s", null);
-        var selector = new ScenarioSelector(input, Planner::plan, () -> new PlanResult.NothingToDo(""));
+        var selector = new ScenarioSelector(input, Planner::plan, lost -> new PlanResult.NothingToDo(""), Set.of());
         return new LossAdvice((LossQuestion) selector.decide().recommendation(), input, "t.yaml");
     }
 
@@ -65,7 +66,7 @@ final class LossAdviceTest {
 
     private static List<ServerName> removedServers(World world) {
         var input = new PlanInput(LostSite.RICH, LostSite.SOURCE, world.snapshot(), "sha256:s", null);
-        var selector = new ScenarioSelector(input, Planner::plan, () -> new PlanResult.NothingToDo(""));
+        var selector = new ScenarioSelector(input, Planner::plan, lost -> new PlanResult.NothingToDo(""), Set.of());
         return selector.removedServers(selector.decide());
     }
 }

@@ -299,7 +299,9 @@ class RecommendationConvergenceTest {
         return new ScenarioSelector(
                         input,
                         RecommendationConvergenceTest::proved,
-                        () -> proved(input, LostSite.change(List.of(), List.of())))
+                        lost -> proved(
+                                input, LostSite.change(List.of(), List.of()).withLostServers(lost)),
+                        Set.of())
                 .decide()
                 .recommendation();
     }

@@ -20,6 +20,7 @@ import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.UnreachableServerFixtures;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -34,7 +35,11 @@ class RecommendedScenarioTest {
     private static String recommend(ResolvedTopology topology, World world) {
         var input = new PlanInput(topology, LostSite.SOURCE, world.snapshot(), "sha256:s", null);
         Recommendation recommendation = new ScenarioSelector(
-                        input, Planner::plan, () -> Planner.plan(input, LostSite.change(List.of(), List.of())))
+                        input,
+                        Planner::plan,
+                        lost -> Planner.plan(
+                                input, LostSite.change(List.of(), List.of()).withLostServers(lost)),
+                        Set.of())
                 .decide()
                 .recommendation();
         if (recommendation instanceof Recommendation.Proposal proposal) {
@@ -116,9 +121,10 @@ class RecommendedScenarioTest {
                 input,
                 (in, scenario) -> new PlanResult.Refused(
                         List.of(new Refusal(Refusal.Reason.TECHNIQUE, "No stand-in helps.", "Wait."))),
-                () -> new PlanResult.NothingToDo(""));
+                lost -> new PlanResult.NothingToDo(""),
+                Set.of());
 
-        assertThat(selector.planPermanentLoss(new SiteName("us")))
+        assertThat(selector.planWithout(new SiteName("us")))
                 .isInstanceOfSatisfying(
                         PlanResult.Refused.class,
                         refused -> assertThat(refused.reasons())

@@ -73,7 +73,7 @@ final class StatusAndPlanTest {
                 (command.substring(0, command.lastIndexOf(' ') + 1) + plan)
                         .substring("stretchc ".length())
                         .split(" ", -1));
-        return Files.exists(plan) && !Files.readString(plan).endsWith("steps: []\n");
+        return Files.exists(plan) && !Files.readString(plan).contains("\nsteps: []\n");
     }
 
     private static String run(Path snapshot, String... words) {
