@@ -24,6 +24,7 @@ final class ClusterPoller {
     private static final Duration RECONNECT_INTERVAL = Duration.ofMillis(300);
 
     private final ApplySession session;
+    private final NewGroups newGroups;
     private final ElapsedTimer sinceSnapshot;
     private final ElapsedTimer sinceActivity;
     private @Nullable ClusterSnapshot latest;
@@ -32,6 +33,7 @@ final class ClusterPoller {
 
     ClusterPoller(ApplySession session) {
         this.session = session;
+        this.newGroups = new NewGroups(session.plan(), session.clock());
         this.sinceSnapshot = new ElapsedTimer(session.clock());
         this.sinceActivity = new ElapsedTimer(session.clock());
     }
@@ -77,7 +79,7 @@ final class ClusterPoller {
             checkSuspension();
         }
         session.lastObservationStartNanos = startNanos;
-        ClusterSnapshot snapshot = session.setup.cluster().look();
+        ClusterSnapshot snapshot = newGroups.excludeFrom(session.setup.cluster().look());
         previous = latest;
         latest = snapshot;
         lastObservationTime = Duration.ofNanos(session.clock().nanos() - startNanos);
