@@ -6,9 +6,10 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nats.client.Connection;
-import io.nats.client.Message;
+import io.nats.client.ConsumerContext;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executors;
@@ -77,11 +78,9 @@ final class BlockedMoveIT {
             cluster.connection().jetStream().publish("orders", new byte[0]);
         }
         cluster.putConsumer("ORDERS", "{\"durable_name\":\"billing\",\"ack_policy\":\"explicit\",\"num_replicas\":1}");
+        ConsumerContext billing = cluster.connection().getConsumerContext("ORDERS", "billing");
         for (int i = 0; i < ACKNOWLEDGED; i++) {
-            Message next = cluster.connection()
-                    .request("$JS.API.CONSUMER.MSG.NEXT.ORDERS.billing", new byte[0])
-                    .get();
-            cluster.connection().request(next.getReplyTo(), new byte[0]).get();
+            billing.next().ackSync(Duration.ofSeconds(10));
         }
         await().until(() -> cluster.consumerInfo("ORDERS", "billing")
                         .at("/ack_floor/stream_seq")

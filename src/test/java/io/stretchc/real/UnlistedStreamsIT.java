@@ -27,7 +27,8 @@ final class UnlistedStreamsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.15.1"})
-    void applyRefusesToLoseAStreamThatTheLossReportOmits(String version, @TempDir Path home) throws Exception {
+    void aFailoverNamesAStreamThatItCouldNotListAndSavesItsConfiguration(String version, @TempDir Path home)
+            throws Exception {
         try (SiteLossLab lab = SiteLossLab.up(home, PORTS, version)) {
             // Leaves us_3 as the only running server with the stream's tag.
             lab.runOk("lab", "stop", "emea_2", "emea_3");
@@ -47,19 +48,18 @@ final class UnlistedStreamsIT {
                 assertThat(Files.readString(lab.plan())).doesNotContain("alone");
             });
 
-            CommandRun stopped = lab.apply();
+            CommandRun stopped = lab.apply("--exact");
 
             assertThat(stopped.code()).as(stopped.toString()).isEqualTo(4);
             assertThat(stopped.err()).contains("`acc1/alone`");
             assertThat(lab.readJournal().values("call", "step"))
                     .doesNotContain("remove-us_1", "remove-us_2", "remove-us_3");
-            Path next = home.resolve("next.yaml");
-            lab.runOk("plan", "recover", "--lost", "us", lab.topology(), "-o", next.toString());
-            assertThat(PlanFiles.readLoss(next, "alone").path("fate").asText()).isIn("single_lost", "none_alive");
-            String id = PlanFiles.readId(next);
-            CommandRun done =
-                    lab.runOk("apply", next.toString(), "--approve", id, "--attest-lost", "us", "--reason", "a test");
-            assertThat(done.err()).contains("`acc1/alone`", "`stretchc restore-stream`");
+            CommandRun done = lab.apply();
+
+            assertThat(done.code()).as(done.toString()).isZero();
+            assertThat(done.err()).contains("`acc1/alone`");
+            assertThat(lab.readJournal().values("stream_abandoned", "config"))
+                    .anyMatch(config -> config.contains("alone.>"));
             Reports.assertNothingPlanned(lab.run("plan", "recover", "--lost", "us", lab.topology()));
         }
     }

@@ -93,12 +93,11 @@ final class WriteAvailability {
         var writable = new ArrayList<StreamId>();
         var unavailable = new ArrayList<StreamId>();
         for (StreamId stream : unavailableAtStart) {
+            if (isDeleted(stream, snapshot) && !toBeRecreated.contains(stream)) {
+                continue;
+            }
             if (toBeRecreated.contains(stream)) {
                 unavailable.add(stream); // even if it has come back empty: the plan deletes what is written to it
-            } else if (heldAtStart.contains(stream)
-                    && stream.in(snapshot).isEmpty()
-                    && snapshot.hasAllStreamReports()) {
-                continue;
             } else if (confirmed.contains(stream)) {
                 writable.add(stream);
             } else if (withQuorum.contains(stream) || withStepsLeft.contains(stream)) {
@@ -109,6 +108,10 @@ final class WriteAvailability {
         }
         isAnnounced = !writable.isEmpty() || !hadMetaLeader;
         return isAnnounced ? Optional.of(new Recovery(writable, unavailable)) : Optional.empty();
+    }
+
+    private boolean isDeleted(StreamId stream, ClusterSnapshot snapshot) {
+        return heldAtStart.contains(stream) && stream.in(snapshot).isEmpty() && snapshot.hasAllStreamReports();
     }
 
     private Set<StreamId> streamsOfPendingSteps(Predicate<Action> filter) {
