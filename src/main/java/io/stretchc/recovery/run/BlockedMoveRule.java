@@ -54,6 +54,9 @@ final class BlockedMoveRule implements RepairRule {
     /** How long a durable consumer may block a stream with one replica. Its application may delete it by itself. */
     private static final Duration RECREATION_DELAY = Duration.ofSeconds(30);
 
+    /** A consumer that began to move between two removals can still propose its outdated peers for this long. */
+    private static final Duration SETTLING_TIME = Duration.ofSeconds(2);
+
     private static final Duration EFFECT_TIME = Duration.ofMillis(200);
     private static final Duration LISTING_INTERVAL = Duration.ofSeconds(3);
 
@@ -77,6 +80,9 @@ final class BlockedMoveRule implements RepairRule {
     private volatile boolean isRemovingPeers;
     private boolean isBlocked;
 
+    /** The time since the latest removal of peers; null before the first. */
+    private @Nullable ElapsedTimer sinceRemoval;
+
     BlockedMoveRule(ApplySession session, Step step, StreamId stream, StepWatchdog watchdog) {
         this.session = session;
         this.step = step;
@@ -92,10 +98,15 @@ final class BlockedMoveRule implements RepairRule {
 
     /** Returns whether the stream has yet to reach its final peers, so that consumers must keep their extra replicas. */
     boolean isUnderWay(ClusterSnapshot snapshot) {
-        return (sinceCopied != null || isRemovingPeers)
-                && observe(snapshot)
-                        .filter(move -> move.hasExtraPeers() || !move.leaving().isEmpty())
-                        .isPresent();
+        boolean hasPeersToLose = observe(snapshot)
+                .filter(move -> move.hasExtraPeers() || !move.leaving().isEmpty())
+                .isPresent();
+        return isSettling() || ((sinceCopied != null || isRemovingPeers) && hasPeersToLose);
+    }
+
+    @Override
+    public boolean isSettling() {
+        return sinceRemoval != null && !sinceRemoval.exceeds(SETTLING_TIME);
     }
 
     private Optional<MovingStream> observe(ClusterSnapshot snapshot) {
@@ -224,6 +235,7 @@ final class BlockedMoveRule implements RepairRule {
     }
 
     private Call removePeers(List<Member> peers) {
+        sinceRemoval = new ElapsedTimer(session.clock());
         String subject = "$JS.API.STREAM.PEER.REMOVE." + stream.name();
         List<String> namesOrIds = peers.stream()
                 .map(peer -> peer.name() == null ? peer.peer() : peer.name().text())

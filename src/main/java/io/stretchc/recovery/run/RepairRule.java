@@ -73,6 +73,11 @@ interface RepairRule {
         return Optional.empty();
     }
 
+    /** Returns whether the servers may still undo a part of the latest repair, so that its step must not end yet. */
+    default boolean isSettling() {
+        return false;
+    }
+
     /** Is invoked just before a call of this rule is made. */
     default void beforeCall() {}
 

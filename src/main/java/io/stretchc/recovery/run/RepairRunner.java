@@ -61,7 +61,9 @@ final class RepairRunner {
     /** Returns whether a repair is in flight or half done. */
     boolean hasUnfinishedRepair(ClusterSnapshot snapshot) {
         return status().isInFlight()
-                || rules.stream().anyMatch(rule -> rule.findCompletion(snapshot).isPresent());
+                || rules.stream()
+                        .anyMatch(rule -> rule.isSettling()
+                                || rule.findCompletion(snapshot).isPresent());
     }
 
     /** Restarts the delays of all guards, because a call may be about to change the state that they watch. */

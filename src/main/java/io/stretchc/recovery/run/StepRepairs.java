@@ -87,6 +87,7 @@ final class StepRepairs {
             rules.add(new ResendStreamConfigRule(stream));
             rules.add(new TransferToNewPeerRule(stream));
             rules.add(new RescaleConsumerRule(stream, blockedMove));
+            rules.add(new ReplaceStrayReplicaRule(stream));
         }
         if (mayInterruptConsumers) {
             rules.add(blockedMove);
@@ -499,6 +500,46 @@ final class StepRepairs {
          */
         private static int countLastingPeers(StreamState state) {
             return Math.min(state.members().size(), state.config().replicas());
+        }
+    }
+
+    /** Gives new Raft groups to consumers with a peer that their stream has left. That replica can never start. */
+    private final class ReplaceStrayReplicaRule implements RepairRule {
+        private final StreamId stream;
+
+        ReplaceStrayReplicaRule(StreamId stream) {
+            this.stream = stream;
+        }
+
+        @Override
+        public Policy policy() {
+            return Policy.of(RepairKind.RESCALE_CONSUMER, Repair.REPLACE_STRAY_REPLICA);
+        }
+
+        @Override
+        public Optional<Request> findRepair(ClusterSnapshot snapshot) {
+            List<ConsumerState> affected = stream.in(snapshot).stream()
+                    .filter(state -> state.now().leader() != null
+                            && state.members().size() == state.config().replicas())
+                    .flatMap(state ->
+                            state.consumers().stream().filter(consumer -> hasStrayReplica(consumer, state, snapshot)))
+                    .toList();
+            return affected.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(request(session.consumerRepairs.rescale(stream, affected)));
+        }
+
+        /** Scaling down keeps the leader's replica, so that must be on a peer of the stream. */
+        private static boolean hasStrayReplica(ConsumerState consumer, StreamState state, ClusterSnapshot snapshot) {
+            ConsumerState.Now now = consumer.now();
+            return consumer.durable()
+                    && now != null
+                    && state.hasMember(now.leader())
+                    && consumer.members().stream()
+                            .anyMatch(peer -> isReachable(peer, snapshot)
+                                    && peer.name() != null
+                                    && !state.hasMember(peer.name())
+                                    && state.replicaOn(peer.name()).isEmpty());
         }
     }
 }

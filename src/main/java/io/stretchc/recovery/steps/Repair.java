@@ -82,6 +82,16 @@ public enum Repair {
             "scaling it to one replica and up again",
             "scale a stream or consumer down and up again"),
     /**
+     * Scales a consumer with a peer that its stream has left down to one replica and back up. A consumer that moves
+     * while peers are removed from its stream can propose one of them again (2.12.15).
+     */
+    REPLACE_STRAY_REPLICA(
+            Duration.ofSeconds(2),
+            "a consumer has a peer that its stream has left",
+            "scaling it to one replica and up again",
+            "scale a stream or consumer down and up again"),
+
+    /**
      * Moves a replica of an interest stream to another server if it has discarded unconsumed messages (2.12.15, 2.15.4).
      */
     REPLACE_INCOMPLETE_REPLICA(
@@ -150,8 +160,12 @@ public enum Repair {
         return switch (this) {
             case RESTART_SERVER -> action.startedServer() != null || action.restartedServer() != null;
             case REPLACE_STALLED_LEADER -> action.restartedServer() != null;
-            case RESCALE_STREAM, REELECT_LEADER, RESEND_STREAM_CONFIG, TRANSFER_TO_NEW_PEER, RESCALE_CONSUMER ->
-                action.awaitedReplicas() > 0;
+            case RESCALE_STREAM,
+                    REELECT_LEADER,
+                    RESEND_STREAM_CONFIG,
+                    TRANSFER_TO_NEW_PEER,
+                    RESCALE_CONSUMER,
+                    REPLACE_STRAY_REPLICA -> action.awaitedReplicas() > 0;
             case REPLACE_INCOMPLETE_REPLICA -> false; // The loss report announces it, for the streams that it names.
             case REPEAT_REMOVAL -> action.removedMetaPeer() != null;
             case REPEAT_RESCUE -> action.is(EXPIRES);

@@ -22,7 +22,9 @@ final class BlockedMove {
         EPHEMERAL,
         /** Another ephemeral consumer takes the place of each one that is deleted. */
         ENDLESS_EPHEMERALS,
-        DURABLE
+        DURABLE,
+        /** The durable consumer keeps the old peer after its removal, until it is scaled. */
+        DURABLE_THAT_KEEPS_THE_PEER
     }
 
     final SimulatedRun run = SimulatedRun.of("recover", "2.12.15");
@@ -34,6 +36,7 @@ final class BlockedMove {
     private boolean isBlocked = true;
     private int billingReplicas = 1;
     private boolean wasBillingReset;
+    private boolean hasStrayReplica;
 
     BlockedMove(Blocker blocker) throws Exception {
         this.blocker = blocker;
@@ -43,7 +46,7 @@ final class BlockedMove {
     }
 
     boolean hasEndedUnharmed() {
-        return !isBlocked && billingReplicas == 1 && !wasBillingReset;
+        return !isBlocked && !hasStrayReplica && billingReplicas == 1 && !wasBillingReset;
     }
 
     private Optional<String> respond(String subject, String payload) {
@@ -53,8 +56,10 @@ final class BlockedMove {
                 billingReplicas = JsonText.parseOrMissing(payload)
                         .at("/config/num_replicas")
                         .asInt();
+            case "$JS.API.CONSUMER.DURABLE.CREATE.foo.new" -> hasStrayReplica = false;
             case "$JS.API.STREAM.PEER.REMOVE.foo" -> {
                 wasBillingReset |= billingReplicas == 1;
+                hasStrayReplica = blocker == Blocker.DURABLE_THAT_KEEPS_THE_PEER;
                 isBlocked = false;
             }
             default -> {
@@ -69,11 +74,15 @@ final class BlockedMove {
         var peers = new ArrayList<>(stream.members());
         var consumers =
                 new ArrayList<>(List.of(consumer("billing", "durable_name", peers.subList(0, billingReplicas))));
+        if (hasStrayReplica) {
+            Member stray = StuckClusters.currentPeer(OLD_PEER).withKeepsUp(false);
+            consumers.add(consumer("new", "durable_name", List.of(peers.get(0), peers.get(1), stray)));
+        }
         if (isBlocked) {
             Member oldPeer = StuckClusters.currentPeer(OLD_PEER);
             peers.add(oldPeer);
             consumers.add(
-                    blocker == Blocker.DURABLE
+                    blocker == Blocker.DURABLE || blocker == Blocker.DURABLE_THAT_KEEPS_THE_PEER
                             ? consumer("new", "durable_name", List.of(oldPeer, peers.get(0), peers.get(1)))
                             : consumer("new", "name", List.of(oldPeer)));
         }

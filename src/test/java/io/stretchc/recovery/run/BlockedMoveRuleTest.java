@@ -42,6 +42,18 @@ class BlockedMoveRuleTest {
     }
 
     @Test
+    void aConsumerThatKeepsARemovedPeerIsScaledDownAndUp() throws Exception {
+        var move = new BlockedMove(Blocker.DURABLE_THAT_KEEPS_THE_PEER);
+
+        move.run.runToEnd();
+
+        assertThat(move.requests)
+                .filteredOn("CONSUMER.DURABLE.CREATE.foo.new"::equals)
+                .hasSize(2);
+        assertThat(move.hasEndedUnharmed()).isTrue();
+    }
+
+    @Test
     void aLeaderThatIgnoresTheOtherNewPeersIsToldAboutThem() throws Exception {
         StuckClusters.Stuck stuck = StuckClusters.leaderThatIgnoresItsNewPeers();
 
