@@ -1,8 +1,8 @@
 #!/bin/sh
 # Fail over from site us (permanently lost)
-# plan sha256:06b65925ba0cf63496aee790eab116cffa5e1d2ce43b4e2e2c031f16fca533ff
+# plan sha256:987ae1633003ff28393f7c9ce10fe3cd8848e7f7ada22a6f8582d0ba353e5257
 # Warning: Stream `APP/usr3` has no surviving replica and is not recreated: it is not in the topology. Delete it, then restore it from a backup. Until then, it is unavailable.
-# Warning: Undeclared streams that were stored only on the lost servers cannot be detected until a meta leader is elected. If `apply` finds one, it stops before it removes any peer, and asks for a new plan.
+# Warning: Undeclared streams that were stored only on the lost servers cannot be detected until a meta leader is elected. They come back EMPTY or stay unavailable. To restore them, create the plan with `--backups DIR`.
 # This script runs only the listed steps. For `stretchc apply`, the approval has these limits:
 #   If the cluster changes, `apply` plans again, up to 10 times, but adds no irreversible step, risk or new value.
 #   Streams that applications create meanwhile are moved like the others, and deleted ones are skipped.
@@ -10,7 +10,7 @@
 #   On this version, a consumer that is created while its stream moves can block the move. `apply` then deletes it if it is ephemeral, and may reset it if it is durable. Ordered consumers, such as key-value watchers, are recreated by their clients.
 SYSTEM=--context=admin
 CLUSTER=STRETCH
-[ -n "${PROGRESS:-}" ] || PROGRESS=runbook-06b65925ba0c.progress
+[ -n "${PROGRESS:-}" ] || PROGRESS=runbook-987ae1633003.progress
 set -u
 
 fail() { printf 'Error: %s\n' "$1" >&2; exit 5; }

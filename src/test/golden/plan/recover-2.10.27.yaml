@@ -1,6 +1,6 @@
 # A plan of stretchc. Its id covers every line below: do not edit it, plan again.
 format: 3
-id: "sha256:06b65925ba0cf63496aee790eab116cffa5e1d2ce43b4e2e2c031f16fca533ff"
+id: "sha256:987ae1633003ff28393f7c9ce10fe3cd8848e7f7ada22a6f8582d0ba353e5257"
 scenario:
   kind: recover
   site: us
@@ -52,7 +52,7 @@ consumers:
 point_of_no_return: move-APP-foo
 warnings:
   - "Stream `APP/usr3` has no surviving replica and is not recreated: it is not in the topology. Delete it, then restore it from a backup. Until then, it is unavailable."
-  - "Undeclared streams that were stored only on the lost servers cannot be detected until a meta leader is elected. If `apply` finds one, it stops before it removes any peer, and asks for a new plan."
+  - "Undeclared streams that were stored only on the lost servers cannot be detected until a meta leader is elected. They come back EMPTY or stay unavailable. To restore them, create the plan with `--backups DIR`."
 steps:
   -
     id: census

@@ -490,7 +490,7 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
             findings.addWarning(
                     WarningKind.STREAMS_UNLISTED,
                     "Undeclared streams that were stored only on the lost servers cannot be detected until a meta leader"
-                            + " is elected. If `apply` finds one, it stops before it removes any peer, and asks for a new plan.");
+                            + " is elected. They come back EMPTY or stay unavailable. To restore them, create the plan with `--backups DIR`.");
         }
         for (String unusableBackup : context.input().unusableBackupReasons()) {
             findings.warn(
