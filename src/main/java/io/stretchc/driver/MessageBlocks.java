@@ -15,6 +15,10 @@ import java.util.regex.Pattern;
  * rewrites indexes, keys, configurations and consumer states in place, and truncates any block of a Raft log. But when
  * it resets, purges or deletes a replica, it only renames and unlinks the earlier blocks (2.9 to 2.15). They hold nearly
  * all bytes. {@code decisions.md} lists the few operations that change one of them.
+ *
+ * <p>An empty leader can cause one: a replica that catches up drops what precedes the leader's first sequence, and
+ * rewrites the block of that sequence in place (2.10.27). Such a leader counts from 1, so it reaches the first block
+ * first.
  */
 final class MessageBlocks {
     private static final Pattern STREAM_BLOCK =
@@ -29,7 +33,7 @@ final class MessageBlocks {
         return file.path().endsWith(".blk");
     }
 
-    /** Returns the blocks of streams, except for the last one of each. */
+    /** Returns the blocks of streams, except for the first and the last one of each. */
     static List<StoredFile> findLinkable(List<StoredFile> files) {
         var blocksByStream = new TreeMap<String, List<Block>>();
         for (StoredFile file : files) {
@@ -43,7 +47,8 @@ final class MessageBlocks {
         return blocksByStream.values().stream()
                 .flatMap(blocks -> blocks.stream()
                         .sorted(Comparator.comparingLong(Block::number))
-                        .limit(blocks.size() - 1L))
+                        .limit(blocks.size() - 1L)
+                        .skip(1))
                 .map(Block::file)
                 .toList();
     }

@@ -206,7 +206,7 @@ public record StoreBackups(ServerName server, StoreFiles store) {
         }
         return Messages.format("""
                 The store backup of server `%s` in %s may lack messages. The server rewrote %s while [it was|they were]
-                linked, as it does for a partial purge or an erased message.""", server, location, changedBlocks);
+                linked, as some versions do when they remove part of a block.""", server, location, changedBlocks);
     }
 
     private static List<StoredFile> without(List<StoredFile> files, List<StoredFile> excluded) {

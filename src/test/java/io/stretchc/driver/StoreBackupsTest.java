@@ -40,12 +40,18 @@ import org.junit.jupiter.api.io.TempDir;
 class StoreBackupsTest {
     private static final ServerName SERVER = new ServerName("us_1");
     private static final String STREAM = "jetstream/it's $APP/streams/foo";
-    private static final String FIRST_BLOCK = STREAM + "/msgs/9.blk";
+    private static final String INNER_BLOCK = STREAM + "/msgs/9.blk";
     private static final String LAST_BLOCK = STREAM + "/msgs/10.blk";
     private static final String INDEX = STREAM + "/msgs/index.db";
-    private static final String RAFT_BLOCK = "jetstream/$SYS/_js_/S-R3F-a/msgs/1.blk";
-    private static final List<String> REWRITTEN_FILES =
-            List.of(LAST_BLOCK, INDEX, RAFT_BLOCK, "jetstream/$SYS/_js_/S-R3F-a/msgs/2.blk", STREAM + "/obs/c/o.dat");
+    private static final String RAFT_BLOCK = "jetstream/$SYS/_js_/S-R3F-a/msgs/2.blk";
+    private static final List<String> REWRITTEN_FILES = List.of(
+            STREAM + "/msgs/8.blk",
+            LAST_BLOCK,
+            INDEX,
+            "jetstream/$SYS/_js_/S-R3F-a/msgs/1.blk",
+            RAFT_BLOCK,
+            "jetstream/$SYS/_js_/S-R3F-a/msgs/3.blk",
+            STREAM + "/obs/c/o.dat");
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     @TempDir
@@ -60,7 +66,7 @@ class StoreBackupsTest {
     void createStore() {
         store = home.resolve("the store");
         taken = store.resolve("copy.run");
-        write(store.resolve(FIRST_BLOCK), "original");
+        write(store.resolve(INNER_BLOCK), "original");
         REWRITTEN_FILES.forEach(file -> write(store.resolve(file), "original"));
     }
 
@@ -81,14 +87,14 @@ class StoreBackupsTest {
         }
 
         @Test
-        void contentOfEarlierBlocksIsNotCopiedWhileClientsWait() {
+        void contentOfInnerBlocksIsNotCopiedWhileClientsWait() {
             var totals = new ArrayList<Long>();
-            write(store.resolve(FIRST_BLOCK), "x".repeat(100_000));
+            write(store.resolve(INNER_BLOCK), "x".repeat(100_000));
 
             acted(new StoreBackups(SERVER, files()).takeAll("run", (copied, total) -> totals.add(total)));
 
             assertThat(totals).allMatch(total -> total < 100);
-            assertThat(taken.resolve(FIRST_BLOCK)).hasSize(100_000);
+            assertThat(taken.resolve(INNER_BLOCK)).hasSize(100_000);
         }
 
         @Test
@@ -98,7 +104,7 @@ class StoreBackupsTest {
             REWRITTEN_FILES.forEach(file -> write(store.resolve(file), "rewritten"));
             AtomicFile.delete(store.resolve("jetstream"));
 
-            assertThat(taken.resolve(FIRST_BLOCK)).hasContent("original");
+            assertThat(taken.resolve(INNER_BLOCK)).hasContent("original");
             REWRITTEN_FILES.forEach(file -> assertThat(taken.resolve(file)).hasContent("original"));
         }
 
@@ -108,9 +114,9 @@ class StoreBackupsTest {
             assertThat(taken.resolve(StoreFiles.MARKER)).exists();
 
             assertThat(acted(complete())).endsWith(completed().toString());
-            write(store.resolve(FIRST_BLOCK), "rewritten");
+            write(store.resolve(INNER_BLOCK), "rewritten");
 
-            assertThat(completed().resolve(FIRST_BLOCK)).hasContent("original");
+            assertThat(completed().resolve(INNER_BLOCK)).hasContent("original");
             assertThat(taken.resolve(StoreFiles.MARKER)).doesNotExist();
             assertThat(acted(complete())).as("nothing is left to do").isEmpty();
         }
@@ -118,11 +124,11 @@ class StoreBackupsTest {
         @Test
         void blockThatWasRewrittenWhileItWasLinkedIsReported() throws IOException {
             acted(take());
-            assumeTrue(Files.isSameFile(store.resolve(FIRST_BLOCK), taken.resolve(FIRST_BLOCK)), "reflinks are safe");
+            assumeTrue(Files.isSameFile(store.resolve(INNER_BLOCK), taken.resolve(INNER_BLOCK)), "reflinks are safe");
             Files.setLastModifiedTime(
-                    store.resolve(FIRST_BLOCK), FileTime.from(Instant.now().plusSeconds(2)));
+                    store.resolve(INNER_BLOCK), FileTime.from(Instant.now().plusSeconds(2)));
 
-            assertThat(failed(complete())).contains(FIRST_BLOCK);
+            assertThat(failed(complete())).contains(INNER_BLOCK);
             assertThat(completed().resolve(LAST_BLOCK)).hasContent("original");
         }
 
@@ -140,11 +146,11 @@ class StoreBackupsTest {
 
         @Test
         void interruptedBackupLeavesNothingInTheNextOne() {
-            write(store.resolve("copy.run.part/" + STREAM + "/msgs/8.blk"), "deleted since");
+            write(store.resolve("copy.run.part/" + STREAM + "/msgs/7.blk"), "deleted since");
 
             acted(take());
 
-            assertThat(taken.resolve(STREAM + "/msgs/8.blk")).doesNotExist();
+            assertThat(taken.resolve(STREAM + "/msgs/7.blk")).doesNotExist();
             assertThat(Directories.list(store)).containsExactly(taken, store.resolve("jetstream"));
         }
 
@@ -160,15 +166,15 @@ class StoreBackupsTest {
 
         @Test
         void symbolicLinksAreFollowed() throws IOException {
-            write(home.resolve("volume/streams/bar/msgs/1.blk"), "elsewhere");
-            write(home.resolve("volume/streams/bar/msgs/2.blk"), "last");
+            List<String> blocks = List.of("1.blk", "2.blk", "3.blk");
+            blocks.forEach(block -> write(home.resolve("volume/streams/bar/msgs/" + block), "elsewhere"));
             Files.createSymbolicLink(store.resolve("jetstream/OTHER"), home.resolve("volume"));
 
             acted(take());
             AtomicFile.delete(home.resolve("volume"));
 
-            assertThat(taken.resolve("jetstream/OTHER/streams/bar/msgs/1.blk")).hasContent("elsewhere");
-            assertThat(taken.resolve("jetstream/OTHER/streams/bar/msgs/2.blk")).hasContent("last");
+            blocks.forEach(block -> assertThat(taken.resolve("jetstream/OTHER/streams/bar/msgs/" + block))
+                    .hasContent("elsewhere"));
         }
 
         @Test
@@ -241,7 +247,7 @@ class StoreBackupsTest {
             assertThat(taken).doesNotExist();
             assertThat(home.resolve("copies/run/us_1.sha256"))
                     .content()
-                    .contains(FileHash.of(store.resolve(FIRST_BLOCK)) + "  us_1/" + FIRST_BLOCK + "\n");
+                    .contains(FileHash.of(store.resolve(INNER_BLOCK)) + "  us_1/" + INNER_BLOCK + "\n");
         }
 
         @Test
@@ -251,7 +257,7 @@ class StoreBackupsTest {
 
             assertThat(failed(complete())).contains(taken.toString());
 
-            assertThat(taken.resolve(FIRST_BLOCK)).hasContent("original");
+            assertThat(taken.resolve(INNER_BLOCK)).hasContent("original");
             assertThat(taken.resolve(StoreFiles.MARKER)).exists();
             assertThat(Directories.list(home.resolve("copies/run"))).hasSize(1);
         }
@@ -301,7 +307,7 @@ class StoreBackupsTest {
     }
 
     @Test
-    void scriptInTheManualLinksOnlyTheEarlierBlocks() throws IOException {
+    void scriptInTheManualLinksOnlyTheInnerBlocks() throws IOException {
         Matcher script = Pattern.compile("(?s)```bash\ncd STORE\n(.*?)```")
                 .matcher(Files.readString(Path.of("src/docs/disaster-recovery.md")));
         assertThat(script.find()).isTrue();
@@ -310,7 +316,7 @@ class StoreBackupsTest {
 
         assertThat(result.isSuccess()).as(result.err()).isTrue();
         Path backup = Directories.list(store).get(0);
-        assertThat(Files.isSameFile(store.resolve(FIRST_BLOCK), backup.resolve(FIRST_BLOCK)))
+        assertThat(Files.isSameFile(store.resolve(INNER_BLOCK), backup.resolve(INNER_BLOCK)))
                 .isTrue();
         REWRITTEN_FILES.forEach(file -> write(store.resolve(file), "rewritten"));
         assertThat(REWRITTEN_FILES)

@@ -51,7 +51,7 @@ abstract class ServerRuntimeContract {
     private static final StartServer START_EMPTY = new StartServer(SERVER, Role.SERVER, SITE, /* blank= */ true);
     private static final StopServer STOP = new StopServer(SERVER, Role.SERVER);
     private static final boolean REACHABLE = true;
-    private static final String MESSAGE_FILE = "jetstream/APP/streams/ORDERS/msgs/1.blk";
+    private static final String MESSAGE_FILE = "jetstream/APP/streams/ORDERS/msgs/2.blk";
     private static final String TOPOLOGY = """
             format: 1
             cluster: { name: STRETCH, server_version: %s }
@@ -162,7 +162,8 @@ abstract class ServerRuntimeContract {
             awaitSetting("server_name", SERVER.text());
             String process = readSetting("server_id");
             runOnHost("""
-                    blocks=$(dirname %1$s) && mkdir -p "$blocks" && echo message >%1$s && echo last >"$blocks/2.blk" &&
+                    blocks=$(dirname %1$s) && mkdir -p "$blocks" && echo message >%1$s &&
+                    echo first >"$blocks/1.blk" && echo last >"$blocks/3.blk" &&
                     chown -R --reference=%2$s %2$s""".formatted(store() + "/" + MESSAGE_FILE, store()));
 
             assertThat(runtime.start(START)).isInstanceOf(Outcome.Acted.class);
