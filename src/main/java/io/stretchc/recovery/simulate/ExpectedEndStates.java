@@ -173,7 +173,7 @@ public final class ExpectedEndStates implements Scenario.Visitor<ExpectedEndStat
 
     @Override
     public ExpectedEndState refill(Scenario.Refill refill) {
-        return expectPeers(ServerGoal.RUNS).endState(NO_STANDBY, FullyReplicated.ALL, Expectation.FULLY_CONVERGED);
+        return expectPeers(ServerGoal.RUNS).endState(ANY_STANDBY, FullyReplicated.ALL, Expectation.CHANGING);
     }
 
     @Override

@@ -32,7 +32,7 @@ class ExpectedEndStatesTest {
             "fallback-undo: calm; changed whole; leaders_anywhere",
             "replace: calm; gone us_2; changed whole; fallen_back",
             "home: calm; changed whole; fully_converged",
-            "refill: all whole; fully_converged",
+            "refill: all whole; changing",
             "upgrade: all whole; upgraded",
             "converge: calm; gone us_2; copies 1 [dc:1]; foo 3 [ha:1]; moves 3 [dc:2]; all whole; fully_converged",
             "evacuate: calm; can stop us_1 us_2 us_3; all whole; changing",

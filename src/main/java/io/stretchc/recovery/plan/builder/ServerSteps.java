@@ -188,6 +188,9 @@ public final class ServerSteps {
 
     /** Adds a step that keeps new replicas away from a server. The topology need not declare the server. */
     public void addCordon(ServerName server) {
+        if (context.tagsOf(server).contains(Tag.NO_STREAMS)) {
+            return;
+        }
         List<String> tags = Lists.concat(context.tagsOf(server), List.of(Tag.NO_STREAMS));
         var action = new RetagServer(server, tags);
         retag("close-" + server, action)

@@ -28,8 +28,8 @@ import java.util.Set;
  */
 final class SnapshotPreconditions {
     /** A site that is lost during a change of the topology is dealt with before the members that are due to leave. */
-    private static final Set<Purpose> TOLERATE_LEAVING_MEMBERS =
-            Set.of(Purpose.RECOVER, Purpose.BRIDGE, Purpose.RESTORE, Purpose.RETURN, Purpose.READMIT);
+    private static final Set<Purpose> TOLERATE_LEAVING_MEMBERS = Set.of(
+            Purpose.RECOVER, Purpose.BRIDGE, Purpose.RESTORE, Purpose.RETURN, Purpose.READMIT, Purpose.NO_STREAM_MOVES);
 
     private final Purpose purpose;
     private final PlanningContext context;

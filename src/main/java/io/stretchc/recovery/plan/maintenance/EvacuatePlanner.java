@@ -38,6 +38,7 @@ import java.util.TreeMap;
  *   <li>Take the streams off them that would lose their quorum: to other servers of the same placement if possible,
  *       otherwise to a fallback.
  *   <li>Move only the leaders of their other streams, which copies no data, and finally the meta leader.
+ *   <li>Verify the cluster.
  * </ol>
  */
 public final class EvacuatePlanner extends AbstractScenarioPlanner {
@@ -175,6 +176,7 @@ public final class EvacuatePlanner extends AbstractScenarioPlanner {
         steps.cluster()
                 .moveMetaLeader(placements.preferredMetaLeaders(), "lead-meta")
                 .addWithReason("The meta leader must not be on a drained server.");
+        steps.cluster().verify(null).addWithReason("Also checks that no new stream depends on the drained servers.");
 
         findings.warn(WarningKind.FOLLOW_UP_PLAN, """
                 Run `stretchc ok-to-stop` before you stop the servers. After the maintenance, move streams and

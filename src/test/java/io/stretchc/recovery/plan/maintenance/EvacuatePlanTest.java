@@ -25,7 +25,7 @@ class EvacuatePlanTest {
 
         assertThat(plan.steps())
                 .extracting(s -> s.id().text())
-                .containsExactly("census", "close-us_1", "lead-APP-foo", "lead-APP-usr3", "lead-meta");
+                .containsExactly("census", "close-us_1", "lead-APP-foo", "lead-APP-usr3", "lead-meta", "verify");
     }
 
     /** Up to 2.9, a stream has no metadata, so no later plan knows where it was. */
