@@ -5,6 +5,7 @@ import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.release.Quorum;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -60,17 +61,24 @@ public final class UnsettledGroups {
                 .collect(Collectors.toSet());
     }
 
-    /** Nothing is created or deleted without a meta leader, and an outage must not be prolonged. */
+    /**
+     * Nothing is created or deleted without a meta leader, and an outage must not be prolonged. Only an election that
+     * enough servers can finish is worth waiting for.
+     */
     private boolean isEmpty() {
-        return snapshot.meta().now().leader() == null
-                || snapshot.streams().stream()
-                        .noneMatch(stream -> isUnsettled(stream)
-                                || stream.consumers().stream().anyMatch(this::isUnsettled));
+        if (snapshot.meta().now().leader() == null) {
+            return snapshot.meta().size() == 0
+                    || respondingPeers.size() < snapshot.meta().majority();
+        }
+        return snapshot.streams().stream()
+                .noneMatch(stream ->
+                        isUnsettled(stream) || stream.consumers().stream().anyMatch(this::isUnsettled));
     }
 
     /** Returns the snapshot with the later state of its unsettled groups, and without those that are gone. */
     private ClusterSnapshot updateFrom(ClusterSnapshot later) {
-        if (!findRespondingPeers(later).equals(respondingPeers)) {
+        if (snapshot.meta().now().leader() == null
+                || !findRespondingPeers(later).equals(respondingPeers)) {
             return later; // More than these groups has changed.
         }
         List<StreamState> streams = snapshot.streams().stream()
@@ -96,7 +104,15 @@ public final class UnsettledGroups {
                 || Boolean.FALSE.equals(stream.now().listed())
                 || stream.now().replicas().size() < stream.members().size()
                 || !stream.members().stream().allMatch(Member::keepsUp);
-        return isIncomplete && allRespond(stream.members());
+        boolean isElecting = stream.now().leader() == null && hasRespondingQuorum(stream.members());
+        return isElecting || (isIncomplete && allRespond(stream.members()));
+    }
+
+    private boolean hasRespondingQuorum(List<Member> members) {
+        long responding = members.stream()
+                .filter(member -> respondingPeers.contains(member.peer()))
+                .count();
+        return responding >= Quorum.of(Math.max(1, members.size()));
     }
 
     private boolean isUnsettled(ConsumerState consumer) {

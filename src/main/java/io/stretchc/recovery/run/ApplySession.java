@@ -80,7 +80,8 @@ final class ApplySession {
         this.abandonedStreams = new AbandonedStreams(this);
         this.unplannedLosses = new UnplannedLosses(this);
         this.unplannedStreams = new UnplannedStreams(setup.plan());
-        this.deletedStreams = new DeletedStreams(setup.plan(), setup.cluster(), setup.clock());
+        this.deletedStreams =
+                new DeletedStreams(setup.plan(), setup.cluster(), setup.clock(), permanentlyLostServers());
         this.consumerRepairs = new ConsumerRepairs(setup.cluster(), setup.recorder(), setup.clock(), progress);
         for (Step step : plan().steps()) {
             StreamId stream = step.action().stream();
@@ -179,17 +180,23 @@ final class ApplySession {
                 new CopyReporter(setup.clock(), setup.listener()));
     }
 
+    /** Returns the servers that the plan gives up. A name under which a stand-in runs, or is to run, is not among them. */
     Set<ServerName> permanentlyLostServers() {
         Scenario scenario = plan().scenario();
         if (!scenario.givesUp()) {
             return Set.of();
         }
+        var running = new TreeSet<>(requiredServers());
+        plan().steps()
+                .forEach(
+                        step -> Stream.ofNullable(step.action().startedServer()).forEach(running::add));
         return setup.topology()
                 .backbone()
                 .all()
                 .filter(server -> scenario.servers().contains(server.name())
                         || (server.role() == Role.SERVER && Objects.equals(server.site(), scenario.site())))
                 .map(ServerModel::name)
+                .filter(name -> !running.contains(name))
                 .collect(Collectors.toSet());
     }
 

@@ -6,12 +6,14 @@ import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.ErrorCode;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -20,7 +22,8 @@ import java.util.TreeSet;
  *
  * <p>A stream counts as deleted when no server has a replica of it and the meta leader has twice reported that it does
  * not exist. A stream whose replicas are all unreachable gets no response instead (2.10.27, 2.12.15, 2.15.1).
- * Without the credentials of its account, every peer of the meta group must twice be current and report no replica.
+ * Without the credentials of its account, every peer of the meta group that is not permanently lost must twice be
+ * current and report no replica.
  */
 final class DeletedStreams {
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(1);
@@ -29,11 +32,13 @@ final class DeletedStreams {
     private final Plan plan;
     private final Cluster cluster;
     private final Clock clock;
+    private final Set<ServerName> lostServers;
     private final TreeSet<StreamId> deleted = new TreeSet<>();
     private final TreeMap<StreamId, Long> lastRequestNanos = new TreeMap<>();
     private final TreeSet<StreamId> notFoundOnce = new TreeSet<>();
 
-    DeletedStreams(Plan plan, Cluster cluster, Clock clock) {
+    DeletedStreams(Plan plan, Cluster cluster, Clock clock, Set<ServerName> lostServers) {
+        this.lostServers = lostServers;
         this.plan = plan;
         this.cluster = cluster;
         this.clock = clock;
@@ -90,6 +95,7 @@ final class DeletedStreams {
         }
         return snapshot.hasAllStreamReports()
                 && snapshot.meta().members().stream()
+                        .filter(peer -> !peer.isAnyOf(lostServers))
                         .allMatch(peer -> peer.keepsUp()
                                 && peer.name() != null
                                 && snapshot.server(peer.name()).isPresent());

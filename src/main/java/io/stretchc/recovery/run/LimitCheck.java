@@ -92,6 +92,9 @@ final class LimitCheck {
         if (!StepWork.changesCluster(action)) {
             return true;
         }
+        if (isPlainRestart(action) && pendingActions.stream().anyMatch(LimitCheck::isPlainRestart)) {
+            return true; // Any server can be the one that forgets removed names. The planner spares new streams.
+        }
         if (action.is(Trait.NEEDS_DRIVER) || action.is(Trait.RECREATES_STREAM)) {
             // Doing these twice could discard what the server or the stream has received since.
             return isApproved(step) && (pendingActions.contains(action) || !StepWork.isNeeded(step, snapshot));
@@ -103,6 +106,10 @@ final class LimitCheck {
             return step.risk() != Risk.IRREVERSIBLE || mayDiscardLostReplicas(action.stream());
         }
         return isPartOfApprovedEdit(step);
+    }
+
+    private static boolean isPlainRestart(Action action) {
+        return action.restartedServer() != null && action.installs() == null && !action.is(Trait.CONFIGURES_SERVER);
     }
 
     private boolean isApproved(Step step) {

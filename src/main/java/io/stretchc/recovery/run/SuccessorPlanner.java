@@ -78,7 +78,9 @@ public final class SuccessorPlanner {
 
         Scenario scenario = findRemainingScenario(current, progress);
         Plan rest = planAndSimulate(input, scenario, current).orElse(null);
-        if (rest == null || dropsUnobservableWork(rest, pending, snapshot)) {
+        if (rest == null
+                || dropsUnobservableWork(rest, pending, snapshot)
+                || leavesServerStopped(rest, current, progress)) {
             return new Result.None();
         }
         excesses.addAll(limits.findExcesses(rest, pending, snapshot));
@@ -179,6 +181,22 @@ public final class SuccessorPlanner {
                 .filter(step -> step.action().is(Trait.RECREATES_STREAM)
                         || step.action().consumerAction().isPresent())
                 .anyMatch(step -> StepWork.isNeeded(step, snapshot) && !planned.contains(step.action()));
+    }
+
+    /** The planner cannot know that a server is down only because the current plan is about to start it again. */
+    private static boolean leavesServerStopped(Plan rest, Plan current, Progress progress) {
+        var stopped = new HashSet<ServerName>();
+        var toStartAgain = new HashSet<ServerName>();
+        for (Step step : current.steps()) {
+            if (progress.wasCalled(step.id())) {
+                Stream.ofNullable(step.action().stoppedServer()).forEach(stopped::add);
+            } else if (!progress.isDone(step.id())
+                    && stopped.contains(step.action().startedServer())) {
+                toStartAgain.add(step.action().startedServer());
+            }
+        }
+        rest.steps().forEach(step -> toStartAgain.remove(step.action().startedServer()));
+        return !toStartAgain.isEmpty();
     }
 
     private Plan complete(Plan rest, Plan current, List<Step> pending) {

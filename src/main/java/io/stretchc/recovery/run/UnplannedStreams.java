@@ -7,9 +7,11 @@ import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.Peer;
+import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamCondition;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.Quorum;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -24,8 +26,22 @@ final class UnplannedStreams {
     private final Plan plan;
     private final Set<StreamId> mentioned = new HashSet<>();
 
+    /**
+     * The servers that the plan stops and then starts empty. They come back as peers, so a stream needs only one replica
+     * elsewhere. All of them are checked before the first stops.
+     */
+    private final List<ServerName> emptied = new ArrayList<>();
+
     UnplannedStreams(Plan plan) {
         this.plan = plan;
+        var stopped = new HashSet<ServerName>();
+        for (Step step : plan.steps()) {
+            Stream.ofNullable(step.action().stoppedServer()).forEach(stopped::add);
+            if (step.action().needsEmptyStore()
+                    && stopped.contains(step.action().startedServer())) {
+                emptied.add(step.action().startedServer());
+            }
+        }
         plan.steps().forEach(step -> Stream.ofNullable(step.action().stream()).forEach(mentioned::add));
         plan.losses().forEach(loss -> mentioned.add(loss.id()));
         mentioned.addAll(plan.streamsLeftToOwners().keySet());
@@ -33,14 +49,16 @@ final class UnplannedStreams {
 
     /** Returns the further preconditions of an action in this snapshot. None of them holds. */
     List<Condition> findUnmetConditions(Action action, ClusterSnapshot snapshot) {
-        List<ServerName> leaving = findLeavingServers(action).stream()
-                .filter(server -> snapshot.server(server).isPresent())
-                .toList();
+        boolean stopsToEmpty = emptied.contains(action.stoppedServer());
+        List<ServerName> leaving = (stopsToEmpty ? emptied : findLeavingServers(action))
+                .stream().filter(server -> snapshot.server(server).isPresent()).toList();
         if (leaving.isEmpty() || plan.limits() == null) {
             return List.of();
         }
         return snapshot.streams().stream()
-                .filter(stream -> !mentioned.contains(StreamId.of(stream)) && dependsOn(stream, leaving, snapshot))
+                .filter(stream -> !mentioned.contains(StreamId.of(stream))
+                        && leaving.stream().anyMatch(stream::hasMember)
+                        && countStaying(stream, leaving, snapshot) < (stopsToEmpty ? 1 : countNeeded(stream)))
                 .<Condition>map(stream -> new StreamCondition.StreamNotOnServers(StreamId.of(stream), leaving))
                 .toList();
     }
@@ -54,16 +72,17 @@ final class UnplannedStreams {
                 .toList();
     }
 
-    /** A stream with two replicas loses its quorum with either, so it only needs the other one for its messages. */
-    private static boolean dependsOn(StreamState stream, List<ServerName> leaving, ClusterSnapshot snapshot) {
-        long staying = stream.members().stream()
+    private static long countStaying(StreamState stream, List<ServerName> leaving, ClusterSnapshot snapshot) {
+        return stream.members().stream()
                 .filter(peer -> !peer.isAnyOf(leaving)
                         && peer.name() != null
                         && snapshot.server(peer.name()).isPresent())
                 .count();
-        int needed = stream.members().size() == 2
-                ? 1
-                : Quorum.of(Math.max(1, stream.members().size()));
-        return leaving.stream().anyMatch(stream::hasMember) && staying < needed;
+    }
+
+    /** A stream with two replicas loses its quorum with either, so it only needs the other one for its messages. */
+    private static int countNeeded(StreamState stream) {
+        int peers = stream.members().size();
+        return peers == 2 ? 1 : Quorum.of(Math.max(1, peers));
     }
 }

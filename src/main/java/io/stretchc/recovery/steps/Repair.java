@@ -114,9 +114,10 @@ public enum Repair {
             "the lowered quorum expired too early",
             "repeating META.RESCUE",
             "repeat META.RESCUE"),
-    /** Repeats a leader transfer that a later election has undone. The winner of an election is random. */
+    /** Repeats a leader transfer that a later election has undone. Before 2.11, the winner of an election is random, so
+     * many attempts must fit into the timeout of the step that waits. */
     REPEAT_LEADER_MOVE(
-            Duration.ofSeconds(10),
+            Duration.ofSeconds(2),
             "an election has undone a leader move",
             "moving the leader again",
             "trigger a leader election");
