@@ -28,7 +28,7 @@ public final class Diffs {
                 .of(seen, null, topology, topology.backbone().version(), SiteLossTables.ofObserved(topology, seen));
     }
 
-    static TopologyComparison comparison() {
+    public static TopologyComparison comparison() {
         return new TopologyComparison(
                 new ConfigCompiler(Topologies.templates()), RELOADS, SiteLossTables::ofDeclared, variable -> null);
     }

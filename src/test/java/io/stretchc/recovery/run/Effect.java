@@ -18,7 +18,8 @@ sealed interface Effect {
     record StreamDeleted(StreamId stream, boolean hadSurvivor) implements Effect {}
 
     /** A survivor is a replica on a server that runs, or that can be started again. */
-    record ConsumerDeleted(StreamId stream, String consumer, boolean hadSurvivor) implements Effect {}
+    record ConsumerDeleted(StreamId stream, String consumer, boolean hadSurvivor, boolean wasCreatedDuringMove)
+            implements Effect {}
 
     /** The placement, the number of replicas and the metadata that records them do not count as settings. */
     record SettingChanged(StreamId stream, String setting) implements Effect {}

@@ -19,7 +19,6 @@ import io.stretchc.recovery.steps.ClusterAction.MoveMetaLeader;
 import io.stretchc.recovery.steps.ClusterAction.RemovePeer;
 import io.stretchc.recovery.steps.MoveReplica;
 import io.stretchc.recovery.steps.StreamAction.CreateStream;
-import io.stretchc.recovery.steps.StreamAction.MoveStream;
 import io.stretchc.recovery.steps.StreamAction.MoveStreamLeader;
 import io.stretchc.recovery.steps.StreamAction.RemoveStreamPeer;
 import io.stretchc.recovery.steps.StreamAction.RestoreStream;
@@ -46,6 +45,9 @@ final class SimulatedApi {
     private static final Pattern ERROR_CODE = Pattern.compile("\\((\\d{3})/(\\d+)\\)");
     private static final Pattern RELOAD_SUBJECT = Pattern.compile("\\$SYS\\.REQ\\.SERVER\\.(.+)\\.RELOAD");
     private static final Pattern MOVE_SUBJECT = Pattern.compile("\\$JS\\.API\\.ACCOUNT\\.STREAM\\.MOVE\\.(.+)\\.(.+)");
+    private static final Pattern CANCEL_MOVE_SUBJECT =
+            Pattern.compile("\\$JS\\.API\\.ACCOUNT\\.STREAM\\.CANCEL_MOVE\\.(.+)\\.(.+)");
+    private static final Pattern CONSUMER_NAMES_SUBJECT = Pattern.compile("\\$JS\\.API\\.CONSUMER\\.NAMES\\.(.+)");
     private static final Pattern STREAM_SUBJECT = Pattern.compile("\\$JS\\.API\\.STREAM\\.(.+)\\.(.+)");
     private static final Pattern CONSUMER_SUBJECT = Pattern.compile("\\$JS\\.API\\.CONSUMER\\.(.+)\\.(.+)\\.(.+)");
     private static final Reply SUCCESS = new Reply.Answer("{}");
@@ -75,6 +77,14 @@ final class SimulatedApi {
             return reply(servers.apply(
                     new MoveReplica(stream, List.of(source), 0, StreamConfigs.texts(request.path("tags")))));
         }
+        Matcher cancellation = CANCEL_MOVE_SUBJECT.matcher(subject);
+        if (cancellation.matches()) {
+            return cancelMove(new StreamId(cancellation.group(1), cancellation.group(2)));
+        }
+        Matcher names = CONSUMER_NAMES_SUBJECT.matcher(subject);
+        if (names.matches()) {
+            return listConsumers(new StreamId(account, names.group(1)));
+        }
         Matcher stream = STREAM_SUBJECT.matcher(subject);
         if (stream.matches()) {
             return respondAboutStream(stream.group(1), new StreamId(account, stream.group(2)), request);
@@ -86,6 +96,7 @@ final class SimulatedApi {
                     .orElse(STREAM_NOT_FOUND);
         }
         return switch (subject) {
+            case "$JS.API.STREAM.LIST" -> listStreams(account);
             case "$JS.API.SERVER.REMOVE" ->
                 removeServer(
                         request.path("peer").asText(), request.path("peer_id").asText());
@@ -96,6 +107,13 @@ final class SimulatedApi {
             }
             default -> throw new IllegalArgumentException("The simulated servers do not know " + subject);
         };
+    }
+
+    /** Returns whether a request changes nothing. */
+    static boolean onlyReads(String subject) {
+        return subject.startsWith("$JS.API.STREAM.INFO.")
+                || subject.equals("$JS.API.STREAM.LIST")
+                || CONSUMER_NAMES_SUBJECT.matcher(subject).matches();
     }
 
     /** Describes a request for the log. Of a stream's configuration, it shows only what changes. */
@@ -181,6 +199,24 @@ final class SimulatedApi {
         };
     }
 
+    private Reply listStreams(String account) {
+        ObjectNode response = JsonNodeFactory.instance.objectNode();
+        servers.world().streams().values().stream()
+                .filter(stream -> stream.id().account().equals(account))
+                .forEach(stream ->
+                        response.withArrayProperty("streams").addObject().set("config", servers.configs.tree(stream)));
+        return servers.world().meta().leader() == null ? NO_META_LEADER : new Reply.Answer(response.toString());
+    }
+
+    private Reply cancelMove(StreamId id) {
+        if (servers.world().meta().leader() == null) {
+            return NO_META_LEADER;
+        }
+        Optional<StreamGroup> moving = servers.stream(id).filter(SimulatedServers::isMoving);
+        moving.ifPresent(servers::cancelMove);
+        return moving.isPresent() ? SUCCESS : error("stream move not in progress (400/10129)");
+    }
+
     private Reply createStream(StreamId stream, ObjectNode config) {
         Outcome outcome = ActionEffects.apply(
                 new CreateStream(stream, config.path("num_replicas").asInt(), StreamConfigs.placementTags(config)),
@@ -203,10 +239,9 @@ final class SimulatedApi {
         if (replicas != stream.replicas() && !tags.equals(stream.tags())) {
             return error("stream move and scale at the same time is not supported (400/10123)");
         }
-        Outcome outcome = servers.apply(
-                replicas == stream.replicas()
-                        ? new MoveStream(stream.id(), tags)
-                        : new ScaleStream(stream.id(), replicas));
+        Outcome outcome = replicas == stream.replicas()
+                ? servers.move(stream, tags)
+                : servers.apply(new ScaleStream(stream.id(), replicas));
         if (!(outcome instanceof Outcome.Refused)) {
             settings.forEach(setting -> servers.effects.add(new Effect.SettingChanged(stream.id(), setting)));
             servers.configs.put(stream.id(), config);
@@ -236,8 +271,21 @@ final class SimulatedApi {
         return stream.peers().keySet().stream()
                 .filter(peer -> nameOrId.equals(peer.text()) || (acceptsId && nameOrId.equals(peerId(peer))))
                 .findFirst()
-                .map(peer -> reply(servers.apply(new RemoveStreamPeer(stream.id(), peerId(peer), peer))))
+                .map(peer -> removeStreamPeer(stream.id(), peer))
                 .orElseGet(() -> error("peer not a member (400/10040)"));
+    }
+
+    /** The ephemeral consumers that a move has left on the peer are deleted. */
+    private Reply removeStreamPeer(StreamId stream, ServerName peer) {
+        Outcome outcome = servers.apply(new RemoveStreamPeer(stream, peerId(peer), peer));
+        if (outcome.isSuccess()) {
+            servers.consumers.of(stream).stream()
+                    .filter(consumer -> consumer.missedMove()
+                            && !consumer.durable()
+                            && consumer.peers().contains(peer))
+                    .forEach(consumer -> deleteConsumer(stream, consumer));
+        }
+        return reply(outcome);
     }
 
     /** From 2.15 on, a server stores content as it arrives, so there is a kill point when half of it has been sent. */
@@ -280,6 +328,14 @@ final class SimulatedApi {
 
     // Consumers
 
+    private Reply listConsumers(StreamId stream) {
+        ObjectNode response = JsonNodeFactory.instance.objectNode();
+        servers.consumers
+                .of(stream)
+                .forEach(consumer -> response.withArrayProperty("consumers").add(consumer.name()));
+        return servers.world().meta().leader() == null ? NO_META_LEADER : new Reply.Answer(response.toString());
+    }
+
     private Reply respondAboutConsumer(String operation, StreamGroup stream, String name, JsonNode request) {
         if (servers.world().meta().leader() == null) {
             return NO_META_LEADER;
@@ -287,10 +343,12 @@ final class SimulatedApi {
         Optional<SimulatedConsumers.Group> consumer = servers.consumers.find(stream.id(), name);
         return switch (operation) {
             case "DURABLE.CREATE" ->
-                putConsumer(
-                        stream,
-                        name,
-                        request.path("config").path("num_replicas").asInt());
+                consumer.isEmpty() && request.path("action").asText().equals("update")
+                        ? error("consumer does not exist (400/10149)")
+                        : putConsumer(
+                                stream,
+                                name,
+                                request.path("config").path("num_replicas").asInt());
             case "DELETE" ->
                 consumer.map(group -> deleteConsumer(stream.id(), group)).orElse(CONSUMER_NOT_FOUND);
             case "LEADER.STEPDOWN" ->
@@ -310,7 +368,12 @@ final class SimulatedApi {
                         .find(stream.id(), name)
                         .map(existing -> existing.withReplicas(replicas))
                         .orElseGet(() -> new SimulatedConsumers.Group(
-                                name, /* durable= */ true, replicas, List.of(leader), leader)));
+                                name,
+                                /* durable= */ true,
+                                replicas,
+                                List.of(leader),
+                                leader,
+                                /* missedMove= */ false)));
         return SUCCESS;
     }
 
@@ -318,7 +381,7 @@ final class SimulatedApi {
     private Reply deleteConsumer(StreamId stream, SimulatedConsumers.Group consumer) {
         List<ServerName> holders = consumer.replicas() == 1 ? consumer.peers().subList(0, 1) : consumer.peers();
         boolean hadSurvivor = !Collections.disjoint(holders, servers.survivors());
-        servers.effects.add(new Effect.ConsumerDeleted(stream, consumer.name(), hadSurvivor));
+        servers.effects.add(new Effect.ConsumerDeleted(stream, consumer.name(), hadSurvivor, consumer.missedMove()));
         servers.consumers.delete(stream, consumer.name());
         return SUCCESS;
     }

@@ -43,7 +43,6 @@ public final class SimulatedCluster implements Cluster, Clock {
     private static final Duration LONG_DELAY = Duration.ofSeconds(10);
     private static final Duration SNAPSHOT_TIME = Duration.ofSeconds(1);
     private static final Duration RESTORE_TIMEOUT = Duration.ofSeconds(4);
-    private static final String STREAM_INFO_PREFIX = "$JS.API.STREAM.INFO.";
 
     public final List<Entry> journal = new ArrayList<>();
     public final Driver driver;
@@ -272,6 +271,9 @@ public final class SimulatedCluster implements Cluster, Clock {
         if (entry instanceof Entry.Done d) {
             log.add(() -> d.step() + ": " + describe(d));
         }
+        if (entry instanceof Entry.Successor successor) {
+            log.add(() -> "successor: " + successor.reason());
+        }
         if (entry instanceof Entry.Note n) {
             log.add(() -> "note: " + n.text());
         }
@@ -436,7 +438,7 @@ public final class SimulatedCluster implements Cluster, Clock {
 
         @Override
         public Reply ask(String subject, String payload, Duration deadline) {
-            if (subject.startsWith(STREAM_INFO_PREFIX)) { // changes nothing, so it is no call
+            if (SimulatedApi.onlyReads(subject)) { // no call
                 network.transmit();
                 return api.respond(account, subject, payload);
             }

@@ -12,8 +12,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,24 +26,28 @@ final class SimulatedConsumers {
      * A consumer and its Raft group.
      *
      * @param replicas as configured; 0 means as many as the stream has
+     * @param missedMove whether it was created during a move of its stream, and so does not move with it; see {@link
+     *     ServerFact#NEW_CONSUMERS_BLOCK_MOVES}
      */
     record Group(
             String name,
             boolean durable,
             int replicas,
             List<ServerName> peers,
-            @Nullable ServerName leader) {
+            @Nullable ServerName leader,
+            boolean missedMove) {
         Group withLeader(@Nullable ServerName newLeader) {
-            return new Group(name, durable, replicas, peers, newLeader);
+            return new Group(name, durable, replicas, peers, newLeader, missedMove);
         }
 
+        /** An update makes the meta leader choose the peers again. */
         Group withReplicas(int newReplicas) {
-            return new Group(name, durable, newReplicas, peers, leader);
+            return new Group(name, durable, newReplicas, peers, leader, /* missedMove= */ false);
         }
 
         private Group withPeers(List<ServerName> newPeers) {
-            return new Group(
-                    name, durable, replicas, newPeers, leader != null && newPeers.contains(leader) ? leader : null);
+            ServerName remainingLeader = leader != null && newPeers.contains(leader) ? leader : null;
+            return new Group(name, durable, replicas, newPeers, remainingLeader, /* missedMove= */ false);
         }
 
         private boolean hasQuorum(Set<ServerName> reachable) {
@@ -77,42 +82,54 @@ final class SimulatedConsumers {
         return groups.getOrDefault(stream, new TreeMap<>());
     }
 
-    /** Makes one change to each consumer that does not fit its stream or lacks a leader. */
-    void follow(World world) {
-        SortedSet<ServerName> reachable = world.reachableServers();
+    /** Returns whether a consumer that has missed the move of its stream has a peer outside the destination. */
+    boolean blockMove(StreamId stream, Set<ServerName> destination) {
+        return byName(stream).values().stream()
+                .anyMatch(consumer -> consumer.missedMove() && !destination.containsAll(consumer.peers()));
+    }
+
+    /**
+     * Makes one change to each consumer that does not fit its stream or lacks a leader.
+     *
+     * @param destinationOf returns the peers that a stream has once its move has ended
+     */
+    void follow(World world, Function<StreamGroup, Set<ServerName>> destinationOf) {
+        Set<ServerName> reachable = world.reachableServers();
         groups.forEach((id, consumers) -> {
             StreamGroup stream = Objects.requireNonNull(world.streams().get(id));
+            Set<ServerName> destination = destinationOf.apply(stream);
             consumers.replaceAll((name, consumer) -> {
-                List<ServerName> peers = choosePeers(consumer, stream, world, reachable);
-                return peers.equals(consumer.peers()) ? elect(consumer, reachable) : consumer.withPeers(peers);
+                boolean staysBehind = consumer.missedMove()
+                        && stream.peers().size() > stream.replicas()
+                        && stream.peers().keySet().containsAll(consumer.peers());
+                if (staysBehind || world.meta().leader() == null || destination.isEmpty()) {
+                    return elect(consumer, reachable);
+                }
+                List<ServerName> peers = consumer.replicas() == 1
+                        ? choosePeersOfSingleReplica(consumer, destination, world)
+                        : List.copyOf(stream.peers().keySet());
+                Group placed = consumer.withPeers(peers);
+                return peers.equals(consumer.peers()) ? elect(placed, reachable) : placed;
             });
         });
     }
 
     /**
-     * Only a meta leader changes peers. If the server of a single replica is down when the stream leaves it, the
-     * consumer gets a second, empty peer, and has no quorum until that server is back or removed (2.10.27).
+     * If the server of a single replica is down when the stream leaves it, the consumer gets a second, empty peer, and
+     * has no quorum until that server is back or removed (2.10.27).
      */
-    private static List<ServerName> choosePeers(
-            Group consumer, StreamGroup stream, World world, Set<ServerName> reachable) {
-        if (world.meta().leader() == null || stream.peers().isEmpty()) {
-            return consumer.peers();
-        }
-        if (consumer.replicas() != 1) {
-            return List.copyOf(stream.peers().keySet());
-        }
+    private static List<ServerName> choosePeersOfSingleReplica(
+            Group consumer, Set<ServerName> destination, World world) {
         ServerName holder =
                 Objects.requireNonNullElse(consumer.leader(), consumer.peers().get(0));
-        if (stream.peers().containsKey(holder)) {
+        if (destination.contains(holder)) {
             return List.of(holder);
         }
+        Set<ServerName> reachable = world.reachableServers();
         ServerName successor =
-                Objects.requireNonNullElse(stream.leader(), stream.peers().firstKey());
+                destination.stream().filter(reachable::contains).findFirst().orElse(holder);
         boolean isAwaited = !reachable.contains(holder) && world.meta().peers().contains(holder);
-        if (isAwaited) {
-            return consumer.peers().size() > 1 ? consumer.peers() : List.of(holder, successor);
-        }
-        return List.of(successor);
+        return isAwaited ? Stream.of(holder, successor).distinct().toList() : List.of(successor);
     }
 
     private static Group elect(Group consumer, Set<ServerName> reachable) {
@@ -149,6 +166,6 @@ final class SimulatedConsumers {
                 consumer.replicas(),
                 config,
                 members,
-                isLed ? new ConsumerState.Now(Objects.requireNonNull(leader), 1, 1, 1, 1, 0, 0) : null);
+                isLed ? new ConsumerState.Now(Objects.requireNonNull(leader), 0, 0, 0, 0, 0, 0) : null);
     }
 }

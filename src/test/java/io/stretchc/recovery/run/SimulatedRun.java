@@ -152,7 +152,7 @@ final class SimulatedRun {
                 recoveringGroups);
     }
 
-    private EndCheck endCheck(Plan plan) {
+    EndCheck endCheck(Plan plan) {
         return new EndCheck() {
             @Override
             public List<String> broken(

@@ -2,6 +2,7 @@ package io.stretchc.recovery.run;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.recovery.plan.AfterRecovery;
@@ -20,9 +21,12 @@ import io.stretchc.recovery.steps.ClusterAction.RescueQuorum;
 import io.stretchc.recovery.steps.StartServer;
 import io.stretchc.recovery.steps.StopServer;
 import io.stretchc.recovery.steps.StreamAction.AwaitStream;
+import io.stretchc.recovery.steps.StreamAction.MoveStream;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +39,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,6 +70,7 @@ final class SimulatedServers {
     /** The servers that have crashed or are being restarted. They are down, and still have their stores. */
     private final SortedSet<ServerName> interrupted = new TreeSet<>();
 
+    private final Set<ServerName> stopped = new TreeSet<>();
     private final Set<ServerName> emptied = new HashSet<>();
     /** The servers that were started under a removed name, and that the meta leader has not admitted yet. */
     private final Map<ServerName, StartServer> awaitingAdmission = new TreeMap<>();
@@ -148,10 +154,19 @@ final class SimulatedServers {
         return new TreeSet<>(interrupted);
     }
 
+    /** Returns the declared servers that the driver has stopped, and that are still members of the meta group. */
+    List<ServerName> stoppedMembers() {
+        return stopped.stream()
+                .filter(server -> node(server).role() == Role.SERVER
+                        && world.meta().peers().contains(server))
+                .toList();
+    }
+
     /** Returns the servers whose stores are not lost: the reachable ones, and those that can be started again. */
     SortedSet<ServerName> survivors() {
         SortedSet<ServerName> survivors = world.reachableServers();
         survivors.addAll(interrupted);
+        survivors.addAll(stoppedMembers());
         return survivors;
     }
 
@@ -215,12 +230,14 @@ final class SimulatedServers {
     Outcome stop(StopServer action) {
         if (world.nodes().containsKey(action.server()) && node(action.server()).role() == action.role()) {
             interrupted.remove(action.server());
+            stopped.add(action.server());
         }
         return apply(action);
     }
 
     private void afterStart(ServerName server) {
         interrupted.remove(server);
+        stopped.remove(server);
         loadConfiguration(server, "N" + server + "-process" + ++startCount);
     }
 
@@ -301,6 +318,11 @@ final class SimulatedServers {
                 .toList();
     }
 
+    /** Another plan may empty a store again. */
+    void beginPlan() {
+        emptied.clear();
+    }
+
     void recordHarm(String description) {
         harm.add(description);
     }
@@ -333,7 +355,7 @@ final class SimulatedServers {
             before = world;
             advance();
         } while (!world.equals(before));
-        consumers.follow(world); // the last round may have given them other peers
+        advanceConsumers(); // the last round may have given them other peers
     }
 
     /** Completes one election or one replication, and lets clients publish to every stream that has a leader. */
@@ -342,7 +364,7 @@ final class SimulatedServers {
             apply(new AwaitNaturalQuorum());
         }
         awaitingAdmission.values().removeIf(this::tryAdmission);
-        consumers.follow(world);
+        advanceConsumers();
         if (world.equals(settledWorld)) {
             return;
         }
@@ -352,11 +374,87 @@ final class SimulatedServers {
         }
         for (StreamGroup stream : before.streams().values()) {
             if (world.equals(before) && !hasEmptyLeader(stream)) {
-                applyIfPossible(new AwaitStream(stream.id(), 0, 0));
+                replicate(stream);
             }
         }
         world.streams().values().forEach(this::publish);
-        settledWorld = world.equals(before) ? world : null;
+        boolean awaitsConsumers = world.streams().values().stream().anyMatch(SimulatedServers::isMoving);
+        settledWorld = world.equals(before) && !awaitsConsumers ? world : null;
+    }
+
+    /** Lets each consumer follow its stream, or elect a leader. */
+    void advanceConsumers() {
+        consumers.follow(world, this::destinationOf);
+    }
+
+    /**
+     * Begins a move. A world drops the unreachable peers at once, but a server keeps them until the move ends, so they
+     * count for its quorum, and can get new consumers (source code of 2.10.27).
+     */
+    Outcome move(StreamGroup stream, List<String> tags) {
+        Outcome outcome = ActionEffects.apply(new MoveStream(stream.id(), tags), world);
+        World after = outcome.world();
+        if (outcome instanceof Outcome.Done) {
+            StreamGroup moving = Objects.requireNonNull(after.streams().get(stream.id()));
+            var peers = new TreeMap<>(stream.peers());
+            peers.putAll(moving.peers());
+            after = WorldChanges.settled(WorldChanges.withReplicas(after, moving, peers));
+        }
+        set(after);
+        return outcome;
+    }
+
+    static boolean isMoving(StreamGroup stream) {
+        return stream.peers().size() > stream.replicas();
+    }
+
+    /** Returns the peers that a stream has once its move has ended. They were chosen before any of them crashed. */
+    private Set<ServerName> destinationOf(StreamGroup stream) {
+        if (!isMoving(stream)) {
+            return stream.peers().keySet();
+        }
+        World withoutCrashes = world;
+        for (ServerName server : interrupted) {
+            withoutCrashes = WorldChanges.withState(withoutCrashes, node(server), Node.State.UP);
+        }
+        World after = ActionEffects.apply(new AwaitStream(stream.id(), 0, 0), withoutCrashes)
+                .world();
+        return Objects.requireNonNull(after.streams().get(stream.id())).peers().keySet();
+    }
+
+    /**
+     * Fills the new peers, and ends a move unless a new peer is down or consumers block it. A new peer takes over the
+     * leadership in any case.
+     */
+    private void replicate(StreamGroup stream) {
+        Set<ServerName> destination = destinationOf(stream);
+        SortedSet<ServerName> reachable = world.reachableServers();
+        boolean isHeldUp = isMoving(stream)
+                && (!Collections.disjoint(destination, interrupted) || consumers.blockMove(stream.id(), destination));
+        if (!isHeldUp) {
+            applyIfPossible(new AwaitStream(stream.id(), 0, 0));
+        } else if (stream.leader() != null) {
+            var fullest = new Replica(highestSequence(stream, reachable));
+            var replicas = new TreeMap<>(stream.peers());
+            replicas.replaceAll((server, replica) -> reachable.contains(server) ? fullest : replica);
+            ServerName leader = Stream.concat(Stream.of(stream.leader()), replicas.keySet().stream())
+                    .filter(server -> destination.contains(server) && reachable.contains(server))
+                    .findFirst()
+                    .orElse(stream.leader());
+            set(WorldChanges.withPeers(world, stream, replicas, leader, stream.change()));
+        }
+    }
+
+    /** Ends a move on the peers that it was to replace, and on as many new ones as the stream then lacks. */
+    void cancelMove(StreamGroup stream) {
+        Set<ServerName> destination = destinationOf(stream);
+        var kept = new TreeMap<ServerName, Replica>();
+        stream.peers().entrySet().stream()
+                .sorted(Comparator.comparing(peer -> destination.contains(peer.getKey())))
+                .limit(stream.replicas())
+                .forEach(peer -> kept.put(peer.getKey(), peer.getValue()));
+        set(WorldChanges.settled(
+                WorldChanges.withPeers(world, stream, kept, stream.leader(), StreamGroup.PeerChange.REPLACING)));
     }
 
     private void applyIfPossible(Action action) {

@@ -51,6 +51,15 @@ public final class WorldChanges {
         return world.with(stream.withPeers(replicas, stream.leader(), stream.change()));
     }
 
+    public static World withPeers(
+            World world,
+            StreamGroup stream,
+            SortedMap<ServerName, Replica> peers,
+            @Nullable ServerName leader,
+            StreamGroup.PeerChange change) {
+        return world.with(stream.withPeers(peers, leader, change));
+    }
+
     /** Sets the state of a server and ends every partition. It does not change any leader. */
     public static World withState(World world, Node node, Node.State state) {
         World changed = world.with(node.withState(state));

@@ -1,0 +1,140 @@
+package io.stretchc.recovery.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stretchc.compiler.resolve.Role;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.recovery.plan.AfterRecovery;
+import io.stretchc.recovery.plan.AlteredPlans;
+import io.stretchc.recovery.plan.ConsumerLoss;
+import io.stretchc.recovery.plan.LossEntry;
+import io.stretchc.recovery.plan.LostSite;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlannedScenario;
+import io.stretchc.recovery.steps.RestartServer;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Each test approves a plan with one thing missing or different, and takes the whole plan as its successor. */
+class LimitCheckTest {
+    private static List<String> findExcesses(PlannedScenario scenario, Plan approved, Plan successor) {
+        return new LimitCheck(approved, scenario.topology())
+                .findExcesses(successor, approved.steps(), AfterRecovery.observe(scenario.start()));
+    }
+
+    private static Plan without(Plan plan, String step) {
+        assertThat(LostSite.ids(plan)).contains(step);
+        return AlteredPlans.onlySteps(plan, other -> !other.id().text().equals(step));
+    }
+
+    static List<String> scenarios() {
+        return PlannedScenario.WORDS;
+    }
+
+    @ParameterizedTest
+    @MethodSource("scenarios")
+    void aPlanIsInsideItsOwnLimits(String word) {
+        var scenario = PlannedScenario.of(word, "2.10.27");
+
+        assertThat(findExcesses(scenario, scenario.plan(), scenario.plan())).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "recover, 2.15.3, attest-us",
+        "recover, 2.15.3, rescue",
+        "recover, 2.15.3, remove-us_1",
+        "recover, 2.12.15, start-us_1",
+        "readmit, 2.10.27, restart-emea_2",
+        "converge, 2.12.15, configure-emea_3",
+        "converge, 2.12.15, edit-APP-foo"
+    })
+    void aStepThatWasNotShownIsAnExcess(String word, String version, String step) {
+        var scenario = PlannedScenario.of(word, version);
+
+        assertThat(findExcesses(scenario, without(scenario.plan(), step), scenario.plan()))
+                .singleElement()
+                .asString()
+                .contains("`" + step + "`");
+    }
+
+    @Test
+    void aServerThatWasStartedEmptyIsNotEmptiedAgain() {
+        var scenario = PlannedScenario.of("recover", "2.12.15");
+        Plan plan = scenario.plan();
+
+        assertThat(new LimitCheck(plan, scenario.topology())
+                        .findExcesses(
+                                plan, without(plan, "start-us_1").steps(), AfterRecovery.observe(scenario.start())))
+                .singleElement()
+                .asString()
+                .contains("`start-us_1`");
+    }
+
+    @Test
+    void anotherServerMayRestartInPlaceOfTheApprovedOne() {
+        var scenario = PlannedScenario.of("readmit", "2.10.27");
+        var other = new RestartServer(new ServerName("emea_3"), Role.SERVER);
+        Plan approved = AlteredPlans.steps(
+                scenario.plan(),
+                step -> step.action().restartedServer() == null ? step : AlteredPlans.action(step, other));
+
+        assertThat(findExcesses(scenario, approved, scenario.plan())).isEmpty();
+    }
+
+    @Test
+    void anUndeclaredStreamMayMoveButADeclaredOneMayNot() {
+        var scenario = PlannedScenario.of("evacuate", "2.15.3");
+        Plan plan = scenario.plan();
+
+        assertThat(findExcesses(scenario, without(plan, "move-APP-usr3"), plan)).isEmpty();
+        assertThat(findExcesses(scenario, without(plan, "move-APP-foo"), plan))
+                .singleElement()
+                .asString()
+                .contains("APP/foo", "dc:2");
+    }
+
+    @Test
+    void anotherNumberOfReplicasOfADeclaredStreamIsAnExcess() {
+        var scenario = PlannedScenario.of("converge", "2.12.15");
+
+        assertThat(findExcesses(scenario, without(scenario.plan(), "scale-APP-moves"), scenario.plan()))
+                .singleElement()
+                .asString()
+                .contains("APP/moves", "3 replicas");
+    }
+
+    @Test
+    void aFailoverMayPutOnlyUndeclaredStreamsAtRiskThatItDidNotShow() {
+        var scenario = PlannedScenario.of("recover", "2.15.3");
+        assertThat(scenario.plan().losses()).extracting(LossEntry::stream).contains("foo", "usr3");
+
+        assertThat(findExcesses(scenario, AlteredPlans.losses(scenario.plan(), List.of()), scenario.plan()))
+                .isNotEmpty()
+                .allMatch(excess -> excess.contains("foo"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"evacuate, LOST, 1", "evacuate, KEPT, 0", "recover, LOST, 0", "recover, DELETED, 1"})
+    void aRiskToAConsumerThatWasNotShownNeedsAnAllowance(String word, ConsumerLoss.Outcome outcome, int excesses) {
+        var scenario = PlannedScenario.of(word, "2.15.3");
+        Plan plan = scenario.plan();
+        var successor = new Plan(
+                plan.scenario(),
+                plan.cluster(),
+                plan.version(),
+                plan.topology(),
+                plan.snapshot(),
+                plan.strategy(),
+                plan.losses(),
+                List.of(new ConsumerLoss("APP", "foo", List.of("worker"), outcome, "A reason.")),
+                plan.pointOfNoReturn(),
+                plan.warnings(),
+                plan.steps());
+
+        assertThat(findExcesses(scenario, plan, successor)).hasSize(excesses);
+    }
+}

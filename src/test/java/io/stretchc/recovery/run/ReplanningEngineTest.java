@@ -1,0 +1,206 @@
+package io.stretchc.recovery.run;
+
+import static io.stretchc.recovery.run.ApplyFailures.assertStopped;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.recovery.journal.Entry;
+import io.stretchc.recovery.journal.Progress;
+import io.stretchc.recovery.plan.ApprovalLimits;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.Tenants;
+import io.stretchc.recovery.run.ApplyFailure.Reason;
+import io.stretchc.recovery.simulate.StreamGroup;
+import io.stretchc.recovery.simulate.StreamGroup.Replica;
+import io.stretchc.recovery.steps.StepId;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ReplanningEngineTest {
+    private static final StreamId NEW_STREAM = new StreamId("APP", "jobs");
+
+    private final SimulatedRun drain = SimulatedRun.of("evacuate", "2.15.3");
+
+    private static Engine.End apply(SimulatedRun run, Plan plan, @Nullable StepId pauseAfter) throws Exception {
+        return new ReplanningEngine(
+                        run.setup(plan), Progress.of(run.cluster().journal), Runnable::run, new SimulatedReplanner(run))
+                .run(pauseAfter);
+    }
+
+    private static Engine.End apply(SimulatedRun run) throws Exception {
+        return apply(run, run.scenario().plan(), null);
+    }
+
+    private static void createStream(SimulatedRun run, StreamId id, String... servers) {
+        var peers = new TreeMap<ServerName, Replica>();
+        Stream.of(servers).forEach(server -> peers.put(new ServerName(server), new Replica(1)));
+        run.cluster()
+                .servers
+                .add(new StreamGroup(
+                        id,
+                        peers.size(),
+                        List.of(),
+                        peers,
+                        peers.firstKey(),
+                        /* recreated= */ false,
+                        StreamGroup.PeerChange.NONE));
+    }
+
+    private static List<String> peersOf(SimulatedRun run, StreamId stream) {
+        return run.cluster().servers.stream(stream).orElseThrow().peers().keySet().stream()
+                .map(ServerName::text)
+                .toList();
+    }
+
+    private static int countSuccessors(SimulatedRun run) {
+        return Progress.of(run.cluster().journal).successors();
+    }
+
+    @Test
+    void aClusterThatStandsStillNeedsNoSuccessor() throws Exception {
+        assertThat(apply(drain)).isEqualTo(new Engine.End.Finished(List.of()));
+        assertThat(countSuccessors(drain)).isZero();
+    }
+
+    @Test
+    void aSuccessorMovesANewStreamOffTheDrainedServers() throws Exception {
+        createStream(drain, NEW_STREAM, "us_1", "us_2", "us_3");
+
+        assertThat(apply(drain)).isEqualTo(new Engine.End.Finished(List.of()));
+        assertThat(countSuccessors(drain)).isOne();
+        assertThat(peersOf(drain, NEW_STREAM)).containsExactly("emea_1", "emea_2", "emea_3");
+    }
+
+    /** {@code apply --exact} removes the limits. */
+    @Test
+    void aPlanWithoutLimitsRunsOnlyItsSteps() throws Exception {
+        createStream(drain, NEW_STREAM, "us_1", "us_2", "us_3");
+
+        apply(drain, drain.scenario().plan().withLimits(null), null);
+
+        assertThat(countSuccessors(drain)).isZero();
+        assertThat(peersOf(drain, NEW_STREAM)).containsExactly("us_1", "us_2", "us_3");
+    }
+
+    @Test
+    void theNumberOfSuccessorsIsBounded() throws Exception {
+        Plan plan = drain.scenario().plan();
+        var limits = new ApprovalLimits(2, Objects.requireNonNull(plan.limits()).allowances());
+        SimulatedServers servers = drain.cluster().servers;
+        drain.cluster().backgroundActivity = () -> {
+            var streamOfThisPlan = new StreamId("APP", "jobs" + countSuccessors(drain));
+            if (servers.stream(streamOfThisPlan).isEmpty()) {
+                createStream(drain, streamOfThisPlan, "us_1", "us_2", "us_3");
+            }
+            servers.advance();
+        };
+
+        var end = (Engine.End.Finished) apply(drain, plan.withLimits(limits), null);
+
+        assertThat(countSuccessors(drain)).isEqualTo(2);
+        assertThat(end.broken()).singleElement().asString().contains("APP/jobs2");
+    }
+
+    @Test
+    void aLaterRunResumesTheSuccessorFromTheJournal() throws Exception {
+        createStream(drain, NEW_STREAM, "us_1", "us_2", "us_3");
+        drain.cluster().beforeCall = () -> {
+            if (countSuccessors(drain) > 0) {
+                drain.cluster().killAt(0);
+            }
+        };
+        assertThatThrownBy(() -> apply(drain)).isInstanceOf(SimulatedCluster.KilledException.class);
+        drain.cluster().beforeCall = () -> {};
+        drain.cluster().killAt(Integer.MAX_VALUE);
+
+        assertThat(apply(drain)).isEqualTo(new Engine.End.Finished(List.of()));
+        assertThat(countSuccessors(drain)).isOne();
+        assertThat(drain.doneSteps()).contains("await-APP-jobs");
+    }
+
+    @Test
+    void aSuccessorPausesAfterTheRequestedStep() throws Exception {
+        var change = SimulatedRun.of("converge", "2.15.3");
+        createStream(change, NEW_STREAM, "us_2");
+        var removal = new StepId("remove-us_2");
+
+        assertThat(apply(change, change.scenario().plan(), removal)).isEqualTo(new Engine.End.Paused(removal));
+        assertThat(countSuccessors(change)).isOne();
+        assertThat(change.cluster().harm()).isEmpty();
+    }
+
+    @Test
+    void anotherFailedServerIsBeyondTheApproval() {
+        drain.cluster().beforeCall = () -> {
+            if (drain.cluster().calls().size() == 1) {
+                drain.cluster().servers.crash(new ServerName("emea_3"));
+            }
+        };
+
+        assertStopped(() -> apply(drain), Reason.BEYOND_APPROVAL).hasMessageContaining("emea_3");
+        assertThat(countSuccessors(drain)).isZero();
+    }
+
+    @Test
+    void noServerIsStoppedToBeEmptiedWhileANewStreamHasItsOnlyReplicaOnAnyOfThem() {
+        var refill = SimulatedRun.of("refill", "2.15.3");
+        createStream(refill, NEW_STREAM, "us_2");
+
+        assertStopped(() -> apply(refill), Reason.STEP_TIMED_OUT).hasMessageContaining("APP/jobs");
+        assertThat(refill.cluster().calls()).noneMatch(call -> call.startsWith("stop "));
+    }
+
+    @Test
+    void serversAreEmptiedIfANewStreamHasAReplicaElsewhere() throws Exception {
+        var refill = SimulatedRun.of("refill", "2.15.3");
+        createStream(refill, NEW_STREAM, "emea_1", "us_1", "us_2");
+
+        assertThat(apply(refill)).isEqualTo(new Engine.End.Finished(List.of()));
+        assertThat(refill.cluster().harm()).isEmpty();
+    }
+
+    /** Once its stale leader has stopped, the stream looks healthy, and the planner finds nothing to do. */
+    @Test
+    void noSuccessorLeavesAServerStoppedThatThePlanWasToStartAgain() throws Exception {
+        var refill = SimulatedRun.of("refill", "2.15.3");
+        refill.runUntil("stop-us_1");
+
+        assertThat(new SuccessorPlanner(
+                                refill.scenario().plan(), refill.scenario().topology())
+                        .plan(
+                                refill.scenario().plan(),
+                                Progress.of(refill.cluster().journal),
+                                new SimulatedReplanner(refill).observe()))
+                .isInstanceOf(SuccessorPlanner.Result.None.class);
+    }
+
+    @Test
+    void aFailoverSkipsADeletedStreamOfAnAccountWithoutCredentials() throws Exception {
+        var failover = SimulatedRun.of("recover-tenants", "2.11.17");
+        failover.runUntil("remove-us_2");
+        failover.cluster().deleteExternally(Tenants.id("free"));
+
+        apply(failover);
+
+        assertThat(failover.cluster().journal)
+                .anyMatch(entry -> entry instanceof Entry.Done done && done.how() == Entry.How.DELETED);
+    }
+
+    /** A consumer that is only on a permanently lost server is recreated. One on a stand-in that is down must wait. */
+    @ParameterizedTest
+    @CsvSource({"2.12.15, 0", "2.15.3, 3"})
+    void theNameOfAStandInIsNotThatOfAPermanentlyLostServer(String version, int lostServers) {
+        var session = new ApplySession(
+                SimulatedRun.of("recover", version).setup(), new Progress(), Runnable::run, blocked -> false);
+
+        assertThat(session.permanentlyLostServers()).hasSize(lostServers);
+    }
+}

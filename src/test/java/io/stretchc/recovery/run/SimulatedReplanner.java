@@ -1,0 +1,40 @@
+package io.stretchc.recovery.run;
+
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.observe.UnsettledGroups;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.recovery.plan.LossEntry;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlanInput;
+import io.stretchc.recovery.steps.Backup;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Observes a simulated cluster as {@code plan} does, and uses the options with which its scenario was planned. */
+record SimulatedReplanner(SimulatedRun run) implements Replanner {
+    @Override
+    public PlanInput observe() throws QueryFault {
+        Plan model = run.scenario().plan();
+        var backups = new TreeMap<StreamId, Backup>();
+        for (LossEntry loss : model.losses()) {
+            Optional.ofNullable(loss.backup()).ifPresent(backup -> backups.put(loss.id(), backup));
+        }
+        ClusterSnapshot snapshot = UnsettledGroups.observeAndConfirm(run.cluster()::pause, run.cluster()::look);
+        return new PlanInput(
+                        run.scenario().topology(),
+                        model.topology(),
+                        snapshot,
+                        model.snapshot(),
+                        model.strategy().technique(),
+                        backups,
+                        List.of())
+                .withoutCredentialsFor(model.accountsWithoutCredentials());
+    }
+
+    @Override
+    public EndCheck endCheckFor(Plan successor) {
+        return run.endCheck(successor);
+    }
+}
