@@ -456,7 +456,10 @@ final class StepExecution {
         String awaited = state == ExecutionState.VERIFYING
                 ? WaitMessages.describeViolations(violations)
                 : watchdog.describeWait(snapshot, callStatus());
-        return awaited + " (" + watchdog.describeTimeLeft(callStatus()) + ")";
+        // A terminal cuts off the end of the line, and during a long copy the figures matter most.
+        return watchdog.describeReplication()
+                .map(figures -> "(" + figures + ") " + awaited)
+                .orElseGet(() -> awaited + " (" + watchdog.describeTimeLeft(callStatus()) + ")");
     }
 
     /** A step that has had no reply of its own reports that of its last repair. */

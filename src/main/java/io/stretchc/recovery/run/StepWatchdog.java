@@ -107,9 +107,12 @@ final class StepWatchdog {
         if (isCopyingStores(calls)) {
             return "no timeout while stores are copied";
         }
-        return replication
-                .describeRemaining()
-                .orElseGet(() -> "timeout in " + timeLeft().toSeconds() + " s");
+        return "timeout in " + timeLeft().toSeconds() + " s";
+    }
+
+    /** Describes the bytes, the rate and the remaining time of a copy to new replicas; empty if there is none. */
+    Optional<String> describeReplication() {
+        return replication.describeRemaining();
     }
 
     /** The timeout restarts whenever an awaited replica makes progress, so a stream of any size can finish. */

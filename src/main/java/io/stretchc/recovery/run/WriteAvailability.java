@@ -12,6 +12,7 @@ import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.MetaCondition.MetaLeaderElected;
 import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.release.Quorum;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -134,9 +135,15 @@ final class WriteAvailability {
         return stream.now().leader() != null && group.reachablePeers() >= group.quorum();
     }
 
-    /** Replicas that are catching up acknowledge nothing, and a leader that lacks messages is no recovery. */
+    /**
+     * Replicas that are catching up acknowledge nothing, and a leader that lacks messages is no recovery. A leader that
+     * has outlived its followers no longer lists the removed ones, but needs their votes until it steps down (2.15.4).
+     */
     private static boolean acceptsWrites(StreamState stream, QuorumImpact group) {
+        boolean countsRemovedPeers = stream.now().pendingChange() != null
+                && group.size() < Quorum.of(stream.config().replicas());
         return stream.now().leader() != null
+                && !countsRemovedPeers
                 && group.remainingCurrentPeers() >= group.quorum()
                 && stream.findReplicaAheadOfLeader().isEmpty();
     }

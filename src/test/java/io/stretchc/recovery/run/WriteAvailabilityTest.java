@@ -3,12 +3,14 @@ package io.stretchc.recovery.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.golden.GoldenFile;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.run.WriteAvailability.Recovery;
 import io.stretchc.recovery.steps.StreamId;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -74,6 +76,50 @@ class WriteAvailabilityTest {
         assertThat(availability.detectRecovery(recovered).orElseThrow().writable())
                 .contains(FOO);
         assertThat(availability.detectRecovery(recovered)).isEmpty();
+    }
+
+    @Test
+    void aLeaderThatStillNeedsItsRemovedPeersIsNoRecovery() throws Exception {
+        var run = SimulatedRun.of("recover", "2.15.3");
+        ClusterSnapshot first = run.cluster().look();
+        run.runToEnd();
+        var availability = new WriteAvailability(run.scenario().plan(), Progress.of(run.cluster().journal), first);
+        ClusterSnapshot alone = StuckClusters.withFoo(
+                run.cluster().look(),
+                foo -> foo.with(
+                        foo.members().stream()
+                                .filter(peer ->
+                                        Objects.equals(peer.name(), foo.now().leader()))
+                                .toList(),
+                        List.of(),
+                        new StreamState.Now(
+                                /* listed= */ true,
+                                foo.now().leader(),
+                                foo.now().replicas(),
+                                null,
+                                List.of(),
+                                "removing peers")));
+
+        assertThat(availability.detectRecovery(alone)).isEmpty();
+    }
+
+    @Test
+    void aStreamThatWasDeletedMeanwhileIsNotReportedAsUnavailable() throws Exception {
+        var run = SimulatedRun.of("recover", "2.15.3");
+        ClusterSnapshot first = run.cluster().look();
+        run.runToEnd();
+        var availability = new WriteAvailability(run.scenario().plan(), Progress.of(run.cluster().journal), first);
+        ClusterSnapshot last = run.cluster().look();
+        List<StreamState> others = last.streams().stream()
+                .filter(stream -> !StreamId.of(stream).equals(FOO))
+                .toList();
+
+        Recovery recovery = availability
+                .detectRecovery(last.with(last.servers(), last.meta(), others))
+                .orElseThrow();
+
+        assertThat(recovery.unavailable()).doesNotContain(FOO);
+        assertThat(recovery.writable()).doesNotContain(FOO);
     }
 
     @Test
