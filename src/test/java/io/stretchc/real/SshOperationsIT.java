@@ -169,7 +169,7 @@ final class SshOperationsIT extends OnSystemdHosts {
         operator.apply(ATTEST_PARIS);
     }
 
-    /** Without them, the survivors forget the peers of a new stream, and the failover is refused. */
+    /** Without them, the survivors forget the peers of a new stream, which is the case of {@link PowerFailureIT}. */
     private void awaitMetaSnapshots() {
         await().pollInSameThread().until(() -> {
             ClusterSnapshot snapshot =

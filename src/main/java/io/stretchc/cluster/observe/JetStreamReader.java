@@ -241,7 +241,7 @@ record JetStreamReader(
         ObjectNode request =
                 JsonNodeFactory.instance.objectNode().put("accounts", true).put("streams", true);
         if (detail == Detail.FULL) {
-            request.put("consumer", true).put("config", true);
+            request.put("consumer", true).put("config", true).put("raft", true);
         }
         return JsonText.toLine(request.put("offset", offset).put("limit", ACCOUNTS_PER_PAGE));
     }

@@ -191,6 +191,9 @@ public final class Observer {
         } finally {
             background.shutdownNow();
         }
+        if (!hasMetaLeader) {
+            result.replicas().discardClaimsWithoutAssignment();
+        }
         gaps.addAll(result.replicas().gaps());
         StreamListing listed = result.listed();
         if (listed.hasStreamsMissingFrom(result.replicas())) {

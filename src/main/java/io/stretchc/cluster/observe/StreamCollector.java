@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -106,6 +107,14 @@ final class StreamCollector {
                 .ifPresent(e -> e.updateLeader(entry)));
     }
 
+    /**
+     * Stops believing the servers that claim to lead a stream only because they lack its assignment. Call it if there is
+     * no meta leader: that state then lasts. See {@link StreamState.Now#unassigned}.
+     */
+    synchronized void discardClaimsWithoutAssignment() {
+        entries.values().forEach(Entry::discardClaimsWithoutAssignment);
+    }
+
     /** Returns all streams, including those that the meta leader lists although no server reports a replica. */
     synchronized List<StreamState> toStates(StreamListing listed) {
         var states = new ArrayList<StreamState>();
@@ -186,7 +195,10 @@ final class StreamCollector {
         private final SortedSet<ServerName> leaders = new TreeSet<>();
         private final List<StreamState.Replica> replicas = new ArrayList<>();
         private final TreeMap<String, ConsumerReport> consumers = new TreeMap<>();
+        private final SortedSet<ServerName> serversWithoutAssignment = new TreeSet<>();
         private StreamReport bestReport;
+        private @Nullable StreamReport bestReportWithAssignment;
+        private boolean unassigned;
         private List<StreamState.Origin> origins = List.of();
         private @Nullable String pendingChange;
 
@@ -204,7 +216,28 @@ final class StreamCollector {
                 pendingChange = report.pendingChange();
             }
             bestReport = PICK_STREAM_REPORT.apply(bestReport, report);
+            if (report.lacksAssignment()) {
+                serversWithoutAssignment.add(report.server());
+            } else {
+                bestReportWithAssignment =
+                        PICK_STREAM_REPORT.apply(Objects.requireNonNullElse(bestReportWithAssignment, report), report);
+            }
             report.consumers().forEach(c -> consumers.merge(c.state().name(), c, PICK_CONSUMER_REPORT));
+        }
+
+        void discardClaimsWithoutAssignment() {
+            leaders.removeAll(serversWithoutAssignment);
+            unassigned = bestReportWithAssignment == null;
+            bestReport = Objects.requireNonNullElse(bestReportWithAssignment, bestReport);
+        }
+
+        private List<Member> members() {
+            if (!unassigned) {
+                return bestReport.members();
+            }
+            return serversWithoutAssignment.stream()
+                    .map(server -> new Member(server, server.peerId(), Member.Now.withoutLag(/* current= */ false)))
+                    .toList();
         }
 
         /** Returns the leader's replica, if exactly one server claims to be the leader. */
@@ -243,8 +276,8 @@ final class StreamCollector {
                     .toList();
             List<StreamState.Origin> leaderOrigins = leader == null ? List.of() : reportedOrigins;
             var now = new StreamState.Now(
-                    listed.isListed(account, name), leader, replicas, null, leaderOrigins, pendingChange);
-            return new StreamState(account, name, bestReport.config(), bestReport.members(), all, now);
+                    listed.isListed(account, name), leader, replicas, null, leaderOrigins, pendingChange, unassigned);
+            return new StreamState(account, name, bestReport.config(), members(), all, now);
         }
     }
 

@@ -30,8 +30,22 @@ final class StreamDetailParser {
         List<Member> members = parseMembers(group, server, config.replicas());
         String pendingChange =
                 group.path("desired").path("status").path("description").textValue();
+        boolean lacksAssignment = config.replicas() > 1
+                && group.isObject()
+                && group.path("replicas").isEmpty()
+                && !group.has("raft_group")
+                && !stream.has("stream_raft_group");
         return new StreamReport(
-                account, name, leads, config, members, replica, consumers, parseOrigins(stream), pendingChange);
+                account,
+                name,
+                leads,
+                lacksAssignment,
+                config,
+                members,
+                replica,
+                consumers,
+                parseOrigins(stream),
+                pendingChange);
     }
 
     /**

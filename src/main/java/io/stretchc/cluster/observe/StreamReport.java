@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  * One server's report about a stream of which it has a replica.
  *
  * @param isLeader whether the server claims to be the leader; what it says about other servers' leadership is ignored
+ * @param lacksAssignment whether the server has loaded a replicated stream from its store, but knows no Raft group for
+ *     it. It then names itself as the leader and the only member
  * @param members the members as this server sees them, including itself
  * @param origins the streams that it mirrors or sources
  * @param pendingChange what a membership change is waiting for; null if none is reported
@@ -20,6 +22,7 @@ record StreamReport(
         String account,
         String name,
         boolean isLeader,
+        boolean lacksAssignment,
         StreamConfig config,
         List<Member> members,
         StreamState.Replica replica,

@@ -133,6 +133,10 @@ public record StreamState(
      * @param offlineReason why servers do not serve the stream although they have it; null if they serve it
      * @param origins the streams that it mirrors or sources, as its leader sees them
      * @param pendingChange what a membership change is waiting for (from 2.15 on); null if none is in progress
+     * @param unassigned whether no reachable server knows the stream's peers, so that its members are only the servers
+     *     with a replica. A server that is killed forgets that the last entry of its meta log was committed, unless it
+     *     had written a Raft snapshot since. If that entry created the stream, the server applies it again only when
+     *     there is a meta leader (2.10.27, 2.12.15, 2.14.11)
      */
     public record Now(
             @JsonProperty("listed") @Nullable Boolean listed,
@@ -143,7 +147,10 @@ public record StreamState(
             @JsonProperty("origins") @Stored(optional = true)
             List<Origin> origins,
 
-            @JsonProperty("changing") @Nullable String pendingChange) {
+            @JsonProperty("changing") @Nullable String pendingChange,
+
+            @JsonProperty("unassigned") @Stored(optional = true)
+            boolean unassigned) {
         public Now {
             replicas = replicas.stream()
                     .sorted(Comparator.comparing(replica -> replica.server().text()))
@@ -165,6 +172,17 @@ public record StreamState(
                 @Nullable String refused,
                 List<Origin> origins) {
             this(listed, leader, copies, refused, origins, null);
+        }
+
+        /** Creates the state of a stream whose peers are known. */
+        public Now(
+                @Nullable Boolean listed,
+                @Nullable ServerName leader,
+                List<Replica> copies,
+                @Nullable String refused,
+                List<Origin> origins,
+                @Nullable String pendingChange) {
+            this(listed, leader, copies, refused, origins, pendingChange, /* unassigned= */ false);
         }
     }
 

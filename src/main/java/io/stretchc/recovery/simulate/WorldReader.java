@@ -224,6 +224,9 @@ final class WorldReader {
         int replicas = isConfigUnknown
                 ? spec.map(StreamSpec::replicas).orElse(peers.size())
                 : stream.config().replicas();
+        if (stream.now().unassigned()) {
+            peers.putAll(guessPeers(tags, Math.max(0, replicas - peers.size())));
+        }
         return new StreamGroup(
                 StreamId.of(stream),
                 replicas,

@@ -88,6 +88,45 @@ final class ObserverTest {
     }
 
     @Test
+    void serversThatLackTheAssignmentOfAStreamDoNotLeadIt() throws QueryFault {
+        ClusterSnapshot snapshot = Snapshots.of(new FixedReplies(
+                List.of(ping("a"), ping("b")),
+                Map.of("Na", jsz("a", "", withoutPeers("a", "")), "Nb", jsz("b", "", withoutPeers("b", "")))));
+
+        StreamState stream = snapshot.streams().get(0);
+        assertThat(stream.now().unassigned()).isTrue();
+        assertThat(stream.now().leader()).isNull();
+        assertThat(stream.members()).extracting(Member::label).containsExactlyInAnyOrder("a", "b");
+        assertThat(snapshot.gaps()).extracting(Gap::kind).doesNotContain(Gap.Kind.STREAM);
+    }
+
+    @Test
+    void oneServerWithTheAssignmentNamesThePeers() throws QueryFault {
+        ClusterSnapshot snapshot = Snapshots.of(new FixedReplies(
+                List.of(ping("a"), ping("b")),
+                Map.of("Na", jsz("a", "", withoutPeers("a", "")), "Nb", jsz("b", "", stream("", "a", 1)))));
+
+        StreamState stream = snapshot.streams().get(0);
+        assertThat(stream.now().unassigned()).isFalse();
+        assertThat(stream.now().leader()).isNull();
+        assertThat(stream.members()).extracting(Member::label).containsExactlyInAnyOrder("a", "b");
+    }
+
+    @Test
+    void theLastPeerOfAnAssignedStreamLeadsIt() throws QueryFault {
+        String assigned = withoutPeers("a", ",\"stream_raft_group\":\"S-R3F-x\"");
+        ClusterSnapshot snapshot =
+                Snapshots.of(new FixedReplies(List.of(ping("a")), Map.of("Na", jsz("a", "", assigned))));
+
+        assertThat(snapshot.streams().get(0).now().leader()).isEqualTo(new ServerName("a"));
+    }
+
+    private static String withoutPeers(String server, String more) {
+        return "{\"id\":\"A\",\"stream_detail\":[{\"name\":\"S\",\"cluster\":{\"leader\":\"" + server
+                + "\"},\"config\":{\"num_replicas\":3},\"state\":{\"messages\":1}" + more + "}]}";
+    }
+
+    @Test
     void groupWithTwoClaimantsHasNoLeader() throws QueryFault {
         var cluster = new FixedReplies(
                 List.of(ping("a"), ping("b")),

@@ -64,6 +64,11 @@ public final class PlanFindings {
         losses.add(loss);
     }
 
+    /** Puts sentences before the reason of a stream's entry in the loss report. */
+    public void addRisk(StreamId stream, String risk) {
+        losses.replaceAll(loss -> loss.id().equals(stream) ? loss.withReason(risk + " " + loss.reason()) : loss);
+    }
+
     public void addLoss(ConsumerLoss loss) {
         consumerLosses.add(loss);
     }

@@ -60,6 +60,7 @@ abstract class QuorumRecoveryPlanner extends AbstractScenarioPlanner {
     }
 
     private void startStandIns() {
+        UnassignedStreams.warnAboutEmptyLeaders(context, findings);
         // Stand-ins that start before a leader has noticed its loss can leave streams without a leader (2.12.15).
         var snapshotIsSaved = new MetaSnapshotSaved(context.survivors());
         List<Condition> lossWasNoticed = context.standInsForSite().isEmpty()
