@@ -102,7 +102,8 @@ public final class ObservedProgress {
     private boolean isNew(StepEffect effect, List<StepEffect> earlier) {
         Action action = effect.step().action();
         if (action.startedServer() != null) {
-            boolean replacesStandIn = earlier.stream().anyMatch(StepEffect::isAboutStandIn);
+            boolean replacesStandIn =
+                    !effect.isAboutStandIn() && earlier.stream().anyMatch(StepEffect::isAboutStandIn);
             return replacesStandIn || (earlier.isEmpty() && !votersBefore.contains(action.startedServer()));
         }
         return !isReload(action) && (earlier.isEmpty() || action.restartedServer() != null);

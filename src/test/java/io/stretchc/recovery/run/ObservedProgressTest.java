@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.journal.Progress;
+import io.stretchc.recovery.plan.AlteredPlans;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlannedScenario;
 import io.stretchc.recovery.simulate.Node;
 import io.stretchc.recovery.steps.Step;
 import java.util.List;
@@ -48,6 +52,30 @@ class ObservedProgressTest {
         upgrade.loseJournal();
 
         assertThat(upgrade.cluster().journal).isEmpty();
+    }
+
+    @Test
+    void aRunningStandInIsNoEvidenceThatItWasStoppedAndStartedAgain() throws Exception {
+        var failedOver = SimulatedRun.of("restore-same-names", "2.12.15");
+        var standIn = new ServerName("us_1");
+        Step startStandIn = PlannedScenario.of("recover", "2.12.15").plan().steps().stream()
+                .filter(step -> standIn.equals(step.action().startedServer()))
+                .findFirst()
+                .orElseThrow();
+        Plan restart = AlteredPlans.steps(
+                AlteredPlans.onlySteps(
+                        failedOver.scenario().plan(),
+                        step -> standIn.equals(step.action().server())),
+                step -> step.action().startedServer() == null ? step : startStandIn);
+
+        assertThat(restart.steps()).hasSize(2);
+        assertThat(ObservedProgress.reconstruct(
+                        restart,
+                        failedOver.scenario().topology().backbone(),
+                        failedOver.cluster().look(),
+                        (snapshot, earlier, without) -> List.of(),
+                        failedOver.cluster().now()))
+                .isEmpty();
     }
 
     @ParameterizedTest
