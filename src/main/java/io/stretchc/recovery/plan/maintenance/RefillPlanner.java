@@ -20,6 +20,7 @@ import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.MetaCondition.MetaLeaderAmong;
 import io.stretchc.recovery.steps.MetaCondition.MetaLeaderElected;
+import io.stretchc.recovery.steps.MetaCondition.MetaSnapshotSaved;
 import io.stretchc.recovery.steps.ServerCondition.JetStreamEnabled;
 import io.stretchc.recovery.steps.ServerCondition.Unreachable;
 import io.stretchc.recovery.steps.StreamCondition.ReplicaHasSequence;
@@ -166,6 +167,10 @@ public final class RefillPlanner extends AbstractScenarioPlanner {
                 new MetaLeaderElected(), new MetaLeaderAmong(otherServers), new JetStreamEnabled(otherServers)));
         streams.forEach(stream -> preconditions.add(
                 new ReplicaHasSequence(stream.id(), stream.serverAheadOfLeader(), stream.lastSequence())));
+        // An empty server would otherwise take a recently created stream for a new one, and could become its leader.
+        if (ServerFact.EMPTY_VOTES_NEED_ALL_MEMBERS.isTrueFor(context.version())) {
+            preconditions.add(MetaSnapshotSaved.ofPresentEntries(otherServers, context.snapshot()));
+        }
         List<ServerName> emptiestFirst = laggingServers.stream()
                 .sorted(Comparator.comparing(this::sumOfLastSequences).thenComparing(Comparator.naturalOrder()))
                 .toList();
