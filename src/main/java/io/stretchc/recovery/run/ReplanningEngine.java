@@ -58,6 +58,9 @@ public final class ReplanningEngine {
     /** The changes that the latest successor of this run had to make. */
     private List<Action> latestChanges = List.of();
 
+    /** What the successor for the latest blocked step would have needed beyond the approval. */
+    private List<String> latestExcesses = List.of();
+
     /** The successor that was found for a blocked step, until the engine has stopped for it. */
     private @Nullable Plan nextPlan;
 
@@ -112,12 +115,24 @@ public final class ReplanningEngine {
             var engine = new Engine(
                     currentSetup(), progress, threads, blocked -> findsSuccessor(blocked, pauseAfter), sinceStart);
             try {
-                return engine.run(pauseAfter);
+                Engine.End end = engine.run(pauseAfter);
+                explainFailedChecks(end);
+                return end;
             } catch (ApplyFailure failure) {
                 Plan successor = nextPlan != null ? nextPlan : planAfter(failure, engine, pauseAfter);
                 nextPlan = null;
                 continueWith(successor, failure.summary());
             }
+        }
+    }
+
+    /** Failed checks end a run without a failure, so nothing else tells why no successor has corrected them. */
+    private void explainFailedChecks(Engine.End end) {
+        if (end instanceof Engine.End.Finished finished && !finished.broken().isEmpty() && !latestExcesses.isEmpty()) {
+            approved.listener()
+                    .say("The approval does not cover the rest:"
+                            + current.withAccountNames(ApplyFailure.formatList(latestExcesses))
+                            + "\nCorrect that and run this command again, or create and review a plan for the rest.");
         }
     }
 
@@ -127,9 +142,11 @@ public final class ReplanningEngine {
 
     /** Without a successor, the blocked step keeps waiting: what blocks it may still pass. */
     private boolean findsSuccessor(Step blocked, @Nullable StepId pauseAfter) {
-        if (successorsLeft > 0 && planAround(blocked, pauseAfter) instanceof Result.Found found) {
+        Result result = successorsLeft > 0 ? planAround(blocked, pauseAfter) : new Result.None();
+        if (result instanceof Result.Found found) {
             nextPlan = found.plan();
         }
+        latestExcesses = result instanceof Result.BeyondApproval beyond ? beyond.excesses() : List.of();
         return nextPlan != null;
     }
 

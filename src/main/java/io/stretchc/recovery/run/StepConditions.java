@@ -4,6 +4,8 @@ import static io.stretchc.recovery.steps.Trait.CHECKS_REACHABILITY;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.recovery.steps.Condition;
+import io.stretchc.recovery.steps.Peer;
+import io.stretchc.recovery.steps.ServerCondition.JetStreamEnabled;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.ArrayList;
@@ -53,10 +55,28 @@ final class StepConditions {
     }
 
     List<Condition> unmetPreconditions(ClusterSnapshot snapshot) {
-        return Stream.concat(
-                        unmet(step.before(), snapshot).stream(),
-                        session.unplannedStreams.findUnmetConditions(step.action(), snapshot).stream())
+        return Stream.of(
+                        unmet(step.before(), snapshot),
+                        unmet(survivorsRun(), snapshot),
+                        session.unplannedStreams.findUnmetConditions(step.action(), snapshot))
+                .flatMap(List::stream)
                 .toList();
+    }
+
+    /**
+     * A removal cannot be undone, and its approval counted on the servers that stay. While one of them is down, streams
+     * would not get it as a new peer, and those whose last replica it has would be taken for lost.
+     */
+    private List<Condition> survivorsRun() {
+        if (step.action().removedMetaPeer() == null || session.plan().limits() == null) {
+            return List.of();
+        }
+        List<Peer> leaving = session.plan().steps().stream()
+                .flatMap(other -> Stream.ofNullable(other.action().removedMetaPeer()))
+                .toList();
+        return List.of(new JetStreamEnabled(session.requiredServers().stream()
+                .filter(server -> !leaving.contains(Peer.of(server)))
+                .toList()));
     }
 
     List<Condition> unmetPostconditions(ClusterSnapshot snapshot) {

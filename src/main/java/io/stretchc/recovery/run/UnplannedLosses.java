@@ -48,6 +48,9 @@ final class UnplannedLosses {
             return List.of();
         }
         Cluster.Unheld unheld = session.setup.cluster().unheld();
+        if (unheld.streams().stream().anyMatch(stream -> hasMessagesIn(snapshot, StreamId.of(stream)))) {
+            throw QueryFault.unreachable("A server has stopped responding while the streams were listed.");
+        }
         List<String> unreported = Stream.concat(
                         unheld.streams().stream(), snapshot.streams().stream().filter(s -> hasLostQuorum(snapshot, s)))
                 .filter(s -> !reported.contains(StreamId.of(s)) && !mayBeAbandoned(s, snapshot))
@@ -72,6 +75,12 @@ final class UnplannedLosses {
             }
         }
         return unheld.unseen();
+    }
+
+    private static boolean hasMessagesIn(ClusterSnapshot snapshot, StreamId stream) {
+        return stream.in(snapshot).stream()
+                .flatMap(state -> state.now().replicas().stream())
+                .anyMatch(replica -> replica.lastSequence() > 0);
     }
 
     /**

@@ -149,6 +149,58 @@ class ReplanningEngineTest {
         assertThat(countSuccessors(drain)).isZero();
     }
 
+    /** The arbiters keep the quorum, and the server has the last replica of a stream. */
+    @Test
+    void aFailoverRemovesNoPeerWhileASurvivorIsDown() throws Exception {
+        var failover = SimulatedRun.of("recover-tenants", "2.12.8");
+        failover.runUntil("lead-meta-emea_2");
+        failover.cluster().atKillPoint = () -> {
+            if (failover.cluster().journal.stream()
+                    .anyMatch(entry -> entry instanceof Entry.Begin begin
+                            && begin.step().text().equals("remove-us_2"))) {
+                failover.cluster().servers.crash(new ServerName("emea_1"));
+            }
+        };
+
+        assertStopped(() -> apply(failover), Reason.BEYOND_APPROVAL).hasMessageContaining("emea_1");
+        assertThat(failover.cluster().world().meta().peers()).contains(new ServerName("us_3"));
+    }
+
+    @Test
+    void aStreamWhoseServerCrashesDuringTheListingIsNotAbandoned() {
+        var failover = SimulatedRun.of("recover-tenants", "2.12.8");
+        SimulatedCluster cluster = failover.cluster();
+        cluster.atKillPoint = () -> {
+            if (cluster.journal.stream()
+                    .anyMatch(entry -> entry instanceof Entry.Begin begin
+                            && begin.step().text().equals("remove-us_1"))) {
+                cluster.servers.crash(new ServerName("emea_1"));
+            }
+        };
+
+        assertStopped(() -> apply(failover), Reason.BEYOND_APPROVAL);
+        assertThat(Progress.of(cluster.journal).abandonedStreams()).isEmpty();
+        assertThat(cluster.calls()).noneMatch(call -> call.startsWith("$JS.API.SERVER.REMOVE"));
+    }
+
+    /** This version can reset the consumers of a stream with one replica when it moves. */
+    @Test
+    void failedChecksComeWithWhatTheApprovalLacks() throws Exception {
+        var run = SimulatedRun.of("evacuate", "2.10.27");
+        createStream(run, NEW_STREAM, "us_2");
+        var server = new ServerName("us_2");
+        run.cluster()
+                .servers
+                .consumers
+                .put(
+                        NEW_STREAM,
+                        new SimulatedConsumers.Group(
+                                "worker", /* durable= */ true, 0, List.of(server), server, /* missedMove= */ false));
+
+        assertThat(((Engine.End.Finished) apply(run)).broken()).isNotEmpty();
+        assertThat(run.printedLines).last().asString().contains("`worker`", "`APP/jobs`");
+    }
+
     @Test
     void noServerIsStoppedToBeEmptiedWhileANewStreamHasItsOnlyReplicaOnAnyOfThem() {
         var refill = SimulatedRun.of("refill", "2.15.3");
