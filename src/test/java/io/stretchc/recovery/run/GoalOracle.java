@@ -46,14 +46,17 @@ record GoalOracle(PlannedScenario operation, SimulatedServers servers, Simulated
 
     /** Returns whether the stream had lost all replicas before the operation, which does not bring it back. */
     boolean isLost(StreamId id) {
-        StreamGroup before = operation.start().streams().get(id);
         boolean comesBack = operation.plan().scenario() instanceof Scenario.Return
                 || operation.plan().steps().stream()
                         .anyMatch(step -> step.action().is(Trait.CREATES_STREAM) && id.equals(step.action().stream()));
+        return hadNoSurvivor(id) && !comesBack;
+    }
+
+    boolean hadNoSurvivor(StreamId id) {
+        StreamGroup before = operation.start().streams().get(id);
         return before != null
                 && Collections.disjoint(
-                        before.peers().keySet(), operation.start().reachableServers())
-                && !comesBack;
+                        before.peers().keySet(), operation.start().reachableServers());
     }
 
     /** A temporary failover restores only the quorum of the meta group. */

@@ -5,36 +5,25 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
-import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
-import io.stretchc.recovery.plan.PlanInput;
-import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.PlannedScenario;
-import io.stretchc.recovery.plan.Planner;
-import io.stretchc.recovery.plan.Recommendation;
-import io.stretchc.recovery.plan.Recommendation.Proposal;
-import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.plan.diagnosis.ScenarioSelector;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
-import io.stretchc.recovery.simulate.PlanVerifier;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * One operation from {@code plan} to its goal, on a cluster with applications and faults that a seed decides. An
- * operator applies the plan, and does what the messages say. The run fails with an {@link AssertionError} unless:
+ * One operation from {@code plan} to its goal, on a cluster with applications and faults that a seed decides. A
+ * {@link SimulatedOperator} applies the plan. The run fails with a {@link PropertyViolated} unless:
  *
  * <ul>
  *   <li>everything that {@code apply} does was approved ({@link ApprovalOracle}), and no message is lost;
@@ -52,8 +41,6 @@ final class SeededRun {
     /** About as many kill points as an undisturbed run passes for each step. */
     private static final int KILL_POINTS_PER_STEP = 9;
 
-    private static final int MAX_REVIEW_SECONDS = 20;
-    private static final Duration MAX_MESSAGE_AGE = Duration.ofSeconds(10);
     private static final Duration MAX_DURATION = Duration.ofHours(6);
 
     /** The properties that a run can violate. */
@@ -94,14 +81,15 @@ final class SeededRun {
     private final SimulatedServers servers;
     private final Random random;
     private final SeededNetwork network;
-    private final SimulatedApplications applications;
-    private final Disturbances disturbances;
+    final SimulatedApplications applications;
+    final Disturbances disturbances;
     private final GoalOracle goal;
     private final SimulatedReplanner replanner;
     private int killsLeft;
     private int stopsForCrash;
     private int stopsForNewRisks;
-    private final Map<ServerName, Long> lastDownNanos = new HashMap<>();
+    /** The servers that were down in the engine's last snapshot, or while it has looked for a successor since. */
+    private final Set<ServerName> lastSeenDown = new HashSet<>();
 
     /** Each kind of trouble is absent from some runs, because one kind can hide the faults that another would find. */
     SeededRun(PlannedScenario operation, long seed) {
@@ -137,18 +125,15 @@ final class SeededRun {
         check(cluster.timeline.nanos() < MAX_DURATION.toNanos(), Property.REACHES_GOAL, "apply never ends");
         applications.act();
         disturbances.advanceServers();
+        if (!replanner.isObserving()) {
+            lastSeenDown.clear();
+        }
         servers.world().nodes().keySet().stream()
                 .filter(server -> !servers.runs(server))
-                .forEach(server -> lastDownNanos.put(server, cluster.timeline.nanos()));
+                .forEach(lastSeenDown::add);
     }
 
-    /** After a step has failed, {@code apply} looks for a successor before it prints the message. */
-    private boolean wasJustDown(ServerName server) {
-        Long nanos = lastDownNanos.get(server);
-        return nanos != null && cluster.timeline.nanos() - nanos <= MAX_MESSAGE_AGE.toNanos();
-    }
-
-    private void letTimePass(int seconds) {
+    void letTimePass(int seconds) {
         for (int i = 0; i < seconds; i++) {
             cluster.timeline.advance(Duration.ofSeconds(1));
             workForASecond();
@@ -160,15 +145,13 @@ final class SeededRun {
         run.recorder = alterRecorder.apply(run.recorder);
         declareSources();
         applications.createEarlierConsumers();
-        Optional<Plan> next = plan();
-        Plan last = operation.plan();
-        int killPoints = next.orElse(last).steps().size() * KILL_POINTS_PER_STEP;
+        var operator = new SimulatedOperator(this, replanner, random);
+        Optional<Plan> first = operator.plan();
+        int killPoints = first.orElse(operation.plan()).steps().size() * KILL_POINTS_PER_STEP;
         disturbances.schedule(noneOrUpTo(4), random.nextInt(3) == 0 ? 1 : 0, killPoints);
-        while (next.isPresent()) {
-            last = next.get();
-            letTimePass(random.nextInt(MAX_REVIEW_SECONDS));
-            next = applyUntilDoneOrAdvisedToPlan(last) ? Optional.empty() : plan();
-        }
+        Plan last = first.isPresent() ? operator.pursue(first.get()) : operation.plan();
+        // A server may crash after the last snapshot, or where the operation does not need it.
+        operator.startCrashedServers(server -> true);
         checkGoal(last);
     }
 
@@ -186,98 +169,10 @@ final class SeededRun {
         }
     }
 
-    private Optional<Plan> plan() throws QueryFault {
-        return plan(input -> planAndSimulate(input, operation.plan().scenario()));
-    }
-
-    private static PlanResult planAndSimulate(PlanInput input, Scenario scenario) {
-        return new PlanVerifier().verify(input, Planner.plan(input, scenario));
-    }
-
-    /** Does what {@code plan} does without a scenario. */
-    private static PlanResult recommend(PlanInput input) {
-        Recommendation recommendation = new ScenarioSelector(
-                        input,
-                        SeededRun::planAndSimulate,
-                        lost -> new PlanResult.NothingToDo("The topology is unchanged."),
-                        Set.of())
-                .decide()
-                .recommendation();
-        if (recommendation instanceof Proposal proposal) {
-            return proposal.result();
-        }
-        check(recommendation instanceof PlanResult, Property.LEADS_ON, "plan has no answer: " + recommendation);
-        return (PlanResult) recommendation;
-    }
-
-    /** Runs {@code plan}, and follows its refusals until it gives a plan; empty if there is nothing to do. */
-    private Optional<Plan> plan(Function<PlanInput, PlanResult> planner) throws QueryFault {
-        while (true) {
-            Set<String> reviewed = Set.copyOf(applications.unreviewedSingleReplicas());
-            PlanResult result = planner.apply(replanner.observe());
-            if (result instanceof PlanResult.Planned planned) {
-                cluster.log("$ plan: " + LostSite.ids(planned.plan()));
-                cluster.journal.clear();
-                servers.beginPlan();
-                applications.unreviewedSingleReplicas().removeAll(reviewed);
-                return Optional.of(planned.plan());
-            }
-            if (result instanceof PlanResult.NothingToDo nothing) {
-                cluster.log("$ plan: " + nothing.why());
-                return Optional.empty();
-            }
-            follow(StopMessage.of((PlanResult.Refused) result));
-        }
-    }
-
-    /** Runs {@code apply} as often as its crashes and messages require. Returns false if it needs a new plan. */
-    private boolean applyUntilDoneOrAdvisedToPlan(Plan plan) throws RecorderFault, QueryFault {
-        boolean hasResumedAfterStop = false;
-        while (true) {
-            Optional<StopMessage> stop;
-            try {
-                stop = apply(plan);
-            } catch (SimulatedCluster.KilledException e) {
-                cluster.log("* apply crashes");
-                cluster.timeline.advance(Duration.ofMinutes(random.nextBoolean() ? 0 : 10));
-                letTimePass(random.nextInt(MAX_REVIEW_SECONDS));
-                continue;
-            }
-            if (stop.isEmpty()) {
-                return true;
-            }
-            StopMessage message = stop.get();
-            follow(message);
-            if (message.advisesRepairPlan()) {
-                applyRecommendedPlan();
-            } else if (message.advisesPlanning() && (hasResumedAfterStop || !message.advisesResuming())) {
-                abandon(message);
-                return false;
-            }
-            check(message.advisesResuming(), Property.LEADS_ON, "the message has no command: " + message.text());
-            hasResumedAfterStop = true;
-        }
-    }
-
-    /** Applies the plan that {@code plan} finds by itself, with a journal of its own. */
-    private void applyRecommendedPlan() throws RecorderFault, QueryFault {
-        List<Entry> journal = List.copyOf(cluster.journal);
-        Optional<Plan> repair = plan(SeededRun::recommend);
-        while (repair.isPresent() && !applyUntilDoneOrAdvisedToPlan(repair.get())) {
-            repair = plan(SeededRun::recommend);
-        }
-        cluster.journal.clear();
-        cluster.journal.addAll(journal);
-    }
-
-    /** The status shows the servers as down that a plan has stopped in order to start them again. */
-    private void abandon(StopMessage message) {
-        servers.stoppedMembers().stream().filter(message::pointsTo).forEach(this::start);
-    }
-
     /** Runs {@code apply} once, and returns its message unless it reports success. */
-    private Optional<StopMessage> apply(Plan plan) throws RecorderFault, QueryFault {
+    Optional<StopMessage> apply(Plan plan) throws RecorderFault, QueryFault {
         cluster.log("$ apply");
+        run.printedLines.clear();
         int earlierEffects = servers.effects.size();
         cluster.killAt(
                 killsLeft-- > 0 ? random.nextInt(plan.steps().size() * KILL_POINTS_PER_STEP) : Integer.MAX_VALUE);
@@ -294,13 +189,23 @@ final class SeededRun {
             return describeFailedChecks(((Engine.End.Finished) engine.run(null)).broken());
         } catch (ApplyFailure e) {
             List<String> untruths =
-                    StopMessage.findUntruths(e, this::wasJustDown, servers.effects.size() > earlierEffects);
+                    StopMessage.findUntruths(e, lastSeenDown::contains, servers.effects.size() > earlierEffects);
             check(untruths.isEmpty(), Property.TELLS_THE_TRUTH, untruths + " in: " + e.getMessage());
             return Optional.of(new StopMessage(e.getMessage()));
         } finally {
             network.abortCalls();
             cluster.killAt(Integer.MAX_VALUE);
             checkSafety(plan, servers.effects.subList(earlierEffects, servers.effects.size()));
+            checkAbandonedStreamsWereLost();
+        }
+    }
+
+    private void checkAbandonedStreamsWereLost() {
+        for (Entry.StreamAbandoned abandoned : Progress.of(cluster.journal).abandonedStreams()) {
+            check(
+                    goal.hadNoSurvivor(abandoned.stream()),
+                    Property.TELLS_THE_TRUTH,
+                    abandoned.stream() + " is called lost, but a replica has survived");
         }
     }
 
@@ -315,8 +220,9 @@ final class SeededRun {
                 .toList();
         return failed.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new StopMessage("health checks failed: " + failed
-                        + " See `stretchc status`, then run this command again, or create a new plan."));
+                : Optional.of(new StopMessage(
+                        run.printedLines.get(run.printedLines.size() - 1) + " Health checks failed: " + failed
+                                + " See `stretchc status`, then run this command again, or create a new plan."));
     }
 
     private boolean isAboutEarlierLoss(String check, StreamId stream) {
@@ -327,40 +233,16 @@ final class SeededRun {
                                         && check.contains("`" + consumer.name() + "`")));
     }
 
-    /** Starts the crashed servers that the message points to. */
-    private void follow(StopMessage message) {
+    /** Checks that a stop has a cause, and that the same cause does not stop the operation again and again. */
+    void checkStop(StopMessage message) {
         cluster.log("! " + message.text());
-        if (applications.unreviewedSingleReplicas().stream().anyMatch(message::names)) {
-            check(
-                    ++stopsForNewRisks <= MAX_STOPS_FOR_NEW_RISKS,
-                    Property.LEADS_ON,
-                    "it still stops: " + message.text());
+        String repetition = "it still stops: " + message.text();
+        if (applications.unreviewedSingleReplicas().stream().anyMatch(message::namesRiskTo)) {
+            check(++stopsForNewRisks <= MAX_STOPS_FOR_NEW_RISKS, Property.LEADS_ON, repetition);
         } else {
             check(!disturbances.crashedServers().isEmpty(), Property.STOPS_ONLY_FOR_CAUSE, message.text());
-            check(++stopsForCrash <= MAX_STOPS_FOR_CRASH, Property.LEADS_ON, "it still stops: " + message.text());
+            check(++stopsForCrash <= MAX_STOPS_FOR_CRASH, Property.LEADS_ON, repetition);
         }
-        if (message.advisesBackupAndDeletion()) {
-            servers.world().streams().values().stream()
-                    .filter(stream -> message.names(stream.id().path()))
-                    .forEach(applications::delete);
-        }
-        for (ServerName server : disturbances.crashedServers()) {
-            if (message.pointsTo(server)) {
-                startAgain(server);
-            }
-        }
-        letTimePass(MAX_REVIEW_SECONDS);
-    }
-
-    private void startAgain(ServerName server) {
-        if (servers.canStartAgain(server)) {
-            start(server);
-        }
-    }
-
-    private void start(ServerName server) {
-        cluster.log("$ start " + server);
-        servers.startAgain(server, servers.node(server).version());
     }
 
     private void checkSafety(Plan approved, List<Effect> effects) {
@@ -372,16 +254,14 @@ final class SeededRun {
                 servers.harm().toString());
     }
 
-    /** A server may crash after the last snapshot, or where the operation does not need it. Its own repair is a start. */
     private void checkGoal(Plan last) {
-        disturbances.crashedServers().forEach(this::startAgain);
         disturbances.settleServers();
         checkSafety(last, List.of());
         List<String> unmet = goal.findUnmet(last);
         check(unmet.isEmpty(), Property.REACHES_GOAL, "apply reported success, but " + unmet);
     }
 
-    private static void check(boolean holds, Property property, String details) {
+    static void check(boolean holds, Property property, String details) {
         if (!holds) {
             throw new PropertyViolated(property, details);
         }

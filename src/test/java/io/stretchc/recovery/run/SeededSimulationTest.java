@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.fail;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.TreeSet;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -50,6 +51,31 @@ class SeededSimulationTest {
                 seed %d (%s): %s
                   To run it alone, with its log: mvn -B test -Dtest=SeededSimulationTest -Dsimulation.seed=%d""".formatted(
                 seed, SeededOperations.describe(seed), failure.toString().replace('\n', ' '), seed);
+    }
+
+    /** A change of the simulation must not make it harmless without anybody noticing. */
+    @Test
+    void theRunsContainEveryKindOfTrouble() throws Exception {
+        var missing = new TreeSet<>(List.of(
+                "* an application creates APP/",
+                "* an application deletes APP/",
+                "* an application creates the consumer",
+                "* an application deletes the consumer",
+                "* the meta group elects",
+                "* APP/foo elects",
+                "* emea_1 crashes",
+                "* apply crashes",
+                "< no answer",
+                "successor: ",
+                "> $JS.API.CONSUMER.DELETE.foo.watcher",
+                "$ start "));
+        for (long seed = 0; seed < DEFAULT_RUNS && !missing.isEmpty(); seed++) {
+            SeededRun run = SeededOperations.runOf(seed);
+            run.run();
+            missing.removeIf(run.cluster.log()::contains);
+        }
+
+        assertThat(missing).isEmpty();
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
+import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
@@ -13,7 +14,31 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Observes a simulated cluster as {@code plan} does, and uses the options with which its scenario was planned. */
-record SimulatedReplanner(SimulatedRun run) implements Replanner {
+final class SimulatedReplanner implements Replanner {
+    private final SimulatedRun run;
+    private boolean isObserving;
+
+    SimulatedReplanner(SimulatedRun run) {
+        this.run = run;
+    }
+
+    Scenario scenario() {
+        return run.scenario().plan().scenario();
+    }
+
+    boolean isObserving() {
+        return isObserving;
+    }
+
+    private ClusterSnapshot takeSnapshot() throws QueryFault {
+        isObserving = true;
+        try {
+            return UnsettledGroups.observeAndConfirm(run.cluster()::pause, run.cluster()::look);
+        } finally {
+            isObserving = false;
+        }
+    }
+
     @Override
     public PlanInput observe() throws QueryFault {
         Plan model = run.scenario().plan();
@@ -21,7 +46,7 @@ record SimulatedReplanner(SimulatedRun run) implements Replanner {
         for (LossEntry loss : model.losses()) {
             Optional.ofNullable(loss.backup()).ifPresent(backup -> backups.put(loss.id(), backup));
         }
-        ClusterSnapshot snapshot = UnsettledGroups.observeAndConfirm(run.cluster()::pause, run.cluster()::look);
+        ClusterSnapshot snapshot = takeSnapshot();
         return new PlanInput(
                         run.scenario().topology(),
                         model.topology(),

@@ -77,6 +77,12 @@ record StopMessage(String text) {
         return text.contains("`" + name + "`");
     }
 
+    /** Returns whether the message is about the data of this stream or consumer, and not just about its progress. */
+    boolean namesRiskTo(String name) {
+        return (names(name) && (says("at risk") || says("would lose messages")))
+                || says("Unmet precondition: stream `" + name + "` has no replica on");
+    }
+
     boolean advisesRepairPlan() {
         return says("apply the plan that repairs the stream");
     }
