@@ -67,7 +67,7 @@ public record RecommendationPresenter(
         var presenter = new RecommendationPresenter(
                 quiet, new PlanVerifier(), ConfigChangeGoal.withDefaults(quiet), Answers.NONE, commandArguments);
         try {
-            ScenarioSelector selector = presenter.selectorFor(topology, input);
+            ScenarioSelector selector = presenter.selectorFor(topology, input, Set.of());
             Decision decision = decide(selector);
             List<NextStep> steps = presenter.toNextSteps(decision.recommendation(), input);
             return new Guidance(steps, selector.removedServers(decision), List.of());
@@ -81,7 +81,10 @@ public record RecommendationPresenter(
 
     @Override
     public PlanResult plan(LiveTopology topology, PlanInput input) {
-        ScenarioSelector selector = selectorFor(topology, input);
+        Set<String> unreachableHosts = topology.hosts()
+                .<Set<String>>map(hosts -> hosts.inventory().unreachable().keySet())
+                .orElse(Set.of());
+        ScenarioSelector selector = selectorFor(topology, input, unreachableHosts);
         if (!answers.lost().isEmpty()) {
             LOG.debug("The operator declared {} permanently lost", answers.lost());
             return selector.planWithout(FailureScope.encode(answers.lost()));
@@ -111,15 +114,12 @@ public record RecommendationPresenter(
         return result instanceof PlanResult.NothingToDo;
     }
 
-    private ScenarioSelector selectorFor(LiveTopology topology, PlanInput input) {
+    private ScenarioSelector selectorFor(LiveTopology topology, PlanInput input, Set<String> unreachableHosts) {
         return new ScenarioSelector(
                 input,
                 (scoped, scenario) -> verifier.verify(scoped, Planner.plan(scoped, scenario)),
                 lost -> verifier.verify(input, change.planWithout(lost, topology, input)),
-                topology.hosts()
-                        .<Set<String>>map(
-                                hosts -> hosts.inventory().unreachable().keySet())
-                        .orElse(Set.of()));
+                unreachableHosts);
     }
 
     private static Decision decide(ScenarioSelector selector) {
