@@ -70,14 +70,19 @@ final class RaftGroupParser {
                 parseLeader(meta), size, needed, meta.path("rescue").asBoolean(), log);
     }
 
-    /** Adds the peers from RAFTZ to the {@code meta_cluster} of a JSZ reply, if that lists none. */
+    /**
+     * Adds the peers from RAFTZ to the {@code meta_cluster} of a JSZ reply, if that lists none. A server also lists an
+     * arbiter that has only taken part in an election, as a surplus peer that is not {@code known} (2.10.27).
+     */
     static void addPeersFromRaftz(JsonNode meta, JsonNode group) {
         if (meta instanceof ObjectNode metaObject
                 && group.isObject()
                 && meta.path("replicas").isEmpty()) {
             ArrayNode replicas = metaObject.putArray("replicas");
-            group.path("peers")
-                    .properties()
+            JsonNode peers = group.path("peers");
+            boolean hasSurplus = peers.size() >= meta.path("cluster_size").asInt();
+            peers.properties().stream()
+                    .filter(p -> !hasSurplus || p.getValue().path("known").asBoolean(true))
                     .forEach(p -> replicas.addObject()
                             .put("name", p.getValue().path("name").asText())
                             .put("peer", p.getKey()));

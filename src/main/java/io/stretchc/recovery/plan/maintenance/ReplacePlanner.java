@@ -72,6 +72,11 @@ public final class ReplacePlanner extends AbstractScenarioPlanner {
     }
 
     @Override
+    protected List<ServerName> serversExpectedToBeDown() {
+        return List.of(lostServer);
+    }
+
+    @Override
     protected void decide() {
         Optional<ServerModel> lostModel =
                 context.model(lostServer).filter(model -> model.role() != Role.ARBITER && model.votes());
