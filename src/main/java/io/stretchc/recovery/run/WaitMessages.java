@@ -45,7 +45,8 @@ record WaitMessages(ApplySession session, Step step, StepConditions conditions) 
         List<ServerName> unreachable = findUnreachableRequiredServers(snapshot);
         if (!unreachable.isEmpty()) {
             details.add(Messages.format(
-                    "The plan needs %s, but [that server is|those servers are] unreachable.", unreachable));
+                    "The plan needs %s, but [that server was|those servers were] unreachable when the step timed out.",
+                    unreachable));
         }
         details.add(
                 !calls.hasCalled() && !preconditions.isEmpty()

@@ -17,7 +17,7 @@ record StopMessage(String text) {
     private static final Pattern QUOTED = Pattern.compile("`([^`]+)`");
     private static final List<Pattern> UNREACHABLE_CLAIMS = List.of(
             Pattern.compile("[Ss]ervers? ((?:`[^`]+`(?:, | and )?)+) became unreachable"),
-            Pattern.compile("The plan needs ((?:`[^`]+`(?:, | and )?)+), but \\w+ servers? \\w+ unreachable"));
+            Pattern.compile("The plan needs ((?:`[^`]+`(?:, | and )?)+), but \\w+ servers? (?:is|are) unreachable"));
     /** No seeded run has another apply, a second cluster, a lost disk, or somebody who changes things by hand. */
     private static final Set<Reason> NEVER_TRUE = EnumSet.of(
             Reason.LOCK_HELD,
