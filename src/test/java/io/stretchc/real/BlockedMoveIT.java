@@ -7,15 +7,20 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nats.client.Connection;
 import io.nats.client.ConsumerContext;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -29,13 +34,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 @DisabledOnOs(OS.WINDOWS)
 @ExtendWith(FixedPorts.class)
 final class BlockedMoveIT {
-    private static final String ORDERS =
-            "{ name: ORDERS, account: APP, subjects: [orders], replicas: 3, placement: %s }";
+    /** The meta leader replaces a peer that is removed on the way to the large site, but not on the way back. */
+    private static final Map<String, List<Integer>> SITES =
+            Map.of("small", List.of(1, 2, 3), "large", List.of(4, 5, 6, 7, 8, 9));
+
+    private static final Map<String, Integer> REPLICAS_BY_CONSUMER = Map.of("billing", 1, "shipping", 3);
     private static final int MESSAGES = 20;
     private static final int ACKNOWLEDGED = 7;
 
     @Test
-    void theMoveEndsAndAnOlderConsumerKeepsItsPosition(@TempDir Path home) throws Exception {
+    void theMoveEndsAndOlderConsumersKeepTheirPositions(@TempDir Path home) throws Exception {
         assertMovesBackAndForth("2.12.15", home);
     }
 
@@ -48,8 +56,8 @@ final class BlockedMoveIT {
 
     private static void assertMovesBackAndForth(String version, Path home) throws Exception {
         ScheduledExecutorService applications = Executors.newSingleThreadScheduledExecutor();
-        try (var cluster = StreamCluster.start(version, home)) {
-            assertSucceeds(cluster.apply(cluster.plan(cluster.writeTopology(ORDERS.formatted("left")))));
+        try (var cluster = StreamCluster.startImported(version, topology(version, "small"), home)) {
+            placeStream(cluster, version, "small");
             consumePartly(cluster);
             var created = new AtomicInteger();
             var unused = applications.scheduleAtFixedRate(
@@ -58,34 +66,70 @@ final class BlockedMoveIT {
                     100,
                     TimeUnit.MILLISECONDS);
 
-            for (String placement : List.of("right", "left")) {
-                assertSucceeds(cluster.apply(cluster.plan(cluster.writeTopology(ORDERS.formatted(placement)))));
+            for (String site : List.of("large", "small")) {
+                placeStream(cluster, version, site);
 
                 assertThat(peers(cluster.request("STREAM.INFO.ORDERS", "")))
-                        .containsExactlyInAnyOrder("n2", "n3", placement.equals("left") ? "n1" : "n4");
-                JsonNode billing = cluster.consumerInfo("ORDERS", "billing");
-                assertThat(billing.at("/config/num_replicas").asInt()).isEqualTo(1);
-                assertThat(billing.at("/ack_floor/stream_seq").asInt()).isEqualTo(ACKNOWLEDGED);
-                assertThat(billing.path("num_pending").asInt()).isEqualTo(MESSAGES - ACKNOWLEDGED);
+                        .hasSize(3)
+                        .allMatch(peer -> peer.startsWith(site));
+                REPLICAS_BY_CONSUMER.forEach((name, replicas) -> {
+                    JsonNode consumer = cluster.consumerInfo("ORDERS", name);
+                    assertThat(peers(consumer)).as(name).hasSize(replicas);
+                    assertThat(consumer.at("/ack_floor/stream_seq").asInt())
+                            .as(name)
+                            .isEqualTo(ACKNOWLEDGED);
+                    assertThat(consumer.path("num_pending").asInt()).as(name).isEqualTo(MESSAGES - ACKNOWLEDGED);
+                });
             }
         } finally {
             applications.shutdownNow();
         }
     }
 
+    private static void placeStream(StreamCluster cluster, String version, String site) throws IOException {
+        Path file = Files.writeString(Path.of(cluster.newFile()), topology(version, site));
+        assertSucceeds(cluster.apply(cluster.plan(file.toString())));
+    }
+
+    private static String topology(String version, String placement) {
+        return """
+                format: 1
+                cluster: { name: EDITS, server_version: "%s" }
+                defaults: { listen: 127.0.0.1 }
+                sites: [%s, %s]
+                placements: [{ name: small, tags: ["dc:small"] }, { name: large, tags: ["dc:large"] }]
+                accounts:
+                  - { name: SYS, system: true, users: [{ user: sys, password: { env: SYS_PASSWORD } }] }
+                  - { name: APP, users: [{ user: app, password: { env: APP_PASSWORD } }] }
+                streams: [{ name: ORDERS, account: APP, subjects: [orders], replicas: 3, placement: %s }]
+                """.formatted(version, site("small"), site("large"), placement);
+    }
+
+    private static String site(String name) {
+        String servers = Objects.requireNonNull(SITES.get(name)).stream()
+                .map(number -> "{ name: %s%d, host: 127.0.0.1, ports: { client: %d, cluster: %d } }"
+                        .formatted(name, number, 20_710 + number, 20_720 + number))
+                .collect(Collectors.joining(", "));
+        return "{ name: %s, dc: %s, servers: [%s] }".formatted(name, name, servers);
+    }
+
     private static void consumePartly(StreamCluster cluster) throws Exception {
         for (int i = 0; i < MESSAGES; i++) {
             cluster.connection().jetStream().publish("orders", new byte[0]);
         }
-        cluster.putConsumer("ORDERS", "{\"durable_name\":\"billing\",\"ack_policy\":\"explicit\",\"num_replicas\":1}");
-        ConsumerContext billing = cluster.connection().getConsumerContext("ORDERS", "billing");
-        for (int i = 0; i < ACKNOWLEDGED; i++) {
-            billing.next().ackSync(Duration.ofSeconds(10));
+        for (Map.Entry<String, Integer> durable : REPLICAS_BY_CONSUMER.entrySet()) {
+            String name = durable.getKey();
+            cluster.putConsumer("ORDERS", """
+                    {"durable_name":"%s","ack_policy":"explicit","num_replicas":%d}""".formatted(name, durable.getValue()));
+            ConsumerContext consumer = cluster.connection().getConsumerContext("ORDERS", name);
+            for (int i = 0; i < ACKNOWLEDGED; i++) {
+                consumer.next().ackSync(Duration.ofSeconds(10));
+            }
+            await().until(() -> cluster.consumerInfo("ORDERS", name)
+                            .at("/ack_floor/stream_seq")
+                            .asInt()
+                    == ACKNOWLEDGED);
         }
-        await().until(() -> cluster.consumerInfo("ORDERS", "billing")
-                        .at("/ack_floor/stream_seq")
-                        .asInt()
-                == ACKNOWLEDGED);
     }
 
     /** Every fifth consumer is durable. All expire after ten seconds, and nobody waits for the response. */

@@ -39,11 +39,11 @@ public record ApprovalLimits(
                 + " plan. They lose their data, and do not stop the failover. `apply` names each such stream that it"
                 + " finds, and saves its configuration in the journal."),
 
-        /** Consumers that are created during a move may be deleted or reset, so that the move ends. */
+        /** To end a move that new consumers block, those may be reset, and ephemeral consumers deleted. */
         @JsonProperty("interrupt_new_consumers")
         INTERRUPT_NEW_CONSUMERS("On this version, a consumer that is created while its stream moves can block the move."
-                + " `apply` then deletes it if it is ephemeral, and may reset it if it is durable. Ordered consumers,"
-                + " such as key-value watchers, are recreated by their clients.");
+                + " `apply` may then reset it, delete the stream's ephemeral consumers, and briefly scale the stream to two"
+                + " replicas. Clients recreate ordered consumers, such as key-value watchers.");
 
         private final String description;
 

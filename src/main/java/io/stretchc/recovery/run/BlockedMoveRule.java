@@ -1,13 +1,9 @@
 package io.stretchc.recovery.run;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.stretchc.cluster.observe.ClusterQuery;
-import io.stretchc.cluster.observe.ErrorCode;
 import io.stretchc.cluster.observe.JetStreamList;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
-import io.stretchc.cluster.snapshot.Member;
-import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.RepairKind;
 import io.stretchc.recovery.run.Call.Reply;
@@ -27,16 +23,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>While only ephemeral consumers block the move, delete them. nats-server then ends the move.
- *   <li>If that is too slow for the applications, or a durable consumer blocks it, remove the old peers.
- *       Each removal also takes the peer from all consumers, so new ones cannot undo it.
- *   <li>If the meta leader has replaced those peers instead of dropping them, cancel the move. That keeps the first of
- *       the new peers.
+ *   <li>If that is too slow for the applications, or a durable consumer blocks it, remove the old peers ({@link
+ *       PeerRemovals}).
  * </ol>
  *
- * <p>A stream with one replica has only the first way. A durable consumer that blocks it is recreated.
- *
- * <p>A removal gives every durable consumer all peers of the stream, and an empty one can become the leader of a
- * consumer that had one replica (2.10.27, 2.12.15). Such consumers therefore get more replicas until the move has ended.
+ * <p>A stream with one replica has only the first way, as does one with two if its placement has spare servers. A
+ * durable consumer that blocks it is recreated.
  */
 final class BlockedMoveRule implements RepairRule {
 
@@ -54,10 +46,6 @@ final class BlockedMoveRule implements RepairRule {
     /** How long a durable consumer may block a stream with one replica. Its application may delete it by itself. */
     private static final Duration RECREATION_DELAY = Duration.ofSeconds(30);
 
-    /** A consumer that began to move between two removals can still propose its outdated peers for this long. */
-    private static final Duration SETTLING_TIME = Duration.ofSeconds(2);
-
-    private static final Duration EFFECT_TIME = Duration.ofMillis(200);
     private static final Duration LISTING_INTERVAL = Duration.ofSeconds(3);
 
     private final ApplySession session;
@@ -68,26 +56,25 @@ final class BlockedMoveRule implements RepairRule {
     /** The time since only consumers first held up the move; null before. */
     private @Nullable ElapsedTimer sinceCopied;
 
-    /** The durable consumers that existed by then. Younger ones may be reset, and are not waited for. */
+    /** The consumers that existed by then. Younger ones may be reset, and are not waited for. */
     private Set<String> protectedConsumers = Set.of();
 
     /** Whether the meta leader lists consumers that were placed on unreachable peers. A call sets it. */
     private volatile boolean hasUnreachableConsumers;
 
-    /** Whether a removal found no replacement. It then takes effect only if the meta leader has a replica. */
-    private volatile boolean lacksReplacement;
+    /** Whether this run has begun to remove peers, or an earlier one may have. */
+    private boolean isRemovingPeers;
 
-    private volatile boolean isRemovingPeers;
     private boolean isBlocked;
 
-    /** The time since the latest removal of peers; null before the first. */
-    private @Nullable ElapsedTimer sinceRemoval;
+    private final PeerRemovals removals;
 
     BlockedMoveRule(ApplySession session, Step step, StreamId stream, StepWatchdog watchdog) {
         this.session = session;
         this.step = step;
         this.stream = stream;
         this.watchdog = watchdog;
+        this.removals = new PeerRemovals(session, step, stream);
         this.isRemovingPeers = session.progress.hasRepair(step.id(), RepairKind.FINISH_MOVE);
     }
 
@@ -99,14 +86,14 @@ final class BlockedMoveRule implements RepairRule {
     /** Returns whether the stream has yet to reach its final peers, so that consumers must keep their extra replicas. */
     boolean isUnderWay(ClusterSnapshot snapshot) {
         boolean hasPeersToLose = observe(snapshot)
-                .filter(move -> move.hasExtraPeers() || !move.leaving().isEmpty())
+                .filter(move -> move.hasExtraPeers() || !move.leaving().isEmpty() || removals.isScaledDown(move))
                 .isPresent();
-        return isSettling() || ((sinceCopied != null || isRemovingPeers) && hasPeersToLose);
+        return removals.isSettling() || ((sinceCopied != null || isRemovingPeers) && hasPeersToLose);
     }
 
     @Override
-    public boolean isSettling() {
-        return sinceRemoval != null && !sinceRemoval.exceeds(SETTLING_TIME);
+    public boolean isSettling(ClusterSnapshot snapshot) {
+        return removals.isSettling();
     }
 
     private Optional<MovingStream> observe(ClusterSnapshot snapshot) {
@@ -122,14 +109,15 @@ final class BlockedMoveRule implements RepairRule {
         if (!new MetaLeaderElected().holds(move.snapshot())) {
             return Optional.empty();
         }
-        if (!move.awaitsOnlyConsumers() && !(isRemovingPeers && move.isCopied())) {
+        boolean mayRemovePeers = removals.canEnd(move);
+        if (mayRemovePeers && isRemovingPeers) {
+            return removeOldPeers(move);
+        }
+        if (!move.awaitsOnlyConsumers()) {
             return Optional.empty();
         }
         ElapsedTimer waited = startTimer(move);
-        // The last peer of a stream must not be left with the Raft group of a move.
-        boolean mayRemovePeers = move.state().config().replicas() > 1;
-        boolean isMoveNeedless = move.leaving().isEmpty() && waited.exceeds(NEEDLESS_MOVE_PERIOD);
-        if (mayRemovePeers && (isRemovingPeers || isMoveNeedless)) {
+        if (mayRemovePeers && move.leaving().isEmpty() && waited.exceeds(NEEDLESS_MOVE_PERIOD)) {
             return removeOldPeers(move);
         }
         if (!waited.exceeds(GRACE_PERIOD)) {
@@ -162,10 +150,8 @@ final class BlockedMoveRule implements RepairRule {
     private ElapsedTimer startTimer(MovingStream move) {
         if (sinceCopied == null) {
             sinceCopied = new ElapsedTimer(session.clock());
-            protectedConsumers = move.state().consumers().stream()
-                    .filter(ConsumerState::durable)
-                    .map(ConsumerState::name)
-                    .collect(Collectors.toSet());
+            protectedConsumers =
+                    move.state().consumers().stream().map(ConsumerState::name).collect(Collectors.toSet());
             watchdog.restartTimeout();
         }
         return sinceCopied;
@@ -191,75 +177,14 @@ final class BlockedMoveRule implements RepairRule {
     }
 
     private Optional<Call> removeOldPeers(MovingStream move) {
-        if (move.leaving().isEmpty() && !move.hasExtraPeers()) {
-            return Optional.empty();
-        }
+        startTimer(move);
         List<ConsumerState> consumers = move.state().consumers().stream()
                 .filter(consumer -> protectedConsumers.contains(consumer.name()))
                 .toList();
-        List<ConsumerState> single = consumers.stream()
-                .filter(consumer ->
-                        consumer.replicas() == 1 && consumer.members().size() == 1)
-                .toList();
-        if (!single.isEmpty()) {
-            return Optional.of(session.consumerRepairs.scaleUp(
-                    stream, single, move.state().config().replicas()));
-        }
-        if (consumers.stream().anyMatch(consumer -> isReplicating(consumer, move))) {
-            return Optional.empty();
-        }
-        ActionCalls calls = session.actionCalls(move.snapshot());
-        if (move.leaving().isEmpty()) {
-            return Optional.of(dropExtraPeers(calls));
-        }
-        ServerName metaLeader = move.snapshot().meta().now().leader();
-        if (lacksReplacement
-                && move.hasExtraPeers()
-                && metaLeader != null
-                && !move.state().hasMember(metaLeader)) {
-            return Optional.of(calls.leaderCalls().transferMetaLeader(move.stayingServers()));
-        }
-        ServerName leader = move.state().now().leader();
-        if (leader != null && !move.isLedByStayingPeer()) {
-            return Optional.of(calls.leaderCalls().transferStreamLeader(move.state(), move.stayingServers()));
-        }
-        // Between two removals, nats-server can take a new peer for an old one, and hand the stream to the wrong peer.
-        boolean canRemoveAll = move.staying().size() >= move.state().config().replicas()
-                && consumers.stream().allMatch(move::keepsQuorumOfReplicas);
-        return Optional.of(
-                removePeers(canRemoveAll ? move.leaving() : move.leaving().subList(0, 1)));
-    }
-
-    private static boolean isReplicating(ConsumerState consumer, MovingStream move) {
-        return consumer.isCatchingUp(move::isReachable) || consumer.isLeaderless(move::isReachable);
-    }
-
-    private Call removePeers(List<Member> peers) {
-        sinceRemoval = new ElapsedTimer(session.clock());
-        String subject = "$JS.API.STREAM.PEER.REMOVE." + stream.name();
-        List<String> namesOrIds = peers.stream()
-                .map(peer -> peer.name() == null ? peer.peer() : peer.name().text())
-                .toList();
-        return new Call(subject + " " + String.join(", ", namesOrIds), EFFECT_TIME, () -> {
+        Optional<Call> call = removals.findNextCall(move, consumers);
+        if (call.isPresent()) {
             isRemovingPeers = true;
-            for (String nameOrId : namesOrIds) {
-                String payload = JsonNodeFactory.instance
-                        .objectNode()
-                        .put("peer", nameOrId)
-                        .toString();
-                JetStreamApi.Response response =
-                        new JetStreamApi(session.setup.cluster()).request(stream.account(), subject, payload);
-                lacksReplacement = response.hasError(ErrorCode.PEER_REMAP_FAILED);
-                if (!response.isSuccess() && !lacksReplacement && !response.hasError(ErrorCode.PEER_NOT_MEMBER)) {
-                    return response.toReply();
-                }
-            }
-            return Reply.success(lacksReplacement ? "no other server takes the place of a removed peer" : "success");
-        });
-    }
-
-    private Call dropExtraPeers(ActionCalls calls) {
-        Call cancellation = calls.cancelMove(stream);
-        return new Call(cancellation.detail(), EFFECT_TIME, cancellation.making());
+        }
+        return call;
     }
 }

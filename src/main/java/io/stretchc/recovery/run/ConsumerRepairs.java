@@ -90,6 +90,20 @@ final class ConsumerRepairs {
                         "success"));
     }
 
+    /** Returns a call that first saves the consumers that it scales, so that {@link #finishRescale} restores them. */
+    Call afterSaving(StreamId stream, List<ConsumerState> consumers, Call scaling) {
+        return new Call(scaling.detail(), scaling.retryInterval(), () -> {
+            try {
+                for (ConsumerState consumer : consumers) {
+                    save(stream, consumer, Change.SCALE);
+                }
+            } catch (RecorderFault e) {
+                return Reply.permanentFailure(String.valueOf(e.getMessage()));
+            }
+            return scaling.making().make();
+        });
+    }
+
     /** Gives consumers more replicas, until {@link #finishRescale} takes them away again. */
     Call scaleUp(StreamId stream, List<ConsumerState> consumers, int replicas) {
         return new Call(

@@ -38,9 +38,13 @@ record MovingStream(StreamState state, List<Member> leaving, List<Member> stayin
     /** Nothing is known about an unreachable server, so it leaves only if a step names it. */
     private static boolean matchesPlacement(Member peer, StreamState state, ClusterSnapshot snapshot) {
         return findServer(peer, snapshot)
-                .map(server -> Tag.matches(server.tags(), state.config().placementTags())
-                        && !server.tags().contains(Tag.NO_STREAMS))
+                .map(server -> matchesPlacement(server, state))
                 .orElse(true);
+    }
+
+    private static boolean matchesPlacement(ServerState server, StreamState state) {
+        return Tag.matches(server.tags(), state.config().placementTags())
+                && !server.tags().contains(Tag.NO_STREAMS);
     }
 
     private static Optional<ServerState> findServer(Member peer, ClusterSnapshot snapshot) {
@@ -81,8 +85,7 @@ record MovingStream(StreamState state, List<Member> leaving, List<Member> stayin
     }
 
     boolean isLedByStayingPeer() {
-        ServerName leader = state.now().leader();
-        return leader != null && staying.stream().anyMatch(peer -> peer.is(leader));
+        return staying.stream().anyMatch(this::isLeader);
     }
 
     /** Returns the consumers that have a leaving peer, and no extra peers that would take its place. */
@@ -97,9 +100,41 @@ record MovingStream(StreamState state, List<Member> leaving, List<Member> stayin
         return staying.stream().flatMap(peer -> Stream.ofNullable(peer.name())).toList();
     }
 
-    /** Returns whether so many staying peers have a replica of the consumer that the others cannot elect a leader. */
-    boolean keepsQuorumOfReplicas(ConsumerState consumer) {
-        return consumer.members().stream().filter(peer -> !isLeaving(peer)).count() >= Quorum.of(staying.size());
+    /** Returns whether a server outside the stream matches its placement. */
+    boolean hasSpareServer() {
+        return snapshot.ownClusterServers().stream()
+                .anyMatch(server -> server.jetstream() != ServerState.JetStream.DISABLED
+                        && !state.hasMember(server.name())
+                        && matchesPlacement(server, state));
+    }
+
+    private boolean isLeader(Member peer) {
+        ServerName leader = state.now().leader();
+        return leader != null && peer.is(leader);
+    }
+
+    /**
+     * Returns whether a consumer is on its way to the staying peers. A removal would delete an ephemeral one that still
+     * has its old peer, and could leave a durable one without a current replica.
+     */
+    boolean isReplicating(ConsumerState consumer) {
+        if (!consumer.durable()) {
+            return consumer.members().size() > configuredReplicas(consumer)
+                    && !consumer.hasLostQuorum(this::isReachable);
+        }
+        return consumer.isCatchingUp(peer -> isReachable(peer)
+                        && state.members().stream()
+                                .anyMatch(member -> member.peer().equals(peer.peer())))
+                || consumer.isLeaderless(this::isReachable);
+    }
+
+    /** Returns whether a durable consumer has its leader on a staying peer, or so many replicas that no empty one can lead. */
+    boolean keepsPosition(ConsumerState consumer) {
+        ConsumerState.Now now = consumer.now();
+        boolean keepsLeader = now != null && stayingServers().contains(now.leader());
+        return !consumer.durable()
+                || keepsLeader
+                || consumer.members().stream().filter(peer -> !isLeaving(peer)).count() >= Quorum.of(staying.size());
     }
 
     private boolean isLeaving(Member peer) {

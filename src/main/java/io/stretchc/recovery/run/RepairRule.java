@@ -73,8 +73,8 @@ interface RepairRule {
         return Optional.empty();
     }
 
-    /** Returns whether the servers may still undo a part of the latest repair, so that its step must not end yet. */
-    default boolean isSettling() {
+    /** Returns whether the result that a snapshot shows may not be final, so that the step must not end yet. */
+    default boolean isSettling(ClusterSnapshot snapshot) {
         return false;
     }
 

@@ -62,7 +62,7 @@ final class RepairRunner {
     boolean hasUnfinishedRepair(ClusterSnapshot snapshot) {
         return status().isInFlight()
                 || rules.stream()
-                        .anyMatch(rule -> rule.isSettling()
+                        .anyMatch(rule -> rule.isSettling(snapshot)
                                 || rule.findCompletion(snapshot).isPresent());
     }
 

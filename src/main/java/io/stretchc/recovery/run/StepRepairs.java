@@ -83,13 +83,14 @@ final class StepRepairs {
             var reelection = new ReelectLeaderRule(stream);
             rules.add(new RecreateConsumerRule(stream));
             rules.add(reelection);
-            rules.add(new RescaleStreamRule(stream, reelection));
+            rules.add(new RescaleStreamRule(stream, reelection, blockedMove));
             rules.add(new ResendStreamConfigRule(stream));
             rules.add(new TransferToNewPeerRule(stream));
             rules.add(new RescaleConsumerRule(stream, blockedMove));
             rules.add(new ReplaceStrayReplicaRule(stream));
         }
         if (mayInterruptConsumers) {
+            rules.add(new RevealOldPeersRule(session, step, stream));
             rules.add(blockedMove);
         }
         return rules;
@@ -357,7 +358,10 @@ final class StepRepairs {
         private final StreamId stream;
         private final ReelectLeaderRule reelection;
 
-        RescaleStreamRule(StreamId stream, ReelectLeaderRule reelection) {
+        private final BlockedMoveRule blockedMove;
+
+        RescaleStreamRule(StreamId stream, ReelectLeaderRule reelection, BlockedMoveRule blockedMove) {
+            this.blockedMove = blockedMove;
             this.stream = stream;
             this.reelection = reelection;
         }
@@ -378,7 +382,7 @@ final class StepRepairs {
         @Override
         public Optional<Request> findCompletion(ClusterSnapshot snapshot) {
             return findUnderReplicated(snapshot)
-                    .filter(this::isScaledDown)
+                    .filter(state -> isScaledDown(state) && !blockedMove.isUnderWay(snapshot))
                     .flatMap(state -> scale(step.action().awaitedReplicas(), snapshot));
         }
 
@@ -423,8 +427,7 @@ final class StepRepairs {
                     .filter(state -> state.now().leader() == null
                             ? hasReachableQuorum(state, snapshot)
                             : MovingStream.of(state, step, snapshot).ignoresNewPeers())
-                    .flatMap(state ->
-                            session.actionCalls(snapshot).updater().update(stream, "as it is", config -> config))
+                    .flatMap(state -> session.actionCalls(snapshot).updater().resend(stream))
                     .map(StepRepairs.this::request);
         }
 

@@ -42,6 +42,11 @@ record StreamUpdater(JetStreamApi api, ClusterSnapshot snapshot) {
         return update(stream, description, change, response -> {});
     }
 
+    /** Creates the call that sends the unchanged configuration, which gives each replica the assigned peers again. */
+    Optional<Call> resend(StreamId stream) {
+        return update(stream, "as it is", config -> config);
+    }
+
     /** Creates an update that also passes the server's response to a listener, on the thread of the call. */
     Optional<Call> update(
             StreamId stream, String description, UnaryOperator<String> change, Consumer<Response> listener) {

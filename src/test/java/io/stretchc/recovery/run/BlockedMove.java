@@ -33,6 +33,9 @@ final class BlockedMove {
     final List<String> requests = new ArrayList<>();
 
     private final Blocker blocker;
+    /** Whether the stream leader leaves the old peer out of its list, until it gets its configuration again. */
+    boolean isOldPeerUnlisted;
+
     private boolean isBlocked = true;
     private int billingReplicas = 1;
     private boolean wasBillingReset;
@@ -50,6 +53,7 @@ final class BlockedMove {
     }
 
     private Optional<String> respond(String subject, String payload) {
+        isOldPeerUnlisted &= !subject.equals("$JS.API.STREAM.UPDATE.foo");
         switch (subject) {
             case "$JS.API.CONSUMER.DELETE.foo.new" -> isBlocked = blocker != Blocker.EPHEMERAL;
             case "$JS.API.CONSUMER.DURABLE.CREATE.foo.billing" ->
@@ -80,7 +84,9 @@ final class BlockedMove {
         }
         if (isBlocked) {
             Member oldPeer = StuckClusters.currentPeer(OLD_PEER);
-            peers.add(oldPeer);
+            if (!isOldPeerUnlisted) {
+                peers.add(oldPeer);
+            }
             consumers.add(
                     blocker == Blocker.DURABLE || blocker == Blocker.DURABLE_THAT_KEEPS_THE_PEER
                             ? consumer("new", "durable_name", List.of(oldPeer, peers.get(0), peers.get(1)))
