@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nats.client.Connection;
 import io.nats.client.ConsumerContext;
+import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.release.ServerFact;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -66,6 +68,9 @@ final class BlockedMoveIT {
                     100,
                     TimeUnit.MILLISECONDS);
 
+            // There, any move can reset a consumer with one replica, and the plan lists it as at risk.
+            boolean resetsSingleReplicas = !ServerFact.SINGLE_REPLICA_MOVES_RELIABLY.isTrueFor(
+                    ServerVersion.parse(version).orElseThrow());
             for (String site : List.of("large", "small")) {
                 placeStream(cluster, version, site);
 
@@ -75,6 +80,9 @@ final class BlockedMoveIT {
                 REPLICAS_BY_CONSUMER.forEach((name, replicas) -> {
                     JsonNode consumer = cluster.consumerInfo("ORDERS", name);
                     assertThat(peers(consumer)).as(name).hasSize(replicas);
+                    if (replicas == 1 && resetsSingleReplicas) {
+                        return;
+                    }
                     assertThat(consumer.at("/ack_floor/stream_seq").asInt())
                             .as(name)
                             .isEqualTo(ACKNOWLEDGED);
