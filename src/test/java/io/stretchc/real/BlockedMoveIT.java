@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @DisabledOnOs(OS.WINDOWS)
 @ExtendWith(FixedPorts.class)
 final class BlockedMoveIT {
-    /** The meta leader replaces a peer that is removed on the way to the large site, but not on the way back. */
+    /** The meta leader replaces a peer that is removed in the large site, which has spare servers, but not in the small one. */
     private static final Map<String, List<Integer>> SITES =
             Map.of("small", List.of(1, 2, 3), "large", List.of(4, 5, 6, 7, 8, 9));
 
