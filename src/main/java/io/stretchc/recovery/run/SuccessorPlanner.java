@@ -172,8 +172,8 @@ public final class SuccessorPlanner {
     }
 
     /**
-     * A lost stream can come back empty and look healthy. A plan that is made then no longer restores it, or creates its
-     * consumers, and would not reach the goal.
+     * A lost stream can come back empty and look healthy. A plan made from that state neither restores the stream nor
+     * creates its consumers, so it would not reach the goal.
      */
     private static boolean dropsUnobservableWork(Plan rest, List<Step> pending, ClusterSnapshot snapshot) {
         Set<Action> planned = rest.steps().stream().map(Step::action).collect(Collectors.toSet());

@@ -136,8 +136,8 @@ final class WriteAvailability {
     }
 
     /**
-     * Replicas that are catching up acknowledge nothing, and a leader that lacks messages is no recovery. A leader that
-     * has outlived its followers no longer lists the removed ones, but needs their votes until it steps down (2.15.4).
+     * Replicas that are catching up acknowledge nothing, and a leader that lacks messages is no recovery. A leader
+     * omits removed followers from its peer list, but needs their votes until it steps down (2.15.4).
      */
     private static boolean acceptsWrites(StreamState stream, QuorumImpact group) {
         boolean countsRemovedPeers = stream.now().pendingChange() != null
