@@ -21,7 +21,7 @@ public record PlannedScenario(String word, World start, ResolvedTopology topolog
     /** All scenarios. */
     public static final List<String> WORDS = List.of(
             "recover",
-            "recover-anew",
+            "recover-recreated",
             "recover-backup",
             "recover-scattered",
             "recover-copied",
@@ -47,7 +47,7 @@ public record PlannedScenario(String word, World start, ResolvedTopology topolog
     public static PlannedScenario of(String word, String version) {
         return switch (word) {
             case "recover" -> lost(word, version, LostSite.recover(version));
-            case "recover-anew" -> {
+            case "recover-recreated" -> {
                 var seen = LostSite.withoutFoo(version);
                 Plan plan = LostSite.planned(LostSite.result(seen, LostSite.RICH, new Scenario.Recover(US), null));
                 yield new PlannedScenario(word, World.of(seen.snapshot(), LostSite.RICH), LostSite.RICH, plan);

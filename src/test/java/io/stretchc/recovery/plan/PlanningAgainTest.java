@@ -40,7 +40,13 @@ class PlanningAgainTest {
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.12.8", "2.12.15", "2.14.5", "2.15.3"})
     void aFailoverContinuesFromEveryStep(String version) {
-        Stream.of("recover", "recover-anew", "recover-backup", "recover-scattered", "recover-copied", "recover-scaled")
+        Stream.of(
+                        "recover",
+                        "recover-recreated",
+                        "recover-backup",
+                        "recover-scattered",
+                        "recover-copied",
+                        "recover-scaled")
                 .forEach(word -> planAgainAfterEachStep(PlannedScenario.of(word, version)));
 
         assertThat(String.join("\n", problems)).isEmpty();

@@ -29,7 +29,7 @@ class ScenarioFilesTest {
                 Arguments.of("recover", "2.12.8", "recover-new-servers"),
                 Arguments.of("recover", "2.12.15", "recover-stand-ins"),
                 Arguments.of("recover", "2.15.3", "recover-rescue"),
-                Arguments.of("recover-anew", "2.10.27", "recover-anew"),
+                Arguments.of("recover-recreated", "2.10.27", "recover-recreated"),
                 Arguments.of("recover-backup", "2.15.3", "recover-from-backup"),
                 Arguments.of("recover-scattered", "2.12.15", "recover-scattered"),
                 Arguments.of("recover-copied", "2.12.15", "recover-copied"),

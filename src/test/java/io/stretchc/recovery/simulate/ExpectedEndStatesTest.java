@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class ExpectedEndStatesTest {
     private static final List<String> TABLE = List.of(
             "recover: without us for good; gone us_1 us_2 us_3; all whole; site_removed",
-            "recover-anew: without us for good; gone us_1 us_2 us_3; all whole; site_removed",
+            "recover-recreated: without us for good; gone us_1 us_2 us_3; all whole; site_removed",
             "recover-backup: without us for good; gone us_1 us_2 us_3; all whole; site_removed",
             "recover-scattered: without emea_1,us_1,us_2 for good; gone emea_1 us_1 us_2; all whole; site_removed",
             "recover-copied: without us for good; gone us_1 us_2 us_3; all whole; site_removed",

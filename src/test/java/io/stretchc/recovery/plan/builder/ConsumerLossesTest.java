@@ -108,7 +108,7 @@ class ConsumerLossesTest {
                     assertThat(l.outcome()).isEqualTo(Outcome.GOES_BACK);
                     GOLDEN.assertMatches("restored from a backup", l.reason());
                 });
-        assertThat(PlannedScenario.of("recover-anew", "2.12.8").plan().consumers())
+        assertThat(PlannedScenario.of("recover-recreated", "2.12.8").plan().consumers())
                 .filteredOn(l -> l.stream().equals("foo"))
                 .extracting(ConsumerLoss::outcome)
                 .containsExactly(Outcome.LOST);
