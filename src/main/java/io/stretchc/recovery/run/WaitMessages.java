@@ -35,6 +35,9 @@ record WaitMessages(ApplySession session, Step step, StepConditions conditions) 
     }
 
     static String describeViolations(List<String> violations) {
+        if (violations.isEmpty()) {
+            return "for the replicas to be compared and repaired";
+        }
         return "health checks still fail: "
                 + violations.stream().limit(MAX_LISTED).collect(Collectors.joining("; "));
     }

@@ -108,10 +108,13 @@ final class CommonWarnings {
         }
     }
 
-    /** No account can be listed without a meta leader. The operator cannot fix that, and a failover says what it means. */
+    /**
+     * No account can be listed without a meta leader. The operator cannot fix that, and a failover says what it means.
+     * Missing credentials have their own warning.
+     */
     private void warnAboutObservationGaps(List<ServerName> expectedToBeDown) {
         List<Gap> gaps = context.snapshot().gaps().stream()
-                .filter(gap -> !gap.isRedaction())
+                .filter(gap -> !gap.isRedaction() && !gap.isMissingCredentials())
                 .filter(gap -> context.hasMetaLeader() || gap.kind() != Gap.Kind.ACCOUNT)
                 .filter(gap -> gap.account()
                         .filter(account ->
