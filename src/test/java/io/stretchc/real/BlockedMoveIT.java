@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A stream moves while applications create consumers much faster than any of them expires. */
+/** Streams move while applications create consumers much faster than any of them expires. */
 @DisabledOnOs(OS.WINDOWS)
 @ExtendWith(FixedPorts.class)
 final class BlockedMoveIT {
@@ -40,7 +41,9 @@ final class BlockedMoveIT {
     private static final Map<String, List<Integer>> SITES =
             Map.of("small", List.of(1, 2, 3), "large", List.of(4, 5, 6, 7, 8, 9));
 
-    private static final Map<String, Integer> REPLICAS_BY_CONSUMER = Map.of("billing", 1, "shipping", 3);
+    /** Each number of replicas needs another repair. */
+    private static final Map<String, Integer> REPLICAS_BY_STREAM = Map.of("ORDERS", 3, "PAIR", 2, "SINGLE", 1);
+
     private static final int MESSAGES = 20;
     private static final int ACKNOWLEDGED = 7;
 
@@ -59,34 +62,26 @@ final class BlockedMoveIT {
     private static void assertMovesBackAndForth(String version, Path home) throws Exception {
         ScheduledExecutorService applications = Executors.newSingleThreadScheduledExecutor();
         try (var cluster = StreamCluster.startImported(version, topology(version, "small"), home)) {
-            placeStream(cluster, version, "small");
-            consumePartly(cluster);
+            placeStreams(cluster, version, "small");
+            for (String stream : REPLICAS_BY_STREAM.keySet()) {
+                consumePartly(cluster, stream);
+            }
             var created = new AtomicInteger();
             var unused = applications.scheduleAtFixedRate(
-                    () -> createConsumer(cluster.connection(), created.incrementAndGet()),
+                    () -> createConsumers(cluster.connection(), created.incrementAndGet()),
                     0,
                     100,
                     TimeUnit.MILLISECONDS);
 
-            // There, any move can reset a consumer with one replica, and the plan lists it as at risk.
-            boolean resetsSingleReplicas = !ServerFact.SINGLE_REPLICA_MOVES_RELIABLY.isTrueFor(
-                    ServerVersion.parse(version).orElseThrow());
             for (String site : List.of("large", "small")) {
-                placeStream(cluster, version, site);
+                placeStreams(cluster, version, site);
 
-                assertThat(peers(cluster.request("STREAM.INFO.ORDERS", "")))
-                        .hasSize(3)
-                        .allMatch(peer -> peer.startsWith(site));
-                REPLICAS_BY_CONSUMER.forEach((name, replicas) -> {
-                    JsonNode consumer = cluster.consumerInfo("ORDERS", name);
-                    assertThat(peers(consumer)).as(name).hasSize(replicas);
-                    if (replicas == 1 && resetsSingleReplicas) {
-                        return;
-                    }
-                    assertThat(consumer.at("/ack_floor/stream_seq").asInt())
-                            .as(name)
-                            .isEqualTo(ACKNOWLEDGED);
-                    assertThat(consumer.path("num_pending").asInt()).as(name).isEqualTo(MESSAGES - ACKNOWLEDGED);
+                REPLICAS_BY_STREAM.forEach((stream, replicas) -> {
+                    assertThat(peers(cluster.request("STREAM.INFO." + stream, "")))
+                            .as(stream)
+                            .hasSize(replicas)
+                            .allMatch(peer -> peer.startsWith(site));
+                    assertConsumersAreUnchanged(cluster, version, stream);
                 });
             }
         } finally {
@@ -94,7 +89,27 @@ final class BlockedMoveIT {
         }
     }
 
-    private static void placeStream(StreamCluster cluster, String version, String site) throws IOException {
+    private static Map<String, Integer> replicasByConsumer(String stream) {
+        return Map.of("billing", 1, "shipping", Objects.requireNonNull(REPLICAS_BY_STREAM.get(stream)));
+    }
+
+    private static void assertConsumersAreUnchanged(StreamCluster cluster, String version, String stream) {
+        // There, any move can reset a consumer with one replica, and the plan lists it as at risk.
+        boolean resetsSingleReplicas = !ServerFact.SINGLE_REPLICA_MOVES_RELIABLY.isTrueFor(
+                ServerVersion.parse(version).orElseThrow());
+        replicasByConsumer(stream).forEach((name, replicas) -> {
+            JsonNode consumer = cluster.consumerInfo(stream, name);
+            String label = stream + "/" + name;
+            assertThat(peers(consumer)).as(label).hasSize(replicas);
+            if (replicas == 1 && resetsSingleReplicas) {
+                return;
+            }
+            assertThat(consumer.at("/ack_floor/stream_seq").asInt()).as(label).isEqualTo(ACKNOWLEDGED);
+            assertThat(consumer.path("num_pending").asInt()).as(label).isEqualTo(MESSAGES - ACKNOWLEDGED);
+        });
+    }
+
+    private static void placeStreams(StreamCluster cluster, String version, String site) throws IOException {
         Path file = Files.writeString(Path.of(cluster.newFile()), topology(version, site));
         assertSucceeds(cluster.apply(cluster.plan(file.toString())));
     }
@@ -109,8 +124,16 @@ final class BlockedMoveIT {
                 accounts:
                   - { name: SYS, system: true, users: [{ user: sys, password: { env: SYS_PASSWORD } }] }
                   - { name: APP, users: [{ user: app, password: { env: APP_PASSWORD } }] }
-                streams: [{ name: ORDERS, account: APP, subjects: [orders], replicas: 3, placement: %s }]
-                """.formatted(version, site("small"), site("large"), placement);
+                streams: [%s]
+                """.formatted(version, site("small"), site("large"), streams(placement));
+    }
+
+    private static String streams(String placement) {
+        return REPLICAS_BY_STREAM.entrySet().stream()
+                .map(stream -> "{ name: %s, account: APP, subjects: [%s], replicas: %d, placement: %s }"
+                        .formatted(stream.getKey(), stream.getKey(), stream.getValue(), placement))
+                .sorted()
+                .collect(Collectors.joining(", "));
     }
 
     private static String site(String name) {
@@ -121,34 +144,39 @@ final class BlockedMoveIT {
         return "{ name: %s, dc: %s, servers: [%s] }".formatted(name, name, servers);
     }
 
-    private static void consumePartly(StreamCluster cluster) throws Exception {
+    private static void consumePartly(StreamCluster cluster, String stream) throws Exception {
         for (int i = 0; i < MESSAGES; i++) {
-            cluster.connection().jetStream().publish("orders", new byte[0]);
+            cluster.connection().jetStream().publish(stream, new byte[0]);
         }
-        for (Map.Entry<String, Integer> durable : REPLICAS_BY_CONSUMER.entrySet()) {
+        for (Map.Entry<String, Integer> durable : replicasByConsumer(stream).entrySet()) {
             String name = durable.getKey();
-            cluster.putConsumer("ORDERS", """
+            cluster.putConsumer(stream, """
                     {"durable_name":"%s","ack_policy":"explicit","num_replicas":%d}""".formatted(name, durable.getValue()));
-            ConsumerContext consumer = cluster.connection().getConsumerContext("ORDERS", name);
+            ConsumerContext consumer = cluster.connection().getConsumerContext(stream, name);
             for (int i = 0; i < ACKNOWLEDGED; i++) {
                 consumer.next().ackSync(Duration.ofSeconds(10));
             }
-            await().until(() -> cluster.consumerInfo("ORDERS", name)
+            await().until(() -> cluster.consumerInfo(stream, name)
                             .at("/ack_floor/stream_seq")
                             .asInt()
                     == ACKNOWLEDGED);
         }
     }
 
-    /** Every fifth consumer is durable. All expire after ten seconds, and nobody waits for the response. */
-    private static void createConsumer(Connection connection, int number) {
+    /**
+     * Every fifth consumer is durable. All expire after ten seconds, and nobody waits for the response. The smaller
+     * streams get every third, because nine servers on two cores fall behind the meta log at 30 consumers per second.
+     */
+    private static void createConsumers(Connection connection, int number) {
         String name = "c" + number;
-        String request = """
-                {"stream_name":"ORDERS","config":{"%s":"%s","ack_policy":"explicit","inactive_threshold":10000000000}}""".formatted(number % 5 == 0 ? "durable_name" : "name", name);
-        connection.publish(
-                "$JS.API.CONSUMER.CREATE.ORDERS." + name,
-                connection.createInbox(),
-                request.getBytes(StandardCharsets.UTF_8));
+        for (String stream : number % 3 == 0 ? REPLICAS_BY_STREAM.keySet() : Set.of("ORDERS")) {
+            String request = """
+                {"stream_name":"%s","config":{"%s":"%s","ack_policy":"explicit","inactive_threshold":10000000000}}""".formatted(stream, number % 5 == 0 ? "durable_name" : "name", name);
+            connection.publish(
+                    "$JS.API.CONSUMER.CREATE." + stream + "." + name,
+                    connection.createInbox(),
+                    request.getBytes(StandardCharsets.UTF_8));
+        }
     }
 
     private static List<String> peers(JsonNode info) {

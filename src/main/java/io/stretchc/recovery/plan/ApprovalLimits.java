@@ -42,7 +42,7 @@ public record ApprovalLimits(
         /** To end a move that new consumers block, those may be reset, and ephemeral consumers deleted. */
         @JsonProperty("interrupt_new_consumers")
         INTERRUPT_NEW_CONSUMERS("On this version, a consumer that is created while its stream moves can block the move."
-                + " `apply` may then reset it, delete the stream's ephemeral consumers, and briefly scale the stream to two"
+                + " `apply` may then reset it, delete the stream's ephemeral consumers, and briefly change its number of"
                 + " replicas. Clients recreate ordered consumers, such as key-value watchers.");
 
         private final String description;

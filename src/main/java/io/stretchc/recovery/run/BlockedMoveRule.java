@@ -11,6 +11,7 @@ import io.stretchc.recovery.steps.MetaCondition.MetaLeaderElected;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -27,8 +28,7 @@ import org.jspecify.annotations.Nullable;
  *       PeerRemovals}).
  * </ol>
  *
- * <p>A stream with one replica has only the first way, as does one with two if its placement has spare servers. A
- * durable consumer that blocks it is recreated.
+ * <p>Some streams with one replica have only the first way. A durable consumer that blocks them is recreated.
  */
 final class BlockedMoveRule implements RepairRule {
 
@@ -40,8 +40,11 @@ final class BlockedMoveRule implements RepairRule {
 
     private static final Duration DELETION_PERIOD = Duration.ofSeconds(4);
 
-    /** How long a move may go on whose old peers also match the new placement, so that they cannot be told apart. */
-    private static final Duration NEEDLESS_MOVE_PERIOD = Duration.ofSeconds(20);
+    /**
+     * How long a move may go on without a visible blocker. Old peers that match the new placement cannot be told apart,
+     * and consumers that leave the old peers by themselves can follow each other without a gap.
+     */
+    private static final Duration UNEXPLAINED_WAIT = Duration.ofSeconds(20);
 
     /** How long a durable consumer may block a stream with one replica. Its application may delete it by itself. */
     private static final Duration RECREATION_DELAY = Duration.ofSeconds(30);
@@ -69,6 +72,9 @@ final class BlockedMoveRule implements RepairRule {
 
     private final PeerRemovals removals;
 
+    /** The calls of {@link #removals} so far. Each new one shows that the previous one had its effect. */
+    private final Set<String> removalCalls = new HashSet<>();
+
     BlockedMoveRule(ApplySession session, Step step, StreamId stream, StepWatchdog watchdog) {
         this.session = session;
         this.step = step;
@@ -86,7 +92,7 @@ final class BlockedMoveRule implements RepairRule {
     /** Returns whether the stream has yet to reach its final peers, so that consumers must keep their extra replicas. */
     boolean isUnderWay(ClusterSnapshot snapshot) {
         boolean hasPeersToLose = observe(snapshot)
-                .filter(move -> move.hasExtraPeers() || !move.leaving().isEmpty() || removals.isScaledDown(move))
+                .filter(move -> move.hasExtraPeers() || !move.leaving().isEmpty() || removals.isScaled(move))
                 .isPresent();
         return removals.isSettling() || ((sinceCopied != null || isRemovingPeers) && hasPeersToLose);
     }
@@ -117,7 +123,7 @@ final class BlockedMoveRule implements RepairRule {
             return Optional.empty();
         }
         ElapsedTimer waited = startTimer(move);
-        if (mayRemovePeers && move.leaving().isEmpty() && waited.exceeds(NEEDLESS_MOVE_PERIOD)) {
+        if (mayRemovePeers && waited.exceeds(UNEXPLAINED_WAIT)) {
             return removeOldPeers(move);
         }
         if (!waited.exceeds(GRACE_PERIOD)) {
@@ -184,6 +190,9 @@ final class BlockedMoveRule implements RepairRule {
         Optional<Call> call = removals.findNextCall(move, consumers);
         if (call.isPresent()) {
             isRemovingPeers = true;
+            if (removalCalls.add(call.get().detail())) {
+                watchdog.restartTimeout();
+            }
         }
         return call;
     }

@@ -104,10 +104,12 @@ final class ConsumerRepairs {
         });
     }
 
-    /** Gives consumers more replicas, until {@link #finishRescale} takes them away again. */
-    Call scaleUp(StreamId stream, List<ConsumerState> consumers, int replicas) {
+    /** Sets the replicas of consumers, until {@link #finishRescale} restores their own number. */
+    Call scaleTemporarily(StreamId stream, List<ConsumerState> consumers, int replicas) {
         return new Call(
-                "scale " + formatNames(consumers) + " to " + replicas + " replicas for a while", SCALE_UP_TIME, () -> {
+                "scale " + formatNames(consumers) + " to " + Messages.formatCount(replicas, "replica") + " for a while",
+                SCALE_UP_TIME,
+                () -> {
                     for (ConsumerState consumer : consumers) {
                         Reply reply;
                         try {

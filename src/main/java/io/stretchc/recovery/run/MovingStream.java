@@ -17,17 +17,20 @@ import java.util.stream.Stream;
 /**
  * A stream during a move, with its peers divided into those that it is to leave and those that stay.
  *
- * @param leaving the peers that a step waits to lose and, while there are extra peers, those that the placement excludes
+ * @param leaving the peers that a step waits to lose and, while the stream has more peers than it will keep, those that
+ *     the placement excludes
  */
 record MovingStream(StreamState state, List<Member> leaving, List<Member> staying, ClusterSnapshot snapshot) {
 
     static MovingStream of(StreamState state, Step step, ClusterSnapshot snapshot) {
-        boolean hasExtraPeers = state.members().size() > state.config().replicas();
+        int awaited = step.action().awaitedReplicas();
+        int peers = state.members().size();
+        boolean hasPeersToLose = peers > state.config().replicas() || (awaited > 0 && peers > awaited);
         List<ServerName> named = step.after().stream()
                 .flatMap(condition -> condition.serversToLeave(state).stream())
                 .toList();
         Predicate<Member> leaves =
-                peer -> peer.isAnyOf(named) || (hasExtraPeers && !matchesPlacement(peer, state, snapshot));
+                peer -> peer.isAnyOf(named) || (hasPeersToLose && !matchesPlacement(peer, state, snapshot));
         return new MovingStream(
                 state,
                 state.members().stream().filter(leaves).toList(),

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.stretchc.cluster.observe.ErrorCode;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Member;
+import io.stretchc.cluster.snapshot.StreamConfig;
+import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.run.Call.Reply;
 import io.stretchc.recovery.run.JetStreamApi.Response;
@@ -22,8 +24,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>If none matches the placement, the stream drops the peer, provided that the meta leader has a replica.
- *   <li>Otherwise that server takes its place, and the stream keeps moving. So the stream is first scaled to its leader
- *       and one old peer, which ends the move, and up again. The old peer is then replaced like any other.
+ *   <li>Otherwise that server takes its place, and the stream keeps moving. So the stream is first scaled, which ends
+ *       the move. With three replicas or more, it is scaled to its leader and one old peer, and up again; the old peer is
+ *       then replaced like any other. With fewer, it is scaled up to all its peers, and down again without the old ones.
  * </ul>
  *
  * <p>Cancelling the move would drop the extra peers sooner, but can also drop a leader that has just taken over. That
@@ -35,8 +38,8 @@ final class PeerRemovals {
     /** A consumer that began to move between two removals can still propose its outdated peers for this long. */
     private static final Duration SETTLING_TIME = Duration.ofSeconds(2);
 
-    /** With more, the empty replicas of a consumer would be a quorum. */
-    private static final int INTERIM_REPLICAS = 2;
+    /** A stream is scaled down to this many. With more, the empty replicas of a consumer would be a quorum. */
+    private static final int FEWEST_REPLICAS = 2;
 
     private final ApplySession session;
     private final Step step;
@@ -57,17 +60,35 @@ final class PeerRemovals {
         return sinceRemoval != null && !sinceRemoval.exceeds(SETTLING_TIME);
     }
 
-    /** The last peer of a stream must not be left with the Raft group of a move, and no stream is scaled to one replica. */
+    /** The last peer of a stream must not be left with the Raft group of a move, so a single replica needs scaling. */
     boolean canEnd(MovingStream move) {
+        if (awaitedReplicas() == 1) {
+            return survivesSecondReplica(move.state());
+        }
         return needsScaling(move)
-                ? step.action().awaitedReplicas() > INTERIM_REPLICAS
+                ? awaitedReplicas() > 1
                 : move.state().config().replicas() > 1;
     }
 
+    /**
+     * Scaling gives each consumer of an interest or work-queue stream an empty replica, which can become its leader. It
+     * can also stall a mirror, and make a stream with sources miss messages.
+     */
+    private static boolean survivesSecondReplica(StreamState stream) {
+        StreamConfig config = stream.config();
+        return config.hasLimitsRetention()
+                && config.mirror().isEmpty()
+                && config.sources().isEmpty();
+    }
+
     private static boolean needsScaling(MovingStream move) {
+        int replicas = move.state().config().replicas();
         return move.hasExtraPeers()
-                && (move.hasSpareServer()
-                        || move.staying().size() > move.state().config().replicas());
+                && (replicas == 1 || move.hasSpareServer() || move.staying().size() > replicas);
+    }
+
+    private int awaitedReplicas() {
+        return step.action().awaitedReplicas();
     }
 
     /**
@@ -81,29 +102,73 @@ final class PeerRemovals {
             return Optional.empty();
         }
         if (isScaledDown(move)) {
-            return calls.scaleStream(new ScaleStream(stream, step.action().awaitedReplicas()));
+            return calls.scaleStream(new ScaleStream(stream, awaitedReplicas()));
         }
-        if (!move.isCopied() || (move.leaving().isEmpty() && !move.hasExtraPeers())) {
+        if (!move.isCopied() || (move.leaving().isEmpty() && !move.hasExtraPeers() && !isScaledUp(move))) {
             return Optional.empty();
         }
         if (!move.isLedByStayingPeer()) {
             return Optional.of(calls.leaderCalls().transferStreamLeader(move.state(), move.stayingServers()));
         }
-        return needsScaling(move) ? scaleDown(move, calls) : Optional.of(prepareOrRemove(move, consumers, calls));
+        // Scaling down keeps the leader, and otherwise prefers the old peers.
+        if (isScaledUp(move) && (awaitedReplicas() == 1 || move.leaving().isEmpty())) {
+            return prepareOrScaleBack(move, consumers, calls);
+        }
+        if (!needsScaling(move)) {
+            return Optional.of(prepareOrRemove(move, consumers, calls));
+        }
+        return awaitedReplicas() > FEWEST_REPLICAS ? scaleDown(move, calls) : prepareOrScaleUp(move, consumers, calls);
     }
 
-    boolean isScaledDown(MovingStream move) {
+    /** Returns whether the stream has another number of replicas only to end its move. */
+    boolean isScaled(MovingStream move) {
+        return isScaledDown(move) || isScaledUp(move);
+    }
+
+    private boolean isScaledDown(MovingStream move) {
         int replicas = move.state().config().replicas();
-        return replicas == INTERIM_REPLICAS && replicas < step.action().awaitedReplicas() && !move.hasExtraPeers();
+        return replicas == FEWEST_REPLICAS && replicas < awaitedReplicas() && !move.hasExtraPeers();
+    }
+
+    private boolean isScaledUp(MovingStream move) {
+        boolean endsByScalingUp = awaitedReplicas() > 0 && awaitedReplicas() <= FEWEST_REPLICAS;
+        return endsByScalingUp && move.state().config().replicas() > awaitedReplicas() && !move.hasExtraPeers();
     }
 
     /** nats-server also lowers the configured replicas of consumers, and does not raise them again. */
     private Optional<Call> scaleDown(MovingStream move, ActionCalls calls) {
         List<ConsumerState> affected = move.state().consumers().stream()
-                .filter(consumer -> consumer.durable() && consumer.replicas() > INTERIM_REPLICAS)
+                .filter(consumer -> consumer.durable() && consumer.replicas() > FEWEST_REPLICAS)
                 .toList();
-        return calls.scaleStream(new ScaleStream(stream, INTERIM_REPLICAS))
+        return calls.scaleStream(new ScaleStream(stream, FEWEST_REPLICAS))
                 .map(call -> session.consumerRepairs.afterSaving(stream, affected, call));
+    }
+
+    /**
+     * Scales the stream to its reachable peers, so nothing is copied. A consumer that inherits its one replica would
+     * follow the stream, and its empty peer could become the leader. So it gets that number as its own setting first.
+     */
+    private Optional<Call> prepareOrScaleUp(MovingStream move, List<ConsumerState> consumers, ActionCalls calls) {
+        List<ConsumerState> inheriting = consumers.stream()
+                .filter(consumer -> awaitedReplicas() == 1 && consumer.durable() && consumer.replicas() == 0)
+                .toList();
+        if (!inheriting.isEmpty()) {
+            return Optional.of(session.consumerRepairs.scaleTemporarily(stream, inheriting, 1));
+        }
+        int reachable =
+                (int) move.state().members().stream().filter(move::isReachable).count();
+        return calls.scaleStream(new ScaleStream(stream, Math.max(reachable, awaitedReplicas() + 1)));
+    }
+
+    /** If nats-server has a choice of followers to drop, every durable consumer needs a replica on all peers first. */
+    private Optional<Call> prepareOrScaleBack(MovingStream move, List<ConsumerState> consumers, ActionCalls calls) {
+        int peers = move.state().members().size();
+        List<ConsumerState> smaller = consumers.stream()
+                .filter(consumer -> consumer.durable() && consumer.replicas() > 0 && consumer.replicas() < peers)
+                .toList();
+        return smaller.isEmpty() || peers <= FEWEST_REPLICAS
+                ? calls.scaleStream(new ScaleStream(stream, awaitedReplicas()))
+                : Optional.of(session.consumerRepairs.scaleTemporarily(stream, smaller, peers));
     }
 
     /** An empty peer can become the leader of a consumer that had one replica, so such consumers get more first. */
@@ -115,11 +180,11 @@ final class PeerRemovals {
                 .toList();
         int replicas = move.state().config().replicas();
         if (!single.isEmpty()) {
-            return session.consumerRepairs.scaleUp(stream, single, replicas);
+            return session.consumerRepairs.scaleTemporarily(stream, single, replicas);
         }
         ServerName metaLeader = move.snapshot().meta().now().leader();
         if (lacksReplacement
-                && move.hasExtraPeers()
+                && (move.hasExtraPeers() || isScaledUp(move))
                 && metaLeader != null
                 && !move.state().hasMember(metaLeader)) {
             return calls.leaderCalls().transferMetaLeader(move.stayingServers());

@@ -29,7 +29,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The repairs that help one running step. {@link RepairRule} states their contract. */
@@ -467,6 +469,9 @@ final class StepRepairs {
 
         private final BlockedMoveRule blockedMove;
 
+        /** Those that were stuck in every snapshot since the delay began. Among new consumers, some always have an election. */
+        private Set<String> suspects = Set.of();
+
         RescaleConsumerRule(StreamId stream, BlockedMoveRule blockedMove) {
             this.stream = stream;
             this.blockedMove = blockedMove;
@@ -483,7 +488,9 @@ final class StepRepairs {
                     .flatMap(state -> state.consumers().stream()
                             .filter(consumer -> consumer.isLeaderless(peer -> isReachable(peer, snapshot))
                                     || consumer.isUnderReplicated(countLastingPeers(state))))
+                    .filter(consumer -> suspects.isEmpty() || suspects.contains(consumer.name()))
                     .toList();
+            suspects = stuck.stream().map(ConsumerState::name).collect(Collectors.toSet());
             return stuck.isEmpty()
                     ? Optional.empty()
                     : Optional.of(request(session.consumerRepairs.rescale(stream, stuck)));

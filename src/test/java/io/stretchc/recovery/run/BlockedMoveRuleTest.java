@@ -3,8 +3,15 @@ package io.stretchc.recovery.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.stretchc.cluster.snapshot.ConsumerState;
+import io.stretchc.cluster.snapshot.Member;
+import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.run.BlockedMove.Blocker;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class BlockedMoveRuleTest {
@@ -71,6 +78,36 @@ class BlockedMoveRuleTest {
 
         assertThat(stuck.isRepaired().getAsBoolean()).isTrue();
         assertThat(stuck.run().violations()).isEmpty();
+    }
+
+    @Test
+    void aSuccessionOfNewConsumersThatAwaitTheirFirstElectionIsNotRescaled() throws Exception {
+        SimulatedRun run = StuckClusters.runAwaitingFoo();
+        long start = run.cluster().nanos();
+        var requests = new ArrayList<String>();
+        run.cluster().intercept = (subject, payload) -> {
+            requests.add(subject);
+            return Optional.empty();
+        };
+        run.cluster().snapshotFilter = snapshot -> {
+            long seconds = Duration.ofNanos(run.cluster().nanos() - start).toSeconds();
+            return seconds > 40
+                    ? snapshot
+                    : StuckClusters.withFoo(snapshot, stream -> withLeaderlessConsumer(stream, "c" + seconds / 2));
+        };
+
+        run.runToEnd();
+
+        assertThat(requests).noneMatch(subject -> subject.startsWith("$JS.API.CONSUMER.DURABLE.CREATE"));
+    }
+
+    /** The stream's followers lag, so that the step keeps waiting. */
+    private static StreamState withLeaderlessConsumer(StreamState stream, String name) {
+        var consumer = new ConsumerState(
+                name, /* durable= */ true, 0, "{\"durable_name\":\"" + name + "\"}", stream.members(), null);
+        List<Member> lagging =
+                stream.members().stream().map(peer -> peer.withKeepsUp(false)).toList();
+        return stream.with(lagging, List.of(consumer), stream.now());
     }
 
     @Test

@@ -112,7 +112,7 @@ final class StuckClusters {
         return new Stuck(run, hasNewLeader);
     }
 
-    private static SimulatedRun runAwaitingFoo() throws Exception {
+    static SimulatedRun runAwaitingFoo() throws Exception {
         var run = SimulatedRun.of("recover", "2.15.1");
         run.runUntil("move-APP-foo");
         return run;
