@@ -36,6 +36,7 @@ final class KubernetesLifecycleIT extends OnKubernetes {
         reloadAndRestart();
         loseEast();
         failOver(Technique.STAND_INS);
+        changeWhileFailedOver();
         syncEastAndExpectItFenced();
         restore("east-0.1");
         assertOldStoreIsKept();
@@ -160,6 +161,25 @@ final class KubernetesLifecycleIT extends OnKubernetes {
                 .isEqualTo("ORDERS");
         writer.awaitWrites();
         return apply;
+    }
+
+    /** The change must reach the stand-ins, too. Otherwise the next plan would not be empty. */
+    private void changeWhileFailedOver() throws IOException {
+        operator.edit("max_connections: 5000", "max_connections: 4000");
+        operator.plan("--lost", "east");
+        operator.apply("--attest-lost", "east", "--reason", "the test killed its servers");
+        assertThat(settingOf("west", "west-2", "max_connections")).isEqualTo("4000");
+        assertThat(operator.plan("--lost", "east").steps()).isEmpty();
+
+        List<String> pods = podIds();
+        operator.plan("--lost", "east", "--restart", "--target", "east-2");
+        operator.apply("--attest-lost", "east", "--reason", "the test killed its servers");
+        assertThat(podIds())
+                .as("the stand-in has a new pod")
+                .hasSameSizeAs(pods)
+                .isNotEqualTo(pods);
+        assertExit(ExitCode.OK, operator.run("verify", Operator.TOPOLOGY, "--allow-failover"));
+        writer.awaitWrites();
     }
 
     /** Helm brings the pods back with their old volumes. */

@@ -9,6 +9,7 @@ import io.stretchc.language.topology.RouteSeeds;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerSettings;
 import io.stretchc.language.topology.ServerSpec;
+import io.stretchc.language.topology.Setting;
 import io.stretchc.language.topology.Site;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.Topology;
@@ -37,13 +38,19 @@ public record Resolver(Topology topology, Doubts doubts) {
     }
 
     /** The defaults that depend on where a server runs. */
-    private record Platform(String host, boolean advertises, Ports ports, String storeDir) {
-        static final Platform MACHINE = new Platform("127.0.0.1", /* advertises= */ false, Ports.DEFAULT, "./{server}");
+    private record Platform(String host, boolean advertises, Ports ports, String storeDir, Setting.Block extra) {
+        static final Platform MACHINE =
+                new Platform("127.0.0.1", /* advertises= */ false, Ports.DEFAULT, "./{server}", Setting.Block.EMPTY);
 
         /** Standby servers are in no list of routes, so they tell each other the name that their certificate has. */
         static Platform ofPod(Workload workload, KubernetesSettings.Target target) {
             Ports ports = new Ports(Map.of("monitor", Workload.DEFAULT_MONITOR_PORT)).inheritFrom(Ports.DEFAULT);
-            return new Platform(workload.defaultHost(target), workload.isStandby(), ports, Workload.DEFAULT_STORE);
+            return new Platform(
+                    workload.defaultHost(target),
+                    workload.isStandby(),
+                    ports,
+                    Workload.DEFAULT_STORE,
+                    workload.defaultExtra());
         }
     }
 
@@ -229,7 +236,7 @@ public record Resolver(Topology topology, Doubts doubts) {
                 settings.jetstream() == null || settings.jetstream(),
                 settings.syncInterval(),
                 List.copyOf(tags),
-                settings.extra(),
+                settings.extra().mergeOver(platform.extra()),
                 path,
                 doubts.affects(path));
     }

@@ -169,7 +169,7 @@ public final class StandbyFactory {
                 /* votes= */ true,
                 template.syncInterval(),
                 tags,
-                template.extra(),
+                isPod ? template.extra().mergeOver(Workload.of(name, role).defaultExtra()) : template.extra(),
                 Path.ROOT,
                 /* hasSchemaErrors= */ false);
     }

@@ -2,6 +2,7 @@ package io.stretchc.compiler.resolve;
 
 import io.stretchc.language.topology.KubernetesSettings;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.Setting;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -15,6 +16,10 @@ import java.util.regex.Pattern;
 public record Workload(String statefulSet, int ordinal, boolean isStandby) {
     /** Where the official chart mounts the JetStream volume. */
     public static final String DEFAULT_STORE = "/data";
+
+    /** nats-server waits a second between attempts. CoreDNS remembers for 30 s that a name did not exist. */
+    private static final Setting.Block STANDBY_ROUTE_RETRIES =
+            Setting.Block.of("cluster", Setting.Block.of("connect_retries", new Setting.Literal("120")));
 
     /** The official chart probes this port. */
     public static final int DEFAULT_MONITOR_PORT = 8222;
@@ -50,6 +55,14 @@ public record Workload(String statefulSet, int ordinal, boolean isStandby) {
                         || workload.pod()
                                 .equals(StandbyFactory.withoutGeneration(
                                         server.name().text())));
+    }
+
+    /**
+     * Returns the extra settings that the pod needs. Standby servers learn of each other from the other servers.
+     * By default, they try such a route only once, which is before the name of a new pod resolves (2.12.15).
+     */
+    Setting.Block defaultExtra() {
+        return isStandby ? STANDBY_ROUTE_RETRIES : Setting.Block.EMPTY;
     }
 
     /** Replaces the characters that the name of a Kubernetes object cannot have. */

@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.Topologies;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.Setting;
 import io.stretchc.language.topology.Site;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -132,6 +136,27 @@ class StandbyFactoryTest {
         assertThat(arbiter.site()).hasToString("apac");
         assertThat(factory(yaml, "apac").standIns(List.of(new ServerName("us_1"))))
                 .hasSize(1);
+    }
+
+    @Test
+    void onlyStandbyPodsRetryTheirRoutesAndADeclaredNumberWins() throws IOException {
+        String pods = Files.readString(Path.of("src/docs/examples/kubernetes.yaml"));
+        String declared = pods.replace("defaults:\n", "defaults:\n  extra: { cluster: { connect_retries: 7 } }\n");
+
+        ClusterModel cluster = Topologies.resolve(pods).backbone();
+        assertThat(routeRetries(cluster.standbys(Role.STAND_IN))).containsOnly(new Setting.Literal("120"));
+        assertThat(routeRetries(factory(pods, "west").arbiters(1))).containsOnly(new Setting.Literal("120"));
+        assertThat(routeRetries(cluster.servers())).containsOnlyNulls();
+        assertThat(routeRetries(factory(Topologies.STRETCH, "emea").arbiters(2)))
+                .containsOnlyNulls();
+        assertThat(routeRetries(Topologies.resolve(declared).backbone().standbys(Role.STAND_IN)))
+                .containsOnly(new Setting.Literal("7"));
+    }
+
+    private static List<Setting> routeRetries(List<ServerModel> servers) {
+        return servers.stream()
+                .map(server -> server.extra().block("cluster").get("connect_retries"))
+                .toList();
     }
 
     private static String withoutArbiters() {
