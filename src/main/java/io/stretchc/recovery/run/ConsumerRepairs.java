@@ -44,6 +44,12 @@ final class ConsumerRepairs {
     /** A deletion may get no response when no replica is left. */
     private static final Duration DELETION_TIMEOUT = Duration.ofSeconds(1);
 
+    /**
+     * A lost site can leave hundreds of ephemeral consumers without a leader that would respond. Nothing follows their
+     * deletion, and the next snapshot shows those that remain, so this only paces the requests.
+     */
+    private static final Duration EPHEMERAL_DELETION_TIMEOUT = Duration.ofMillis(20);
+
     private final JetStreamApi api;
     private final Recorder journal;
     private final Clock clock;
@@ -145,7 +151,11 @@ final class ConsumerRepairs {
                 DELETION_TIME,
                 () -> {
                     for (ConsumerState consumer : consumers) {
-                        delete(new SavedConsumer(stream, consumer.name(), consumer.json(), Change.DELETE));
+                        api.request(
+                                stream.account(),
+                                subject("DELETE", stream, consumer.name()),
+                                "",
+                                EPHEMERAL_DELETION_TIMEOUT);
                     }
                     return Reply.success("deleted " + formatNames(consumers));
                 });
@@ -322,7 +332,11 @@ final class ConsumerRepairs {
     }
 
     private static String subject(String operation, SavedConsumer saved) {
-        return "$JS.API.CONSUMER." + operation + "." + saved.stream().name() + "." + saved.name();
+        return subject(operation, saved.stream(), saved.name());
+    }
+
+    private static String subject(String operation, StreamId stream, String consumer) {
+        return "$JS.API.CONSUMER." + operation + "." + stream.name() + "." + consumer;
     }
 
     private static String formatNames(List<ConsumerState> consumers) {

@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** A repair that is cut off between its two requests is finished, by the same run or from the journal. */
@@ -60,6 +61,20 @@ class ConsumerRepairsTest {
         assertThat(account.requests).hasSize(2).allMatch(request -> request.contains("t0k3n"));
         assertThat(journal.toString()).contains("billing").doesNotContain("t0k3n");
         assertThat(startRun(account).isPending(FOO)).isFalse();
+    }
+
+    @Test
+    void hundredsOfEphemeralConsumersWithoutALeaderAreDeletedBeforeTheStepTimesOut() throws QueryFault {
+        var account = new ScriptedAccount();
+        List<ConsumerState> watchers = IntStream.range(0, 500)
+                .mapToObj(
+                        number -> new ConsumerState("watcher" + number, /* durable= */ false, 1, "{}", List.of(), null))
+                .toList();
+
+        startRun(account).recreate(FOO, watchers).making().make();
+
+        assertThat(account.requests).hasSameSizeAs(watchers);
+        assertThat(account.totalTimeout).isLessThan(StepWatchdog.REPLICATION_STALL_TIMEOUT);
     }
 
     @Test

@@ -16,6 +16,9 @@ final class ScriptedAccount implements Cluster, ClusterQuery {
     /** The subject and the payload of each request. */
     final List<String> requests = new ArrayList<>();
 
+    /** How long all requests together would wait for servers that do not respond. */
+    Duration totalTimeout = Duration.ZERO;
+
     private final Deque<String> answers;
 
     ScriptedAccount(String... answers) {
@@ -25,6 +28,7 @@ final class ScriptedAccount implements Cluster, ClusterQuery {
     @Override
     public Reply ask(String subject, String payload, Duration deadline) {
         requests.add(subject + " " + payload);
+        totalTimeout = totalTimeout.plus(deadline);
         return new Reply.Answer(answers.isEmpty() ? "{}" : answers.remove());
     }
 
