@@ -43,7 +43,12 @@ public record ApprovalLimits(
         @JsonProperty("interrupt_new_consumers")
         INTERRUPT_NEW_CONSUMERS("On this version, a consumer that is created while its stream moves can block the move."
                 + " `apply` may then reset it, delete the stream's ephemeral consumers, and briefly change its number of"
-                + " replicas. Clients recreate ordered consumers, such as key-value watchers.");
+                + " replicas. Clients recreate ordered consumers, such as key-value watchers."),
+
+        /** A drain moves new undeclared streams with one replica, although that can reset their consumers. */
+        @JsonProperty("reset_consumers_of_single_replicas")
+        RESET_CONSUMERS_OF_SINGLE_REPLICAS("On this version, moving a stream with one replica can reset its consumers."
+                + " That risk includes those that applications create meanwhile in undeclared streams.");
 
         private final String description;
 
@@ -66,6 +71,9 @@ public record ApprovalLimits(
         }
         if (mayMoveStreams && ServerFact.NEW_CONSUMERS_BLOCK_MOVES.isTrueFor(version)) {
             allowances.add(Allowance.INTERRUPT_NEW_CONSUMERS);
+        }
+        if (!scenario.relieved().isEmpty() && !ServerFact.SINGLE_REPLICA_MOVES_RELIABLY.isTrueFor(version)) {
+            allowances.add(Allowance.RESET_CONSUMERS_OF_SINGLE_REPLICAS);
         }
         return new ApprovalLimits(MAX_SUCCESSORS, List.copyOf(allowances));
     }

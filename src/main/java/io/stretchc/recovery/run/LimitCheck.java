@@ -67,7 +67,7 @@ final class LimitCheck {
                         "stream `%s` has data at risk that the plan does not show: %s",
                         loss.id().path(), loss.reason())));
         successor.consumers().stream()
-                .filter(loss -> !covers(loss))
+                .filter(loss -> !covers(loss, snapshot))
                 .forEach(loss -> excesses.add(Messages.format(
                         "the position of %s of stream `%s` is at risk, which the plan does not show",
                         loss.consumers(), StreamPath.of(loss.account(), loss.stream()))));
@@ -223,7 +223,15 @@ final class LimitCheck {
         return approved.allows(Allowance.ABANDON_UNLISTED_REPLICAS) && !declaredStreams.contains(stream);
     }
 
-    private boolean covers(ConsumerLoss loss) {
+    private boolean mayResetConsumersOf(StreamId stream, ClusterSnapshot snapshot) {
+        return approved.allows(Allowance.RESET_CONSUMERS_OF_SINGLE_REPLICAS)
+                && !declaredStreams.contains(stream)
+                && stream.in(snapshot)
+                        .filter(state -> state.config().replicas() == 1)
+                        .isPresent();
+    }
+
+    private boolean covers(ConsumerLoss loss, ClusterSnapshot snapshot) {
         boolean isShown = approved.consumers().stream()
                 .filter(other ->
                         other.account().equals(loss.account()) && other.stream().equals(loss.stream()))
@@ -233,7 +241,9 @@ final class LimitCheck {
         return isShown
                 || switch (loss.outcome()) {
                     case KEPT, WAITS -> true;
-                    case LOST -> approved.allows(Allowance.ABANDON_UNLISTED_REPLICAS);
+                    case LOST ->
+                        approved.allows(Allowance.ABANDON_UNLISTED_REPLICAS)
+                                || mayResetConsumersOf(new StreamId(loss.account(), loss.stream()), snapshot);
                     case DELETED, GOES_BACK, MAY_SKIP -> false;
                 };
     }

@@ -121,8 +121,23 @@ class LimitCheckTest {
     @CsvSource({"evacuate, LOST, 1", "evacuate, KEPT, 0", "recover, LOST, 0", "recover, DELETED, 1"})
     void aRiskToAConsumerThatWasNotShownNeedsAnAllowance(String word, ConsumerLoss.Outcome outcome, int excesses) {
         var scenario = PlannedScenario.of(word, "2.15.3");
-        Plan plan = scenario.plan();
-        var successor = new Plan(
+        Plan successor = withConsumerAtRisk(scenario.plan(), "foo", outcome);
+
+        assertThat(findExcesses(scenario, scenario.plan(), successor)).hasSize(excesses);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2.10.27, r1em, 0", "2.10.27, usr3, 1", "2.10.27, foo, 1", "2.15.3, r1em, 1"})
+    void aDrainMayResetConsumersOnlyOfUndeclaredSingleReplicasOnVersionsThatDo(
+            String version, String stream, int excesses) {
+        var scenario = PlannedScenario.of("evacuate", version);
+        Plan successor = withConsumerAtRisk(scenario.plan(), stream, ConsumerLoss.Outcome.LOST);
+
+        assertThat(findExcesses(scenario, scenario.plan(), successor)).hasSize(excesses);
+    }
+
+    private static Plan withConsumerAtRisk(Plan plan, String stream, ConsumerLoss.Outcome outcome) {
+        return new Plan(
                 plan.scenario(),
                 plan.cluster(),
                 plan.version(),
@@ -130,11 +145,9 @@ class LimitCheckTest {
                 plan.snapshot(),
                 plan.strategy(),
                 plan.losses(),
-                List.of(new ConsumerLoss("APP", "foo", List.of("worker"), outcome, "A reason.")),
+                List.of(new ConsumerLoss("APP", stream, List.of("worker"), outcome, "A reason.")),
                 plan.pointOfNoReturn(),
                 plan.warnings(),
                 plan.steps());
-
-        assertThat(findExcesses(scenario, plan, successor)).hasSize(excesses);
     }
 }
