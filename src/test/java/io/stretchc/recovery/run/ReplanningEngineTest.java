@@ -185,7 +185,25 @@ class ReplanningEngineTest {
 
     /** This version can reset the consumers of a stream with one replica when it moves. */
     @Test
+    void aDrainMovesANewSingleReplicaAtTheApprovedRiskToItsConsumers() throws Exception {
+        SimulatedRun run = drainWithNewSingleReplicaAndConsumer();
+
+        assertThat(apply(run)).isEqualTo(new Engine.End.Finished(List.of()));
+        assertThat(peersOf(run, NEW_STREAM)).singleElement().asString().startsWith("emea_");
+    }
+
+    @Test
     void failedChecksComeWithWhatTheApprovalLacks() throws Exception {
+        SimulatedRun run = drainWithNewSingleReplicaAndConsumer();
+        var withoutThatRisk = new ApprovalLimits(10, List.of(ApprovalLimits.Allowance.MOVE_UNDECLARED_STREAMS));
+
+        var end = (Engine.End.Finished) apply(run, run.scenario().plan().withLimits(withoutThatRisk), null);
+
+        assertThat(end.broken()).isNotEmpty();
+        assertThat(run.printedLines).last().asString().contains("`worker`", "`APP/jobs`");
+    }
+
+    private static SimulatedRun drainWithNewSingleReplicaAndConsumer() {
         var run = SimulatedRun.of("evacuate", "2.10.27");
         createStream(run, NEW_STREAM, "us_2");
         var server = new ServerName("us_2");
@@ -196,9 +214,7 @@ class ReplanningEngineTest {
                         NEW_STREAM,
                         new SimulatedConsumers.Group(
                                 "worker", /* durable= */ true, 0, List.of(server), server, /* missedMove= */ false));
-
-        assertThat(((Engine.End.Finished) apply(run)).broken()).isNotEmpty();
-        assertThat(run.printedLines).last().asString().contains("`worker`", "`APP/jobs`");
+        return run;
     }
 
     @Test
