@@ -26,6 +26,8 @@ public enum ServerFact {
     // Members
     /** The name of a removed server is admitted again 5 minutes after the removal. */
     REMOVED_NAMES_EXPIRE,
+    /** A process can start in a state in which it sends no Raft messages. */
+    START_CAN_BLOCK_RAFT_MESSAGES,
 
     // Streams
     /** An update of a stream without a quorum is not answered. */

@@ -294,8 +294,7 @@ public final class Readiness {
     }
 
     /**
-     * On a busy machine, nats-server 2.10.27 can start without learning the subject on which the meta leader takes its
-     * responses. It becomes a current peer only after a restart.
+     * Only a restart helps a server with {@link io.stretchc.release.ServerFact#START_CAN_BLOCK_RAFT_MESSAGES}.
      */
     private void restart(List<LocalServer> servers, ServerName stalePeer) throws LocalServerException {
         console.say("Restarting server " + Messages.quote(stalePeer)

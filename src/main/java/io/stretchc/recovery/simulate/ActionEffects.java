@@ -421,7 +421,19 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
         if (node == null) {
             return refused(ViolationCause.SERVER_UNAVAILABLE, name + " is not a JetStream server");
         }
+        if (hasFailedToJoin(node)) {
+            World restarted = world.withReadmitted(name).with(node.afterStart());
+            return new Done(restarted.with(restarted.meta().withPeer(name).withLogOn(name)));
+        }
         return world.forgetful().contains(name) ? new AlreadyDone(world) : restart(node, node.afterStart());
+    }
+
+    /** A world does not show why a server is no peer. Plans restart such a server only if it was never removed. */
+    private boolean hasFailedToJoin(Node node) {
+        return ServerFact.START_CAN_BLOCK_RAFT_MESSAGES.isTrueFor(node.version())
+                && node.state() == State.UP
+                && world.meta().leader() != null
+                && !world.meta().peers().contains(node.name());
     }
 
     /** An upgrade is a restart with another version, which keeps the configuration and the store. */

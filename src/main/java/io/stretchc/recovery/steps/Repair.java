@@ -16,8 +16,8 @@ import java.util.Optional;
  */
 public enum Repair {
     /**
-     * Restarts a server that is reachable but does not become current. Until a restart, some servers did not learn the
-     * subject on which the leader receives replies (2.10.27).
+     * Restarts a server that is reachable but does not become current, as with {@link
+     * io.stretchc.release.ServerFact#START_CAN_BLOCK_RAFT_MESSAGES}.
      */
     RESTART_SERVER(
             Duration.ofSeconds(30),

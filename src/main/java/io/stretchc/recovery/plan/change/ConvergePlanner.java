@@ -25,6 +25,7 @@ import io.stretchc.recovery.plan.builder.ServerSteps.Store;
 import io.stretchc.recovery.plan.builder.StreamMoves;
 import io.stretchc.recovery.plan.context.DerivedStandIns;
 import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.recovery.plan.context.NonMembers;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.plan.context.SuggestedCommands;
@@ -52,7 +53,8 @@ import java.util.stream.Collectors;
  * that every stream finds its new servers and no Raft group loses its quorum:
  *
  * <ol>
- *   <li>Check that the servers that stay are reachable, and delete the streams that are declared absent.
+ *   <li>Check that the servers that stay are reachable, and restart those that have failed to join the meta group.
+ *       Delete the streams that are declared absent.
  *   <li>Start the new servers, and cordon those that will leave so that they get no new replicas.
  *   <li>Reload, then restart, the servers whose configuration changes. A reload may tell a server the new address of
  *       one that restarts. A server keeps a tag that it is to lose as long as a stream's placement has it.
@@ -163,6 +165,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
     protected void decide() {
         checkDeclaredVersionRuns();
         checkStandInsAreAccountedFor();
+        checkRunningServersAreMembers();
         Lists.concat(change.reload(), change.reroute()).forEach(this::checkReloadCanBeVerified);
         if (findings.hasRefusals()) {
             return; // Further refusals could be mere consequences.
@@ -244,6 +247,23 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         }
     }
 
+    private void checkRunningServersAreMembers() {
+        var outsiders = new TreeSet<>(Lists.without(context.runningNonMembers(), findFailedJoins()));
+        outsiders.removeIf(server -> !change.changes(server));
+        change.lostServers().stream().filter(context::isRunning).forEach(outsiders::add);
+        outsiders.removeAll(context.runningStandIns());
+        if (!outsiders.isEmpty()) {
+            findings.addRefusal(NonMembers.refuse(List.copyOf(outsiders)));
+        }
+    }
+
+    private List<ServerName> findFailedJoins() {
+        return NonMembers.findFailedJoins(context).stream()
+                .filter(server ->
+                        change.changes(server) && !change.lostServers().contains(server))
+                .toList();
+    }
+
     /** The time at which a server loaded its configuration is the only evidence of a reload. */
     private void checkReloadCanBeVerified(ServerName server) {
         if (context.snapshot()
@@ -296,6 +316,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
                 .addPreflightCheck(
                         Lists.without(context.reachableServers().keySet(), leavingMembers),
                         Lists.without(change.lostServers(), context.runningStandIns()));
+        findFailedJoins().forEach(this::restartToJoin);
         awaitMovesUnderWay();
         deletedStreams.forEach(this::deleteStream);
         joinServers(
@@ -332,6 +353,13 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
                 : " matches the topology as far as it can without " + describeLostServers() + ".";
         return finishWithLeadersAndVerification(
                 leaders, describeStrategy(), String.join(" ", Lists.concat(List.of(subject + match), deferred)));
+    }
+
+    private void restartToJoin(ServerName server) {
+        steps.servers()
+                .restart(server, context.reachableMembers())
+                .addWithReason("The server runs, but has not joined the meta group. On this version, a server can"
+                        + " start in a state in which it sends no Raft messages until it restarts.");
     }
 
     private String describeLostServers() {

@@ -224,4 +224,9 @@ final class MetaGroupPreconditions {
     List<Refusal> checkQuorumCanBeRestored() {
         return Stream.ofNullable(QuorumChoice.of(context).refusal()).toList();
     }
+
+    List<Refusal> checkRunningServersAreMembers() {
+        List<ServerName> outsiders = context.runningNonMembers();
+        return outsiders.isEmpty() ? List.of() : List.of(NonMembers.refuse(outsiders));
+    }
 }

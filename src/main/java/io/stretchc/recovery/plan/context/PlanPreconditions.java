@@ -193,6 +193,7 @@ public final class PlanPreconditions {
                         CONVERGE_WITH_RESTARTS,
                         EVACUATE,
                         REBALANCE),
+                onlyFor(metaGroup::checkRunningServersAreMembers, UPGRADE),
                 onlyFor(rejoin::checkReplacementsAreDeclared, RESTORE),
                 onlyFor(rejoin::checkFormerNamesAreDown, RESTORE),
                 exceptFor(rejoin::checkNoStandbysRun, DIAGNOSIS, NO_STREAM_MOVES, RECOVER, BRIDGE, RESTORE, PURGE),

@@ -268,6 +268,14 @@ public final class PlanningContext {
                 .toList();
     }
 
+    /** Returns the declared voters that run with JetStream, and that the meta leader does not list. */
+    public List<ServerName> runningNonMembers() {
+        return filterReachable(declaredVoters()).stream()
+                .filter(server -> !snapshot.hasNoMetaGroup() && !snapshot.meta().mayHaveMember(server))
+                .sorted()
+                .toList();
+    }
+
     /** Returns the servers that the topology declares as members of the meta group. */
     public List<ServerName> declaredVoters() {
         return ServerModel.names(cluster().voters());

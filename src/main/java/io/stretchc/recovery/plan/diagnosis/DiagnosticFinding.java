@@ -28,6 +28,7 @@ public record DiagnosticFinding(Kind kind, List<String> subjects) {
         REMOVED_BY_ASSUMPTION(
                 "assumed: absent servers were removed and are not new, since no server reports its routes"),
         NEW_SERVERS("inferred: absent servers are new, since no running server has a route to them"),
+        FAILED_TO_JOIN("inferred: servers never joined, since they are empty and as old as the meta leader"),
         JUST_STARTED_SERVERS("servers started less than a minute ago and may still join"),
         UNDECLARED_SERVERS("servers run that the topology does not declare"),
         RENAME_INFERRED(

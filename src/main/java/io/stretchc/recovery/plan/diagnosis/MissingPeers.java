@@ -2,6 +2,7 @@ package io.stretchc.recovery.plan.diagnosis;
 
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.JsonText;
+import io.stretchc.recovery.plan.context.NonMembers;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.diagnosis.DiagnosticFinding.Kind;
 import java.util.ArrayList;
@@ -38,9 +39,12 @@ final class MissingPeers {
                 .flatMap(server -> Stream.ofNullable(server.now().settings()))
                 .toList();
         Set<ServerName> standIns = context.runningStandIns();
+        List<ServerName> failedJoins = NonMembers.findFailedJoins(context);
         for (ServerName server : context.declaredVoters()) {
             if (standIns.contains(server)) {
                 evidence.put(server, Kind.REMOVED_WITH_STAND_IN);
+            } else if (failedJoins.contains(server)) {
+                evidence.put(server, Kind.FAILED_TO_JOIN);
             } else if (!context.snapshot().meta().mayHaveMember(server)) {
                 evidence.put(server, classifyNonPeer(server));
             }
@@ -77,7 +81,7 @@ final class MissingPeers {
 
     /** Returns the servers that were removed or seem to have been, by name. */
     List<ServerName> removedServers() {
-        return serversWith(EnumSet.complementOf(EnumSet.of(Kind.NEW_SERVERS)));
+        return serversWith(EnumSet.complementOf(EnumSet.of(Kind.NEW_SERVERS, Kind.FAILED_TO_JOIN)));
     }
 
     /** Returns the servers whose removal rests on more than an assumption. */
