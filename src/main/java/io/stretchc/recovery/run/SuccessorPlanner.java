@@ -5,6 +5,7 @@ import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Progress;
+import io.stretchc.recovery.plan.ConsumerLoss;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
@@ -208,7 +209,7 @@ public final class SuccessorPlanner {
                 rest.snapshot(),
                 rest.strategy(),
                 withEarlierLosses(rest, current),
-                rest.consumers(),
+                withEarlierSkipRisks(rest, current),
                 rest.pointOfNoReturn(),
                 rest.warnings(),
                 withHostSteps(rest, current, pending),
@@ -227,6 +228,15 @@ public final class SuccessorPlanner {
         Stream<LossEntry> earlier =
                 current.losses().stream().filter(loss -> loss.impact().hasNoSurvivor() && !covered.contains(loss.id()));
         return Stream.concat(earlier, rest.losses().stream()).toList();
+    }
+
+    /** An interest stream that already has its new replicas stays listed, so that the verification compares them. */
+    private static List<ConsumerLoss> withEarlierSkipRisks(Plan rest, Plan current) {
+        Set<StreamId> covered = Set.copyOf(rest.streamsWithUnconsumedMessagesAtRisk());
+        Stream<ConsumerLoss> earlier = current.consumers().stream()
+                .filter(loss -> loss.outcome() == ConsumerLoss.Outcome.MAY_SKIP)
+                .filter(loss -> !covered.contains(new StreamId(loss.account(), loss.stream())));
+        return Stream.concat(earlier, rest.consumers().stream()).toList();
     }
 
     /**

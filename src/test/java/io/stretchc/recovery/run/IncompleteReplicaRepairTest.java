@@ -3,6 +3,8 @@ package io.stretchc.recovery.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.recovery.journal.Progress;
+import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.Tenants;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
@@ -31,6 +33,24 @@ class IncompleteReplicaRepairTest {
                 .anyMatch(InterestStreamRun::isInUs);
         assertThat(interest.repairs()).hasSize(1);
         assertThat(interest.run.violations()).isEmpty();
+    }
+
+    @Test
+    void aSuccessorPlanStillRepairsTheStreamsThatAnEarlierPlanHasMoved() throws Exception {
+        var interest = new InterestStreamRun(WITHOUT_PLACEMENT);
+        SimulatedRun run = interest.run;
+        Plan approved = run.scenario().plan();
+        Progress progress = Progress.of(run.cluster().journal);
+        var replanner = new SimulatedReplanner(run);
+        var successor = (SuccessorPlanner.Result.Found)
+                new SuccessorPlanner(approved, run.scenario().topology()).plan(approved, progress, replanner.observe());
+        var engine = new ReplanningEngine(run.setup(approved), progress, Runnable::run, replanner);
+        engine.continueWith(successor.plan(), "the cluster has changed");
+        ServerName incomplete = interest.peerInUs();
+        interest.hasDiscarded = incomplete::equals;
+
+        assertThat(engine.run(null)).isEqualTo(new Engine.End.Finished(List.of()));
+        assertThat(interest.peers()).doesNotContain(incomplete);
     }
 
     @Test
