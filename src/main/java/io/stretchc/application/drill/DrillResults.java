@@ -71,6 +71,10 @@ final class DrillResults {
         events.add(new Event(kind, at));
     }
 
+    boolean hasFailures() {
+        return !failures.isEmpty();
+    }
+
     /** Returns the number for the file name of the next plan. */
     int nextPlanNumber() {
         return ++planCount;

@@ -12,6 +12,7 @@ import io.stretchc.drill.render.DrillJunit;
 import io.stretchc.drill.render.DrillView;
 import io.stretchc.drill.render.HtmlDrill;
 import io.stretchc.drill.report.DrillReport;
+import io.stretchc.driver.process.LocalServer;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.Site;
 import io.stretchc.platform.system.ShutdownHook;
@@ -131,6 +132,9 @@ public record DrillRun(
         } finally {
             shell.killChildren();
             if (!options.keepLab() && !interrupted.get()) {
+                if (session.results().hasFailures()) {
+                    saveServerLogs(session);
+                }
                 shell.run("remove lab", labDown, ExitCode.OK);
             }
             onExit.closeOrAwait(CLEANUP_TIMEOUT);
@@ -147,6 +151,18 @@ public record DrillRun(
         }
         console.say("");
         return report;
+    }
+
+    /** A failure to save them must not keep the lab from being removed, or the report from being written. */
+    private static void saveServerLogs(DrillSession session) {
+        try {
+            ServerLogs.copyTo(
+                    session.outputDirectory(),
+                    session.labState().servers().stream().map(LocalServer::log).toList());
+        } catch (DrillException | IOException e) {
+            session.progress()
+                    .notice("The server logs were not saved: " + Messages.toOneLine(String.valueOf(e.getMessage())));
+        }
     }
 
     private String describeMissingTarget(ResolvedTopology topology) {
