@@ -78,6 +78,7 @@ record ApplyReport(Console console, ApplyOptions options, Plan plan) {
         List<String> skipped = plan.steps().stream()
                 .filter(step -> progress.state(step.id()) == StepState.SKIPPED)
                 .map(StepLabels::title)
+                .map(plan::withAccountNames)
                 .toList();
         String steps = Messages.format(
                 "%s of %s [step|steps] done",
