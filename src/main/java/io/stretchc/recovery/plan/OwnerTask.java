@@ -2,6 +2,7 @@ package io.stretchc.recovery.plan;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.platform.json.Stored;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -17,6 +18,10 @@ public record OwnerTask(
         @JsonProperty("state") State state,
         @JsonProperty("why") String reason,
         @JsonProperty("commands") @Stored(optional = true) List<String> commands) {
+
+    /** The order of the tasks of an account. */
+    public static final Comparator<OwnerTask> WORST_FIRST =
+            Comparator.comparing(OwnerTask::state).thenComparing(OwnerTask::stream);
 
     /** The states in which a plan can leave a stream, the worst first. */
     public enum State {

@@ -24,4 +24,12 @@ public record PlanAccount(
     public String displayName() {
         return name.isEmpty() ? id : name;
     }
+
+    public boolean hasTaskFor(String stream) {
+        return tasks.stream().anyMatch(task -> task.stream().equals(stream));
+    }
+
+    public PlanAccount withTasks(List<OwnerTask> others) {
+        return new PlanAccount(id, name, lacksCredentials, others);
+    }
 }

@@ -195,10 +195,14 @@ final class StepExecution {
         watchdog.check(snapshot, callStatus());
         if (state == ExecutionState.WAITING && step.action().stream() == null && !conditions.wasCalledByEarlierRun()) {
             List<Condition> unmet = conditions.unmetPreconditions(snapshot);
-            if (!unmet.isEmpty()) {
+            if (!unmet.isEmpty() && isSuccessorSearchDue()) {
                 stopIfSuperseded("it needs that " + unmet.get(0).describeUnmet(snapshot), snapshot);
             }
         }
+    }
+
+    private boolean isSuccessorSearchDue() {
+        return sinceSuccessorSearch.exceeds(SUCCESSOR_SEARCH_INTERVAL);
     }
 
     /**
@@ -206,9 +210,7 @@ final class StepExecution {
      * search would only prolong the outage.
      */
     private void stopIfSuperseded(String cause, ClusterSnapshot snapshot) throws ApplyFailure {
-        if (!sinceSuccessorSearch.exceeds(SUCCESSOR_SEARCH_INTERVAL)
-                || session.hasCallsInFlight()
-                || !new MetaLeaderElected().holds(snapshot)) {
+        if (session.hasCallsInFlight() || !new MetaLeaderElected().holds(snapshot)) {
             return;
         }
         if (session.hasSuccessor.test(step)) {
@@ -418,11 +420,26 @@ final class StepExecution {
                 watchdog.hasTimedOut() || sinceViolationsChanged.exceeds(UNCHANGED_VIOLATIONS_TIMEOUT);
         if (!violations.isEmpty() && !hasWaitedEnough) {
             watchdog.checkObstacles(snapshot, callStatus());
-            stopIfSuperseded(violations.get(0), snapshot);
+            if (isSuccessorSearchDue()) {
+                stopIfSuperseded(violations.get(0), snapshot);
+            }
             return;
         }
-        violations.stream().map(session.plan()::withAccountNames).forEach(session.brokenInvariants::add);
+        finishVerification(snapshot);
+    }
+
+    /** A lost stream that is back with too few replicas gets a successor plan. If there is none, it is only a warning. */
+    private void finishVerification(ClusterSnapshot snapshot) throws ApplyFailure, RecorderFault {
         var warnings = new ArrayList<String>();
+        List<String> underReplicated = session.unplannedLosses.findUnderReplicatedRecreations(snapshot).stream()
+                .map(session.plan()::displayName)
+                .toList();
+        if (!underReplicated.isEmpty()) {
+            String cause = Messages.format("%s lost all replicas, and [has|have] too few new ones.", underReplicated);
+            stopIfSuperseded(cause, snapshot);
+            warnings.add("Warning: " + cause + " `stretchc status` shows what to do.");
+        }
+        violations.stream().map(session.plan()::withAccountNames).forEach(session.brokenInvariants::add);
         incompleteReplicas.describeRemainingDamage().ifPresent(warnings::add);
         StalledMirrors.in(session.plan(), snapshot).describe().ifPresent(warnings::add);
         warnings.addAll(session.unplannedLosses.describeEmptyRecreations(snapshot));

@@ -7,7 +7,9 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.ConsumerLoss;
 import io.stretchc.recovery.plan.LossEntry;
+import io.stretchc.recovery.plan.OwnerTask;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlanAccount;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Planner;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -208,26 +211,52 @@ public final class SuccessorPlanner {
                 rest.topology(),
                 rest.snapshot(),
                 rest.strategy(),
-                withEarlierLosses(rest, current),
+                withEarlierLosses(rest, current, pending),
                 withEarlierSkipRisks(rest, current),
                 rest.pointOfNoReturn(),
                 rest.warnings(),
                 withHostSteps(rest, current, pending),
-                rest.accounts(),
+                withEarlierStalledCopies(rest, current),
                 approved.limits());
     }
 
-    /** A lost stream that has come back empty stays in the loss report, so that the verification warns of it. */
-    private static List<LossEntry> withEarlierLosses(Plan rest, Plan current) {
-        Set<StreamId> covered =
-                rest.losses().stream().map(LossEntry::id).collect(Collectors.toCollection(HashSet::new));
+    /** Once a lost origin is back empty, no snapshot shows that its mirrors and sourcing streams need their owners. */
+    private static List<PlanAccount> withEarlierStalledCopies(Plan rest, Plan current) {
+        var accounts = new TreeMap<String, PlanAccount>();
+        rest.accounts().forEach(account -> accounts.put(account.id(), account));
+        for (PlanAccount earlier : current.accounts()) {
+            PlanAccount account = accounts.getOrDefault(earlier.id(), earlier.withTasks(List.of()));
+            Stream<OwnerTask> kept = earlier.tasks().stream()
+                    .filter(task -> task.state() == OwnerTask.State.STALLED && !account.hasTaskFor(task.stream()));
+            accounts.put(
+                    account.id(),
+                    account.withTasks(Stream.concat(account.tasks().stream(), kept)
+                            .sorted(OwnerTask.WORST_FIRST)
+                            .toList()));
+        }
+        return List.copyOf(accounts.values());
+    }
+
+    /**
+     * A lost stream that has come back empty stays in the loss report, so that the verification warns of it. After the
+     * point of no return, its replicas are new ones, although the planner takes them for survivors.
+     */
+    private static List<LossEntry> withEarlierLosses(Plan rest, Plan current, List<Step> pending) {
+        boolean isBeforePointOfNoReturn = pending.stream().anyMatch(current::isPointOfNoReturn);
+        Set<StreamId> covered = rest.losses().stream()
+                .filter(loss -> isBeforePointOfNoReturn || loss.impact().hasNoSurvivor())
+                .map(LossEntry::id)
+                .collect(Collectors.toCollection(HashSet::new));
         current.steps().stream()
                 .map(Step::action)
                 .filter(action -> action.is(Trait.RECREATES_STREAM))
                 .forEach(action -> covered.add(action.stream()));
-        Stream<LossEntry> earlier =
-                current.losses().stream().filter(loss -> loss.impact().hasNoSurvivor() && !covered.contains(loss.id()));
-        return Stream.concat(earlier, rest.losses().stream()).toList();
+        List<LossEntry> earlier = current.losses().stream()
+                .filter(loss -> loss.impact().hasNoSurvivor() && !covered.contains(loss.id()))
+                .toList();
+        Set<StreamId> lost = earlier.stream().map(LossEntry::id).collect(Collectors.toSet());
+        return Stream.concat(earlier.stream(), rest.losses().stream().filter(loss -> !lost.contains(loss.id())))
+                .toList();
     }
 
     /** An interest stream that already has its new replicas stays listed, so that the verification compares them. */

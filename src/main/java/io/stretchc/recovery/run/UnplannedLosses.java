@@ -100,12 +100,34 @@ final class UnplannedLosses {
      * (2.10.27).
      */
     private static boolean hasLostQuorum(ClusterSnapshot snapshot, StreamState stream) {
-        long reachable = stream.members().stream()
+        return stream.now().leader() == null
+                && countReachablePeers(snapshot, stream)
+                        < Quorum.of(Math.max(1, stream.members().size()));
+    }
+
+    private static long countReachablePeers(ClusterSnapshot snapshot, StreamState stream) {
+        return stream.members().stream()
                 .filter(m -> snapshot.ownClusterServers().stream()
                         .anyMatch(s -> s.peer().equals(m.peer())))
                 .count();
-        return stream.now().leader() == null
-                && reachable < Quorum.of(Math.max(1, stream.members().size()));
+    }
+
+    /**
+     * Finds the lost streams that the removals have given too few new replicas, because their placement lacks servers
+     * (2.10.27, 2.15.4). Only now can they be moved, which needs the credentials of their account.
+     */
+    List<StreamId> findUnderReplicatedRecreations(ClusterSnapshot snapshot) {
+        if (!plan.scenario().recovers()) {
+            return List.of();
+        }
+        return plan.losses().stream()
+                .filter(loss -> loss.impact().hasNoSurvivor() && plan.hasCredentialsFor(loss.id()))
+                .flatMap(loss -> loss.id().in(snapshot).stream())
+                .filter(stream -> !stream.now().replicas().isEmpty())
+                .filter(stream ->
+                        countReachablePeers(snapshot, stream) < stream.config().replicas())
+                .map(StreamId::of)
+                .toList();
     }
 
     /**

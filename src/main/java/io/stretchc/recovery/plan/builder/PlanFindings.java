@@ -13,7 +13,6 @@ import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -83,7 +82,7 @@ public final class PlanFindings {
     /** Returns the tasks for the owner of an account, the worst first. */
     List<OwnerTask> tasksOf(String account) {
         return tasksByAccount.getOrDefault(account, List.of()).stream()
-                .sorted(Comparator.comparing(OwnerTask::state).thenComparing(OwnerTask::stream))
+                .sorted(OwnerTask.WORST_FIRST)
                 .toList();
     }
 
