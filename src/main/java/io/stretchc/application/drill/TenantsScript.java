@@ -12,8 +12,6 @@ import java.util.List;
  * applications of the tenants take the place of the load.
  */
 record TenantsScript() implements DrillScript {
-    private static final int MAX_FAILBACK_PLANS = 5;
-
     private interface PlanApplication {
         void run() throws DrillException;
     }
@@ -51,15 +49,13 @@ record TenantsScript() implements DrillScript {
         }
     }
 
-    /** {@code plan} chooses the scenario itself, and may first repair streams that the failover brought back empty. */
+    /** {@code plan} chooses the scenario itself, and chooses another one if the failover has left work undone. */
     private static void failBack(DrillSession session) throws DrillException {
-        for (int plans = 0; !areAllServersRunning(session); plans++) {
-            if (plans == MAX_FAILBACK_PLANS) {
-                throw DrillException.violation(Messages.format(
-                        "%s plans after the failover did not rebuild %s.",
-                        plans, session.target().label()));
-            }
-            continueAfterViolation(session, session::planAndApplyFailback);
+        continueAfterViolation(session, session::planAndApplyFailback);
+        if (!areAllServersRunning(session)) {
+            throw DrillException.violation(Messages.format(
+                    "The plan after the failover did not rebuild %s.",
+                    session.target().label()));
         }
     }
 
