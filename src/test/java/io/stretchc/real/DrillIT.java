@@ -49,6 +49,22 @@ final class DrillIT {
         assertRecoveryDrillPasses(version, technique);
     }
 
+    /** The storage type of a stream cannot change, so {@code plan} refuses while the servers run. */
+    @Test
+    @Timeout(value = 5, unit = TimeUnit.MINUTES)
+    void aDrillThatFailsKeepsTheServerLogs() throws Exception {
+        String topology = Files.readString(Path.of("topologies/stretch.yaml"));
+        Path changed = Files.writeString(
+                home.resolve("changed.yaml"), topology.replace("name: foo,", "name: foo, storage: memory,"));
+
+        CommandRun drill = new DrillRunner(home, FIRST_PORT)
+                .runUnchecked(
+                        List.of("--to", changed.toString(), "--ports", Integer.toString(FIRST_PORT), "--rate", "50"));
+
+        assertThat(drill.code()).as(drill.err()).isEqualTo(5);
+        assertThat(home.resolve("out/server-us_1.log")).content().contains("Server is ready");
+    }
+
     private void assertRecoveryDrillPasses(String version, String technique) throws Exception {
         JsonNode report = new DrillRunner(home, FIRST_PORT).run("recover", version);
 

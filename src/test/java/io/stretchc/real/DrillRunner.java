@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Runs drills of {@code stretch.yaml} that must succeed. Their files are in {@code out} below the home directory. */
+/** Runs drills of {@code stretch.yaml}. Their files are in {@code out} below the home directory. */
 record DrillRunner(Path home, int firstPort) {
     /** Runs a drill on the ports of this runner and under a light load, and returns its report. */
     JsonNode run(String scenario, String version, String... more) throws Exception {
@@ -20,27 +20,25 @@ record DrillRunner(Path home, int firstPort) {
         return runWithOptions(scenario, version, arguments);
     }
 
-    /** Runs a drill with exactly these options, and returns its report. */
+    /** Runs a drill with exactly these options, requires its success, and returns its report. */
     JsonNode runWithOptions(String scenario, String version, List<String> more) throws Exception {
-        Map<String, String> environment = new TreeMap<>(System.getenv());
-        environment.put("STRETCHC_STATE", home.toString());
-        var arguments = new ArrayList<>(List.of(
-                "drill",
-                "topologies/stretch.yaml",
-                "--scenario",
-                scenario,
-                "--server-version",
-                version,
-                "--out",
-                home.resolve("out").toString(),
-                "--format",
-                "json"));
-        arguments.addAll(more);
-        CommandRun drill = CommandRun.run(environment, arguments.toArray(String[]::new));
+        var options = new ArrayList<>(List.of("--scenario", scenario, "--server-version", version, "--format", "json"));
+        options.addAll(more);
+        CommandRun drill = runUnchecked(options);
         assertThat(drill.code()).as(drill.err() + drill.out()).isZero();
         assertThat(drill.err()).as("internal commands, without --verbose").doesNotContain("$ stretchc");
         assertThat(Files.readString(home.resolve("out/junit.xml"), StandardCharsets.UTF_8))
                 .doesNotContain("<failure");
         return drill.json();
+    }
+
+    /** Runs a drill that may fail. */
+    CommandRun runUnchecked(List<String> options) throws Exception {
+        Map<String, String> environment = new TreeMap<>(System.getenv());
+        environment.put("STRETCHC_STATE", home.toString());
+        var arguments = new ArrayList<>(List.of(
+                "drill", "topologies/stretch.yaml", "--out", home.resolve("out").toString()));
+        arguments.addAll(options);
+        return CommandRun.run(environment, arguments.toArray(String[]::new));
     }
 }
