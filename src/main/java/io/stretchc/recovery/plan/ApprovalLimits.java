@@ -48,7 +48,12 @@ public record ApprovalLimits(
         /** A drain moves new undeclared streams with one replica, although that can reset their consumers. */
         @JsonProperty("reset_consumers_of_single_replicas")
         RESET_CONSUMERS_OF_SINGLE_REPLICAS("On this version, moving a stream with one replica can reset its consumers."
-                + " That risk includes those that applications create meanwhile in undeclared streams.");
+                + " That risk includes those that applications create meanwhile in undeclared streams."),
+
+        /** Undeclared interest streams may get new replicas, although those can lack messages at first. */
+        @JsonProperty("replicate_interest_streams")
+        REPLICATE_INTEREST_STREAMS("A new replica of an interest stream can discard unconsumed messages. That risk"
+                + " includes undeclared streams that this plan does not list, such as those created meanwhile.");
 
         private final String description;
 
@@ -76,6 +81,15 @@ public record ApprovalLimits(
             allowances.add(Allowance.RESET_CONSUMERS_OF_SINGLE_REPLICAS);
         }
         return new ApprovalLimits(MAX_SUCCESSORS, List.copyOf(allowances));
+    }
+
+    /** Returns these limits with a further allowance. */
+    ApprovalLimits with(Allowance further) {
+        return new ApprovalLimits(
+                maxSuccessors,
+                Stream.concat(allowances.stream(), Stream.of(further))
+                        .distinct()
+                        .toList());
     }
 
     private static boolean affectsReplicas(Action action) {

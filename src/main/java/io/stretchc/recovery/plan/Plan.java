@@ -160,6 +160,11 @@ public record Plan(
                 other);
     }
 
+    /** Returns this plan with a further allowance. A plan without limits stays as it is. */
+    public Plan withAllowance(ApprovalLimits.Allowance allowance) {
+        return limits == null ? this : withLimits(limits.with(allowance));
+    }
+
     /** Returns whether the approval of the plan includes an allowance. */
     public boolean allows(ApprovalLimits.Allowance allowance) {
         return limits != null && limits.allowances().contains(allowance);

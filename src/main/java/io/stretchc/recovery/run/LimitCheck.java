@@ -231,6 +231,12 @@ final class LimitCheck {
                         .isPresent();
     }
 
+    /** A stream that comes back empty has already lost more than that, with approval. */
+    private boolean mayRiskUnconsumedMessagesOf(StreamId stream) {
+        return lossesOf(stream).stream().anyMatch(loss -> loss.impact().hasNoSurvivor())
+                || (approved.allows(Allowance.REPLICATE_INTEREST_STREAMS) && !declaredStreams.contains(stream));
+    }
+
     private boolean covers(ConsumerLoss loss, ClusterSnapshot snapshot) {
         boolean isShown = approved.consumers().stream()
                 .filter(other ->
@@ -244,7 +250,8 @@ final class LimitCheck {
                     case LOST ->
                         approved.allows(Allowance.ABANDON_UNLISTED_REPLICAS)
                                 || mayResetConsumersOf(new StreamId(loss.account(), loss.stream()), snapshot);
-                    case DELETED, GOES_BACK, MAY_SKIP -> false;
+                    case MAY_SKIP -> mayRiskUnconsumedMessagesOf(new StreamId(loss.account(), loss.stream()));
+                    case DELETED, GOES_BACK -> false;
                 };
     }
 }

@@ -6,6 +6,7 @@ import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.AfterRecovery;
 import io.stretchc.recovery.plan.AlteredPlans;
+import io.stretchc.recovery.plan.ApprovalLimits.Allowance;
 import io.stretchc.recovery.plan.ConsumerLoss;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.LostSite;
@@ -132,6 +133,26 @@ class LimitCheckTest {
             String version, String stream, int excesses) {
         var scenario = PlannedScenario.of("evacuate", version);
         Plan successor = withConsumerAtRisk(scenario.plan(), stream, ConsumerLoss.Outcome.LOST);
+
+        assertThat(findExcesses(scenario, scenario.plan(), successor)).hasSize(excesses);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"usr3, 0", "foo, 1"})
+    void theAllowanceForInterestStreamsCoversOnlyUndeclaredOnes(String stream, int excesses) {
+        var scenario = PlannedScenario.of("evacuate", "2.15.3");
+        Plan successor = withConsumerAtRisk(scenario.plan(), stream, ConsumerLoss.Outcome.MAY_SKIP);
+        Plan allowing = scenario.plan().withAllowance(Allowance.REPLICATE_INTEREST_STREAMS);
+
+        assertThat(findExcesses(scenario, scenario.plan(), successor)).hasSize(1);
+        assertThat(findExcesses(scenario, allowing, successor)).hasSize(excesses);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"recover-recreated, 0", "recover, 1"})
+    void onlyTheLossOfAllReplicasCoversUnconsumedMessages(String word, int excesses) {
+        var scenario = PlannedScenario.of(word, "2.15.3");
+        Plan successor = withConsumerAtRisk(scenario.plan(), "foo", ConsumerLoss.Outcome.MAY_SKIP);
 
         assertThat(findExcesses(scenario, scenario.plan(), successor)).hasSize(excesses);
     }

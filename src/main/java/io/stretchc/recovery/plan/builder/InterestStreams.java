@@ -2,7 +2,9 @@ package io.stretchc.recovery.plan.builder;
 
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.IncompleteReplicas;
+import io.stretchc.recovery.plan.ApprovalLimits.Allowance;
 import io.stretchc.recovery.plan.ConsumerLoss;
+import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
@@ -28,6 +30,18 @@ record InterestStreams(PlanningContext context, Scenario scenario, ProjectedStat
                         ConsumerLoss.Outcome.MAY_SKIP,
                         REASON))
                 .toList();
+    }
+
+    /** Applications that have created an interest stream may create others, which a successor plan must move too. */
+    Plan coverNewStreams(Plan plan) {
+        boolean hasUndeclaredOne = context.streams(
+                        stream -> stream.state().config().hasInterestRetention())
+                .anyMatch(stream -> context.declaredStreams()
+                        .find(stream.account(), stream.name())
+                        .isEmpty());
+        return hasUndeclaredOne && plan.allows(Allowance.MOVE_UNDECLARED_STREAMS)
+                ? plan.withAllowance(Allowance.REPLICATE_INTEREST_STREAMS)
+                : plan;
     }
 
     /** A server that joins takes over a missing replica, and so does one that replaces a lost peer. */

@@ -91,9 +91,9 @@ final class PlanAssembler {
                 .orElse(null);
         List<PlanWarning> warnings = collectWarnings(consumerLosses);
         List<LossEntry> losses = buildLossReport();
+        var interestStreams = new InterestStreams(context, scenario, projected);
         List<ConsumerLoss> consumers = Lists.concat(
-                Lists.concat(findings.consumerLosses(), consumerLosses.find()),
-                new InterestStreams(context, scenario, projected).findConsumersAtRisk());
+                Lists.concat(findings.consumerLosses(), consumerLosses.find()), interestStreams.findConsumersAtRisk());
         var plan = new Plan(
                 scenario,
                 context.cluster().name(),
@@ -107,7 +107,7 @@ final class PlanAssembler {
                 warnings.stream().map(PlanWarning::text).toList(),
                 steps,
                 accounts.collect(steps, losses));
-        return new PlanResult.Planned(plan, warnings);
+        return new PlanResult.Planned(interestStreams.coverNewStreams(plan), warnings);
     }
 
     /**

@@ -233,6 +233,7 @@ public record HostSteps(
                 pointOfNoReturn,
                 warnings,
                 List.copyOf(steps),
-                plan.accounts());
+                plan.accounts(),
+                plan.limits());
     }
 }

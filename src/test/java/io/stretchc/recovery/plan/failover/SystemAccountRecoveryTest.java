@@ -7,6 +7,7 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.World;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.AlteredPlans;
+import io.stretchc.recovery.plan.ApprovalLimits.Allowance;
 import io.stretchc.recovery.plan.ConsumerLoss;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.LostSite;
@@ -56,6 +57,17 @@ class SystemAccountRecoveryTest {
 
         assertThat(Tenants.plan(world, FAILOVER).streamsWithUnconsumedMessagesAtRisk())
                 .containsExactly(Tenants.id("refilled"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"interest, true", "limits, false"})
+    void theApprovalCoversNewInterestStreamsIfApplicationsHaveCreatedOne(String retention, boolean isCovered) {
+        World world = Tenants.healthy("2.12.15");
+        Tenants.add(world, "untouched", "emea_1", "emea_2", "emea_3").retention = retention;
+        world.killed("us_1", "us_2", "us_3").leaderless();
+
+        assertThat(Tenants.plan(world, FAILOVER).allows(Allowance.REPLICATE_INTEREST_STREAMS))
+                .isEqualTo(isCovered);
     }
 
     @Test

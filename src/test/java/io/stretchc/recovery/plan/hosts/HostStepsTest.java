@@ -13,6 +13,7 @@ import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.recovery.plan.ApprovalLimits.Allowance;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
@@ -61,6 +62,13 @@ class HostStepsTest {
                 .noneMatch(Action::needsEmptyStore);
         assertThat(actionsOf(plan))
                 .noneMatch(action -> action instanceof CreateStream || action instanceof PrepareServers);
+    }
+
+    @Test
+    void theLimitsOfTheApprovalAreKept() {
+        Plan plan = planStart(new Inventories()).withAllowance(Allowance.REPLICATE_INTEREST_STREAMS);
+
+        assertThat(addHostSteps(STOPPED, new Inventories(), plan).limits()).isEqualTo(plan.limits());
     }
 
     @Test
