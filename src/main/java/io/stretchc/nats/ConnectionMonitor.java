@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,6 +34,9 @@ final class ConnectionMonitor extends NoOpStatistics {
     private volatile long lastReadAt = System.nanoTime();
     private volatile long lastProgressAt = System.nanoTime();
 
+    /** When the newest request that has its reply was sent. */
+    private final AtomicLong newestAnsweredRequestAt = new AtomicLong(System.nanoTime());
+
     /** Bytes read since the last complete message. Only the connection's reader thread uses it. */
     private long partialMessageBytes;
 
@@ -50,6 +54,15 @@ final class ConnectionMonitor extends NoOpStatistics {
     /** Returns when a large reply last made progress, as {@link System#nanoTime()}. */
     long lastProgressAt() {
         return lastProgressAt;
+    }
+
+    void recordReplyToRequestSentAt(long nanos) {
+        newestAnsweredRequestAt.accumulateAndGet(nanos, Math::max);
+    }
+
+    /** Returns whether everything has arrived that the server had queued by this time, as a later reply shows. */
+    boolean hasReceivedAllQueuedBy(long nanos) {
+        return newestAnsweredRequestAt.get() > nanos;
     }
 
     @Override

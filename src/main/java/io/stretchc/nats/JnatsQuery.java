@@ -177,7 +177,6 @@ public record JnatsQuery(Connection connection, ConnectionMonitor monitor, Strin
         return ask(subject, payload, deadline, () -> false);
     }
 
-    /** Keeps waiting while any large reply makes progress, because this one may be queued behind it. */
     @Override
     public Reply ask(String subject, String payload, Duration deadline, BooleanSupplier isFutile) throws QueryFault {
         RequestLog log = RequestLog.start(withApiPrefix(subject), payload);
@@ -202,10 +201,10 @@ public record JnatsQuery(Connection connection, ConnectionMonitor monitor, Strin
                     payload.getBytes(StandardCharsets.UTF_8),
                     LIBRARY_TIMEOUT);
             while (true) {
-                long remainingNanos =
-                        Math.max(start, monitor.lastProgressAt()) + deadline.toNanos() - System.nanoTime();
+                long remainingNanos = expiryOf(subject, start, deadline) - System.nanoTime();
                 try {
                     Message message = answer.get(Math.min(remainingNanos, POLL_NANOS), TimeUnit.NANOSECONDS);
+                    monitor.recordReplyToRequestSentAt(start);
                     return message.isStatusMessage()
                             ? new Reply.NobodyThere()
                             : new Reply.Answer(decodePayload(message));
@@ -223,6 +222,17 @@ public record JnatsQuery(Connection connection, ConnectionMonitor monitor, Strin
                 }
             }
         });
+    }
+
+    /**
+     * The timeout restarts while any large reply makes progress, because this one may be queued behind it. That ends
+     * once a later request has overtaken it; otherwise, polling a large cluster would keep a dropped request waiting for
+     * ever. Monitoring replies are exempt, since they are large enough to queue on the routes between servers too.
+     */
+    private long expiryOf(String subject, long start, Duration timeout) {
+        long expiry = start + timeout.toNanos();
+        boolean mayBeQueued = subject.startsWith(MONITORING_PREFIX) || !monitor.hasReceivedAllQueuedBy(expiry);
+        return mayBeQueued ? Math.max(expiry, monitor.lastProgressAt() + timeout.toNanos()) : expiry;
     }
 
     @Override

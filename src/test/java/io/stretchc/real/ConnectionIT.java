@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.nats.client.Connection;
 import io.nats.client.NKey;
 import io.stretchc.application.session.LiveAccounts;
+import io.stretchc.cluster.observe.ClusterQuery.Reply;
 import io.stretchc.nats.ClusterConnectionSettings;
 import io.stretchc.nats.ConnectionSettings;
 import io.stretchc.nats.Connector;
@@ -30,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -141,6 +143,26 @@ final class ConnectionIT {
             } finally {
                 connection.close();
             }
+        }
+    }
+
+    /** A meta leader that steps down drops requests, while {@code apply} keeps polling on the same connection. */
+    @Test
+    void aDroppedRequestTimesOutWhileLargeRepliesKeepArriving() throws Exception {
+        var settings = new ConnectionSettings(List.of("nats://127.0.0.1:24529"), "sys", "right");
+        Duration timeout = Duration.ofSeconds(2);
+        try (var n1 = startServer("n1", 24529, USERS);
+                var query = JnatsQuery.connect(settings)) {
+            query.answer("large", "x".repeat(100_000));
+            query.connection().subscribe("dropped");
+            var dropped = new FutureTask<>(() -> query.ask("dropped", "", timeout));
+            Threads.start("dropped", dropped);
+
+            await().atMost(Duration.ofSeconds(20))
+                    .until(() -> query.ask("large", "", timeout) instanceof Reply.Answer && dropped.isDone());
+
+            assertThat(n1.isAlive()).isTrue();
+            assertThat(dropped.get()).isInstanceOf(Reply.TimedOut.class);
         }
     }
 
