@@ -216,18 +216,20 @@ public final class SuccessorPlanner {
                 rest.pointOfNoReturn(),
                 rest.warnings(),
                 withHostSteps(rest, current, pending),
-                withEarlierStalledCopies(rest, current),
+                withEarlierTasks(rest, current),
                 approved.limits());
     }
 
-    /** Once a lost origin is back empty, no snapshot shows that its mirrors and sourcing streams need their owners. */
-    private static List<PlanAccount> withEarlierStalledCopies(Plan rest, Plan current) {
+    /**
+     * A stream that was left to its owner stays so, because the steps since then can hide the cause: a lost origin is
+     * back empty, or a joining server has filled a gap although it lacks the stream's tags (2.10.27).
+     */
+    private static List<PlanAccount> withEarlierTasks(Plan rest, Plan current) {
         var accounts = new TreeMap<String, PlanAccount>();
         rest.accounts().forEach(account -> accounts.put(account.id(), account));
         for (PlanAccount earlier : current.accounts()) {
             PlanAccount account = accounts.getOrDefault(earlier.id(), earlier.withTasks(List.of()));
-            Stream<OwnerTask> kept = earlier.tasks().stream()
-                    .filter(task -> task.state() == OwnerTask.State.STALLED && !account.hasTaskFor(task.stream()));
+            Stream<OwnerTask> kept = earlier.tasks().stream().filter(task -> !account.hasTaskFor(task.stream()));
             accounts.put(
                     account.id(),
                     account.withTasks(Stream.concat(account.tasks().stream(), kept)

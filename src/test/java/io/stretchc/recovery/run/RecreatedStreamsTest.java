@@ -78,12 +78,14 @@ class RecreatedStreamsTest {
     }
 
     @Test
-    void theSuccessorKeepsOnlyTheTasksThatNoSnapshotShows() throws Exception {
+    void theSuccessorKeepsTheTasksOfOwners() throws Exception {
         Plan successor = finish(planWithLoss(
                 new OwnerTask("archive", OwnerTask.State.STALLED, "Its origin is lost.", List.of()),
-                new OwnerTask("foo", OwnerTask.State.MISPLACED, "It is in one site.", List.of())));
+                new OwnerTask("foo", OwnerTask.State.UNDER_REPLICATED, "It lacks a peer.", List.of())));
 
-        assertThat(successor.streamsLeftToOwners()).containsOnlyKeys(new StreamId("APP", "archive"));
+        assertThat(Progress.of(failover.cluster().journal).successors()).isOne();
+        assertThat(successor.streamsLeftToOwners())
+                .containsOnlyKeys(new StreamId("APP", "archive"), new StreamId("APP", "foo"));
     }
 
     private Plan planWithLoss(OwnerTask... tasks) {
