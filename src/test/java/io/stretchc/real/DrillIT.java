@@ -62,7 +62,9 @@ final class DrillIT {
                         List.of("--to", changed.toString(), "--ports", Integer.toString(FIRST_PORT), "--rate", "50"));
 
         assertThat(drill.code()).as(drill.err()).isEqualTo(5);
-        assertThat(home.resolve("out/server-us_1.log")).content().contains("Server is ready");
+        assertThat(home.resolve("out/server-STRETCH-servers-us_1.log"))
+                .content()
+                .contains("Server is ready");
     }
 
     private void assertRecoveryDrillPasses(String version, String technique) throws Exception {
