@@ -231,9 +231,9 @@ final class LimitCheck {
                         .isPresent();
     }
 
-    /** A stream that comes back empty has already lost more than that, with approval. */
+    /** The approved loss of all messages covers this risk, unless the plan restores them from a backup. */
     private boolean mayRiskUnconsumedMessagesOf(StreamId stream) {
-        return lossesOf(stream).stream().anyMatch(loss -> loss.impact().hasNoSurvivor())
+        return lossesOf(stream).stream().anyMatch(loss -> loss.impact().hasNoSurvivor() && loss.backup() == null)
                 || (approved.allows(Allowance.REPLICATE_INTEREST_STREAMS) && !declaredStreams.contains(stream));
     }
 

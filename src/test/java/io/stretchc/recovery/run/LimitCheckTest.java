@@ -149,8 +149,8 @@ class LimitCheckTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"recover-recreated, 0", "recover, 1"})
-    void onlyTheLossOfAllReplicasCoversUnconsumedMessages(String word, int excesses) {
+    @CsvSource({"recover-recreated, 0", "recover-backup, 1", "recover, 1"})
+    void onlyTheLossOfAllMessagesCoversUnconsumedMessages(String word, int excesses) {
         var scenario = PlannedScenario.of(word, "2.15.3");
         Plan successor = withConsumerAtRisk(scenario.plan(), "foo", ConsumerLoss.Outcome.MAY_SKIP);
 
