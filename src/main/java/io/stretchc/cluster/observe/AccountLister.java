@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -29,7 +30,7 @@ final class AccountLister {
     /** High enough to ask about thousands of streams within seconds, however far away the meta leader is. */
     private static final int PARALLEL_REQUESTS = 32;
 
-    /** The timeout of requests that probably get no reply; long enough for a leader that is just being elected. */
+    /** The timeout of listings without a meta leader; long enough for one that is just being elected. */
     private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(1);
 
     private final SortedMap<String, ClusterQuery> accounts;
@@ -37,6 +38,9 @@ final class AccountLister {
     private final Duration requestTimeout;
     private final Duration batchTimeout;
     private final Duration confirmationTimeout;
+
+    /** How long a stream without a replica is waited for. During an outage it is probably lost, and time matters. */
+    private final Duration creationTimeout;
 
     /**
      * Prepares the requests. Without a meta leader there are no replies, and waiting for them would prolong the outage.
@@ -49,6 +53,7 @@ final class AccountLister {
         this.requestTimeout = hasMetaLeader ? timeouts.request() : Timeouts.min(timeouts.request(), SHORT_TIMEOUT);
         this.batchTimeout = timeouts.perServer();
         this.confirmationTimeout = timeouts.shortRequest();
+        this.creationTimeout = respondingServers < meta.size() ? timeouts.shortRequest() : timeouts.request();
     }
 
     /** Reads the replicas of all servers again. */
@@ -61,7 +66,7 @@ final class AccountLister {
 
     /**
      * Lists the streams of all accounts. Streams can be created and deleted meanwhile, so if the listings and the
-     * replicas disagree, both are read once more.
+     * replicas disagree, both are read once more, after the streams without a replica have settled.
      *
      * @param respondingPeers the peer ids of the servers that responded; null to skip the requests for single streams
      */
@@ -73,11 +78,19 @@ final class AccountLister {
             throws QueryFault {
         StreamCollector replicas = firstReading;
         var listingGaps = new ArrayList<Gap>();
+        var offlineReasons = new TreeMap<String, SortedMap<String, String>>();
         SortedMap<String, SortedSet<String>> streams = listStreams(listingGaps);
         if (streams.entrySet().stream().anyMatch(e -> !e.getValue().equals(firstReading.streamNames(e.getKey())))) {
-            replicas = source.read();
-            listingGaps.clear();
             SortedMap<String, SortedSet<String>> earlierStreams = streams;
+            if (respondingPeers == null) {
+                replicas = source.read();
+            } else {
+                earlierStreams.forEach(
+                        (account, names) -> offlineReasons.put(account, awaitSettled(account, names, firstReading)));
+                replicas = source.read();
+                awaitDeletions(firstReading, replicas);
+            }
+            listingGaps.clear();
             streams = listStreams(listingGaps);
             reconcile(earlierStreams, streams, replicas);
         }
@@ -89,7 +102,6 @@ final class AccountLister {
             }
         }
         var consumers = new TreeMap<String, SortedMap<String, SortedSet<String>>>();
-        var offlineReasons = new TreeMap<String, SortedMap<String, String>>();
         if (respondingPeers != null) {
             for (String account : streams.keySet()) {
                 SortedSet<String> degraded = replicas.streamsWithOtherMembers(account, respondingPeers);
@@ -98,9 +110,6 @@ final class AccountLister {
                         degraded.isEmpty()
                                 ? findLostConsumers(account, replicas, gaps)
                                 : listConsumers(account, degraded, gaps));
-                var withoutReplica = new TreeSet<>(streams.get(account));
-                withoutReplica.removeAll(replicas.streamNames(account));
-                offlineReasons.put(account, findOfflineReasons(account, List.copyOf(withoutReplica)));
             }
         }
         return new Result(replicas, new StreamListing(streams, consumers, offlineReasons));
@@ -146,29 +155,29 @@ final class AccountLister {
         return new TreeMap<>(results);
     }
 
+    /** The peers of a stream can delete their replicas before the meta leader stops listing it. */
+    private void awaitDeletions(StreamCollector earlier, StreamCollector later) {
+        accounts.keySet().forEach(account -> awaitSettled(account, earlier.streamNames(account), later));
+    }
+
     /**
-     * Asks why no server reports a replica of these streams. Servers reply at once for a stream that they have but do
-     * not serve, as after a downgrade (2.12.15). For a stream without a replica the request times out, so each further
-     * batch must be earned by one offline stream.
+     * Probes those of the known streams that lack a replica in the reading, and returns why servers refuse to serve them.
+     * Each lost stream delays its batch, so each further batch must be earned by one refused stream.
      */
-    private SortedMap<String, String> findOfflineReasons(String account, List<String> streams) {
+    private SortedMap<String, String> awaitSettled(String account, Set<String> known, StreamCollector reading) {
+        Set<String> withReplica = reading.streamNames(account);
+        List<String> streams =
+                known.stream().filter(name -> !withReplica.contains(name)).toList();
+        StreamRequester<Optional<String>> probe =
+                (query, stream) -> new ListedStreamProbe(query, creationTimeout).awaitSettled(stream);
         var reasons = new TreeMap<String, String>();
         for (int batch = 0; batch * PARALLEL_REQUESTS < streams.size() && batch <= reasons.size(); batch++) {
             int from = batch * PARALLEL_REQUESTS;
             List<String> names = streams.subList(from, Math.min(streams.size(), from + PARALLEL_REQUESTS));
-            reasons.putAll(requestForEach(account, names, AccountLister::requestOfflineReason));
-            reasons.values().removeIf(String::isEmpty);
+            requestForEach(account, names, probe)
+                    .forEach((stream, reason) -> reason.ifPresent(text -> reasons.put(stream, text)));
         }
         return reasons;
-    }
-
-    /** Returns the empty string unless servers report the stream as offline. */
-    private static String requestOfflineReason(ClusterQuery account, String stream) throws QueryFault {
-        return account.ask("$JS.API.STREAM.INFO." + stream, "", SHORT_TIMEOUT)
-                .error()
-                .filter(error -> error.is(ErrorCode.STREAM_OFFLINE))
-                .map(JetStreamApiError::description)
-                .orElse("");
     }
 
     /**

@@ -105,15 +105,7 @@ public final class UnsettledGroups {
                 || stream.now().replicas().size() < stream.members().size()
                 || !stream.members().stream().allMatch(Member::keepsUp);
         boolean isElecting = stream.now().leader() == null && hasRespondingQuorum(stream.members());
-        return isElecting || (isIncomplete && allRespond(stream.members())) || mayAwaitItsFirstReplica(stream);
-    }
-
-    /**
-     * The meta leader lists a new stream before any server has created its store, which can take more than a second on a
-     * busy disk (2.12.15). Until then its peers are unknown, and it looks like a lost stream.
-     */
-    private boolean mayAwaitItsFirstReplica(StreamState stream) {
-        return stream.members().isEmpty() && allRespond(snapshot.meta().members());
+        return isElecting || (isIncomplete && allRespond(stream.members()));
     }
 
     private boolean hasRespondingQuorum(List<Member> members) {
