@@ -76,7 +76,7 @@ public record ProcessDriver(
     }
 
     private static void startProcess(LocalServer server) throws LocalServerException {
-        Processes.startAndWait(server, Path.of("").toAbsolutePath(), Map.of());
+        Processes.startAndWatch(server, Path.of("").toAbsolutePath());
     }
 
     @Override

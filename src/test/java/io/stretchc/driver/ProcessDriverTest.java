@@ -83,12 +83,13 @@ class ProcessDriverTest {
                 .contains(configuration.toString());
     }
 
-    /** With {@code setsid}, the start succeeds and the error appears in the log. */
+    /** With {@code setsid}, a process starts and exits at once, and the error appears in the log. */
     @Test
-    void aMissingBinaryIsReportedInTheOutcomeOrTheLog() throws IOException {
-        String outcome = driver.start(START_EMPTY).toString();
+    void aMissingBinaryFailsTheStartAndIsNamedInTheOutcomeOrTheLog() throws IOException {
+        Outcome outcome = driver.start(START_EMPTY);
 
         Path log = home.resolve("out/STRETCH.logs/us_1.log");
+        assertThat(outcome).isInstanceOf(Outcome.Failed.class);
         assertThat(outcome + Files.readString(log)).contains("no-such-nats-server");
     }
 

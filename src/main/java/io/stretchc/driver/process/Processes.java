@@ -33,6 +33,8 @@ public final class Processes {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
     private static final int MAX_POLLS = 1000;
     private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(20);
+    /** Shorter than an observation of the cluster, so that watching a new process delays no step. */
+    private static final Duration STARTUP_FAILURE_TIME = Duration.ofMillis(500);
     /** Linux appends this to the path of an executable that was replaced, for example by fetching it again. */
     private static final String DELETED_SUFFIX = " (deleted)";
 
@@ -162,6 +164,19 @@ public final class Processes {
         awaitIdentifiable(Map.of(server, start(server, directory, environment)));
     }
 
+    /**
+     * Starts a server like {@link #startAndWait}, and fails if it exits at once, as it does on an invalid configuration or
+     * a busy port. Only the cluster can show that it works.
+     */
+    public static void startAndWatch(LocalServer server, Path directory) throws LocalServerException {
+        Process process = start(server, directory, Map.of());
+        awaitIdentifiable(Map.of(server, process));
+        if (hasExitedWithin(process.toHandle(), STARTUP_FAILURE_TIME)) {
+            throw LocalServerException.unreachable("Server `" + server.name()
+                    + "` exited just after its start. Its log has the cause: " + server.log());
+        }
+    }
+
     /** Kills servers with SIGKILL, which acts like a power cut. Returns those that were running. */
     public static List<LocalServer> kill(List<LocalServer> servers) throws LocalServerException {
         Map<LocalServer, ProcessHandle> running = findRunning(servers);
@@ -275,8 +290,12 @@ public final class Processes {
     }
 
     private static boolean hasExitedAfterPoll(ProcessHandle process) {
+        return hasExitedWithin(process, POLL_INTERVAL);
+    }
+
+    private static boolean hasExitedWithin(ProcessHandle process, Duration time) {
         try {
-            process.onExit().get(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+            process.onExit().get(time.toMillis(), TimeUnit.MILLISECONDS);
             return true;
         } catch (TimeoutException | ExecutionException e) {
             return false;
