@@ -33,8 +33,8 @@ public final class Processes {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
     private static final int MAX_POLLS = 1000;
     private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(20);
-    /** Shorter than an observation of the cluster, so that watching a new process delays no step. */
-    private static final Duration STARTUP_FAILURE_TIME = Duration.ofMillis(500);
+    /** Shorter than a server takes to join its cluster, so that watching a new process delays no step. */
+    private static final Duration STARTUP_FAILURE_TIME = Duration.ofMillis(200);
     /** Linux appends this to the path of an executable that was replaced, for example by fetching it again. */
     private static final String DELETED_SUFFIX = " (deleted)";
 
