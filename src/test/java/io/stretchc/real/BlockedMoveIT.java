@@ -10,6 +10,7 @@ import io.nats.client.ConsumerContext;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.release.ServerFact;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,6 +58,51 @@ final class BlockedMoveIT {
     @ValueSource(strings = {"2.10.27", "2.14.11", "2.15.4"})
     void theMoveEndsOnOtherVersions(String version, @TempDir Path home) throws Exception {
         assertMovesBackAndForth(version, home);
+    }
+
+    /** The applications pause at the first cancellation, because at this rate hardly any move would end. */
+    @Test
+    void withoutCredentialsTheMoveIsCancelledAndRequestedAgain(@TempDir Path home) throws Exception {
+        String version = "2.12.15";
+        String topology = topology(version, "small").replaceFirst("(?m)^streams: .*$", "");
+        ScheduledExecutorService applications = Executors.newSingleThreadScheduledExecutor();
+        try (var cluster = StreamCluster.startImported(version, topology, home)) {
+            String config = "{\"name\":\"ORDERS\",\"subjects\":[\"ORDERS\"],\"num_replicas\":3%s}";
+            cluster.createStream(config.formatted(",\"placement\":{\"tags\":[\"dc:small\"]}"));
+            cluster.request("STREAM.UPDATE.ORDERS", config.formatted(""));
+            cluster.withholdAccountCredentials();
+            String file =
+                    Files.writeString(Path.of(cluster.newFile()), topology).toString();
+            Path plan = Path.of(cluster.newFile());
+            assertSucceeds(cluster.stretchc("plan", file, "--rebalance", "-o", plan.toString()));
+            var created = new AtomicInteger();
+            var unused = applications.scheduleAtFixedRate(
+                    () -> {
+                        if (!hasCancelledMove(plan)) {
+                            createConsumer(cluster.connection(), "ORDERS", created.incrementAndGet());
+                        }
+                    },
+                    0,
+                    50,
+                    TimeUnit.MILLISECONDS);
+
+            assertSucceeds(cluster.apply(plan.toString()));
+
+            assertThat(hasCancelledMove(plan)).isTrue();
+            assertThat(peers(cluster.request("STREAM.INFO.ORDERS", "")))
+                    .hasSize(3)
+                    .anyMatch(peer -> peer.startsWith("large"));
+        } finally {
+            applications.shutdownNow();
+        }
+    }
+
+    private static boolean hasCancelledMove(Path plan) {
+        try {
+            return Journal.ofPlan(plan).repairs().contains("cancel_move");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static void assertMovesBackAndForth(String version, Path home) throws Exception {
@@ -163,20 +209,22 @@ final class BlockedMoveIT {
         }
     }
 
-    /**
-     * Every fifth consumer is durable. All expire after ten seconds, and nobody waits for the response. The smaller
-     * streams get every third, because nine servers on two cores fall behind the meta log at 30 consumers per second.
-     */
+    /** The smaller streams get every third, because nine servers on two cores fall behind the meta log at 30 per second. */
     private static void createConsumers(Connection connection, int number) {
-        String name = "c" + number;
         for (String stream : number % 3 == 0 ? REPLICAS_BY_STREAM.keySet() : Set.of("ORDERS")) {
-            String request = """
-                {"stream_name":"%s","config":{"%s":"%s","ack_policy":"explicit","inactive_threshold":10000000000}}""".formatted(stream, number % 5 == 0 ? "durable_name" : "name", name);
-            connection.publish(
-                    "$JS.API.CONSUMER.CREATE." + stream + "." + name,
-                    connection.createInbox(),
-                    request.getBytes(StandardCharsets.UTF_8));
+            createConsumer(connection, stream, number);
         }
+    }
+
+    /** Every fifth consumer is durable. All expire after ten seconds, and nobody waits for the response. */
+    private static void createConsumer(Connection connection, String stream, int number) {
+        String name = "c" + number;
+        String request = """
+                {"stream_name":"%s","config":{"%s":"%s","ack_policy":"explicit","inactive_threshold":10000000000}}""".formatted(stream, number % 5 == 0 ? "durable_name" : "name", name);
+        connection.publish(
+                "$JS.API.CONSUMER.CREATE." + stream + "." + name,
+                connection.createInbox(),
+                request.getBytes(StandardCharsets.UTF_8));
     }
 
     private static List<String> peers(JsonNode info) {

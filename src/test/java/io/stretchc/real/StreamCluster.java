@@ -49,11 +49,13 @@ final class StreamCluster implements AutoCloseable {
     private final Path compiled;
     private final RealCluster servers;
     private final TestClient client;
+    private final Map<String, String> environment = new HashMap<>(PASSWORDS);
     private int fileCount;
 
     private StreamCluster(String version, String topology, Path home) throws IOException {
         this.version = version;
         this.home = home;
+        environment.put("STRETCHC_STATE", home.resolve("state").toString());
         compiled = CompiledTopologies.compileText("edits.yaml", topology, home).resolve("EDITS");
         servers = RealCluster.boot(Binaries.of(version), compiled, home, PASSWORDS);
         try (var view = SystemView.connect(
@@ -117,9 +119,12 @@ final class StreamCluster implements AutoCloseable {
                 .toArray(String[]::new));
     }
 
+    /** Lets the following commands use only the system account. */
+    void withholdAccountCredentials() {
+        environment.remove("APP_PASSWORD");
+    }
+
     CommandRun stretchc(String... arguments) {
-        var environment = new HashMap<>(PASSWORDS);
-        environment.put("STRETCHC_STATE", home.resolve("state").toString());
         return CommandRun.run(environment, arguments);
     }
 

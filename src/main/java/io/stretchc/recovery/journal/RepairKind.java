@@ -31,7 +31,7 @@ public enum RepairKind {
     /** Moves a replica of an interest stream that lacks unconsumed messages to another server. */
     @JsonProperty("replace_incomplete_replica")
     REPLACE_INCOMPLETE_REPLICA,
-    /** Cancels an earlier stream move that leads to lost servers. */
+    /** Cancels a stream move that leads to lost servers or that consumers block, and requests the latter again. */
     @JsonProperty("cancel_move")
     CANCEL_MOVE,
     /** Ends a stream move that consumers block which were created during it. */

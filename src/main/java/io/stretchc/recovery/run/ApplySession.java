@@ -53,6 +53,7 @@ final class ApplySession {
     final AbandonedStreams abandonedStreams;
     final DeletedStreams deletedStreams;
     final ConsumerRepairs consumerRepairs;
+    final FormerPeers formerPeers = new FormerPeers();
     /** The streams whose last update was rejected because they are being moved. The threads of calls update it. */
     final Set<StreamId> streamsBlockedByMove = ConcurrentHashMap.newKeySet();
     /** For each stream, the servers to which the plan moves its leader in the end. */

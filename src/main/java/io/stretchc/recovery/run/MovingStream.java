@@ -140,7 +140,7 @@ record MovingStream(StreamState state, List<Member> leaving, List<Member> stayin
                 || consumer.members().stream().filter(peer -> !isLeaving(peer)).count() >= Quorum.of(staying.size());
     }
 
-    private boolean isLeaving(Member peer) {
+    boolean isLeaving(Member peer) {
         return leaving.stream().anyMatch(other -> other.peer().equals(peer.peer()));
     }
 

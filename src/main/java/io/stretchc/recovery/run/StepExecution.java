@@ -304,6 +304,7 @@ final class StepExecution {
         if (call.isPresent() && !hasItsEvidence) {
             transitionTo(ExecutionState.CALLING);
             repairs.restartDelays();
+            session.formerPeers.record(step.action(), snapshot);
             calls.start(call.get());
         }
     }

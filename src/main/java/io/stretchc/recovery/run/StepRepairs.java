@@ -76,7 +76,7 @@ final class StepRepairs {
                         || step.action().destinationTags().isPresent());
         if (!session.plan().hasCredentialsFor(stream)) {
             if (mayInterruptConsumers) {
-                rules.add(new AbandonMoveRule(session, step, stream));
+                rules.add(new RestartMoveRule(session, step, stream, watchdog));
             }
             return rules;
         }

@@ -43,6 +43,13 @@ record WaitMessages(ApplySession session, Step step, StepConditions conditions) 
     }
 
     String describeTimeout(ClusterSnapshot snapshot, CallStatus calls, Duration elapsed) {
+        String explanation = RestartMoveRule.describeFailure(session, step, snapshot)
+                .orElseGet(() -> describeUnknownCause(snapshot, calls));
+        return Messages.format(
+                "step %s timed out after %s s\n\n%s", StepLabels.idAndTitle(step), elapsed.toSeconds(), explanation);
+    }
+
+    private String describeUnknownCause(ClusterSnapshot snapshot, CallStatus calls) {
         List<Condition> preconditions = conditions.unmetPreconditions(snapshot);
         var details = new ArrayList<String>();
         List<ServerName> unreachable = findUnreachableRequiredServers(snapshot);
@@ -63,12 +70,10 @@ record WaitMessages(ApplySession session, Step step, StepConditions conditions) 
             details.add(step.action().hint().strip());
         }
         return Messages.format("""
-                    step %s timed out after %s s
-
                     %s
 
                     Find the cause with `stretchc status`, then run this command again to retry the step. If it
-                    times out again, create a new plan.""", StepLabels.idAndTitle(step), elapsed.toSeconds(), String.join("\n", details));
+                    times out again, create a new plan.""", String.join("\n", details));
     }
 
     /** Explains why a started server may not have joined yet. Any removal of its name happened before this step. */
