@@ -87,6 +87,8 @@ public enum ServerFact {
     DESIRED_GROUPS_RESPECTED,
     /** A consumer that is created during the move of its stream can keep that move from ending. */
     NEW_CONSUMERS_BLOCK_MOVES,
+    /** A rejected request to move a replica adds its tags to the placement of the stream. */
+    REJECTED_MOVE_ALTERS_PLACEMENT,
 
     // Requests to servers
     /** A request for a leader to step down can name its successor. */

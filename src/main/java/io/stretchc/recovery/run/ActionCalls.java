@@ -17,6 +17,7 @@ import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.language.topology.Tag;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.Call.Reply;
@@ -59,6 +60,7 @@ import io.stretchc.recovery.steps.StreamAction.ResumeSourcing;
 import io.stretchc.recovery.steps.StreamAction.ScaleStream;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.UpgradeServer;
+import io.stretchc.release.ServerFact;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -98,6 +100,9 @@ record ActionCalls(
     private static final Duration META_CHANGE_RETRY_INTERVAL = Duration.ofSeconds(5);
     private static final Duration STREAM_CHANGE_RETRY_INTERVAL = Duration.ofSeconds(1);
     private static final Duration REPLICA_MOVE_RETRY_INTERVAL = Duration.ofSeconds(20);
+
+    /** A server sends its statistics to the meta leader at least this often. Nothing shows whether they have arrived. */
+    private static final Duration STATISTICS_INTERVAL = Duration.ofSeconds(10);
 
     /** The time without a further response after which all servers are taken to have responded to a rescue. */
     private static final Duration RESCUE_QUIET_PERIOD = Duration.ofMillis(500);
@@ -323,6 +328,7 @@ record ActionCalls(
     public Optional<Call> moveReplica(MoveReplica action) {
         return action.stream()
                 .in(snapshot)
+                .filter(state -> !risksPlacement(action, state))
                 .flatMap(state -> chooseSource(state, action.sources()))
                 .map(action::payload)
                 .map(payload -> new Call(action.subject() + " " + payload, REPLICA_MOVE_RETRY_INTERVAL, () -> {
@@ -332,6 +338,17 @@ record ActionCalls(
                             || response.hasError(ErrorCode.PEER_NOT_MEMBER);
                     return mayBeMoving ? response.toToleratedReply() : response.toReply();
                 }));
+    }
+
+    /** Returns whether the meta leader may not know the destination yet, where its rejection would alter the stream. */
+    private boolean risksPlacement(MoveReplica action, StreamState stream) {
+        return ServerFact.REJECTED_MOVE_ALTERS_PLACEMENT.isTrueFor(version)
+                && !action.tags().isEmpty()
+                && !stream.config().placementTags().isEmpty()
+                && snapshot.ownClusterServers().stream()
+                        .filter(server -> Tag.matches(server.tags(), action.tags()))
+                        .flatMap(server -> server.uptime().stream())
+                        .anyMatch(uptime -> !uptime.isNegative() && uptime.compareTo(STATISTICS_INTERVAL) < 0);
     }
 
     /**

@@ -3,6 +3,7 @@ package io.stretchc.recovery.run;
 import static io.stretchc.recovery.steps.Trait.WAITS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.status.World;
 import io.stretchc.language.topology.AccountName;
 import io.stretchc.language.topology.ServerName;
@@ -15,6 +16,7 @@ import io.stretchc.recovery.steps.Action.CompletionEvidence;
 import io.stretchc.recovery.steps.MoveReplica;
 import io.stretchc.recovery.steps.StreamId;
 import java.lang.reflect.Proxy;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +24,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each kind of step makes a call, unless it only waits or is known to be done by other evidence. */
@@ -57,6 +60,25 @@ class ActionCallsTest {
         assertThat(describeMove(stream)).contains("\"emea_1\"");
     }
 
+    @ParameterizedTest
+    @CsvSource({"2.10.27, 9, false", "2.10.27, 10, true", "2.11.17, 1, true"})
+    void aMoveWaitsForANewDestinationIfARejectionWouldAlterThePlacement(String version, int uptime, boolean isCalled) {
+        World world = World.healthy();
+        String serverTime =
+                Instant.parse("2026-01-01T00:00:00Z").plusSeconds(uptime).toString();
+        world.server("emea_2").links =
+                new ServerState.Links(serverTime, List.of(), List.of(), null, null, 0, List.of());
+        var stream = new World.Stream("us_1", "us_2", "emea_1");
+        stream.placement = List.of("ha:1");
+        var move = new MoveReplica(new StreamId(NAME, NAME), List.of(new ServerName("us_1")), 0, List.of("dc:2"));
+
+        Optional<Call> call = actionCalls(
+                        world, stream, ServerVersion.parse(version).orElseThrow())
+                .moveReplica(move);
+
+        assertThat(call.isPresent()).isEqualTo(isCalled);
+    }
+
     private static String describeMove(World.Stream stream) {
         List<ServerName> sources =
                 Stream.of("us_1", "us_2", "emea_1").map(ServerName::new).toList();
@@ -67,7 +89,10 @@ class ActionCallsTest {
     }
 
     private static ActionCalls actionCalls(World.Stream stream) {
-        World world = World.healthy();
+        return actionCalls(World.healthy(), stream, new ServerVersion(2, 12, 15));
+    }
+
+    private static ActionCalls actionCalls(World world, World.Stream stream, ServerVersion version) {
         stream.account = NAME;
         world.with(NAME, stream);
         StreamSpec some = World.TOPOLOGY.source().streams().get(0);
@@ -75,7 +100,7 @@ class ActionCallsTest {
         return new ActionCalls(
                 unused(Cluster.class),
                 unused(Driver.class),
-                new ServerVersion(2, 12, 15),
+                version,
                 List.of(declared),
                 Map.of(),
                 Set.of(),
