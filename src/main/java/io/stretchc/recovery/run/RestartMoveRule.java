@@ -102,15 +102,8 @@ final class RestartMoveRule implements RepairRule {
 
     /** The empty replicas that the cancellation has left must catch up first: with the new peer's, they can be a quorum. */
     private Optional<Call> findRepetition(MovingStream move) {
-        StreamState state = move.state();
-        boolean isCancelled = wasCancelled(session, step)
-                && !move.hasExtraPeers()
-                && !move.leaving().isEmpty();
-        boolean hasSettled = state.now().leader() != null
-                && state.now().replicas().size() == state.members().size()
-                && state.members().stream().allMatch(Member::keepsUp)
-                && state.consumers().stream().noneMatch(move::isReplicating);
-        if (!isCancelled || !hasSettled || !mayRepeat()) {
+        boolean awaitsConsumers = move.state().consumers().stream().anyMatch(move::isReplicating);
+        if (!isBackOnFormerPeers(session, step, move) || awaitsConsumers || !mayRepeat()) {
             return Optional.empty();
         }
         return findPlannedMove().flatMap(action -> {
@@ -128,8 +121,15 @@ final class RestartMoveRule implements RepairRule {
                 .reduce((earlier, later) -> later);
     }
 
-    private static boolean wasCancelled(ApplySession session, Step step) {
-        return session.progress.hasRepair(step.id(), RepairKind.CANCEL_MOVE);
+    /** Returns whether the step has cancelled the move, and the stream is fully replicated on its former peers. */
+    private static boolean isBackOnFormerPeers(ApplySession session, Step step, MovingStream move) {
+        StreamState state = move.state();
+        return session.progress.hasRepair(step.id(), RepairKind.CANCEL_MOVE)
+                && !move.hasExtraPeers()
+                && !move.leaving().isEmpty()
+                && state.now().leader() != null
+                && state.now().replicas().size() == state.members().size()
+                && state.members().stream().allMatch(Member::keepsUp);
     }
 
     /** Returns the state, the cause and the remedy for a step that this rule could not help; empty for any other step. */
@@ -157,7 +157,7 @@ final class RestartMoveRule implements RepairRule {
     }
 
     private static Optional<String> describeCancelled(ApplySession session, Step step, MovingStream move) {
-        return wasCancelled(session, step) && !move.leaving().isEmpty()
+        return isBackOnFormerPeers(session, step, move)
                 ? Optional.of(
                         "The stream works on its former peers. Each move was cancelled, because consumers that were"
                                 + " created during it blocked it.")

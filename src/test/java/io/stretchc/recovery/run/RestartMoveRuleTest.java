@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /** A rebalancing without credentials, in which a consumer is created on the old peer during the first moves. */
@@ -84,6 +85,26 @@ class RestartMoveRuleTest {
     }
 
     @Test
+    void aStreamThatHasNoLeaderAfterTheCancellationIsNotSaidToWork() {
+        SimulatedRun run = blocking(1, Billing.ON_A_FORMER_PEER);
+        UnaryOperator<ClusterSnapshot> blockage = run.cluster().snapshotFilter;
+        run.cluster().snapshotFilter = snapshot -> requests.contains(CANCEL)
+                ? withStream(
+                        snapshot,
+                        stream -> stream.with(
+                                stream.members(),
+                                stream.consumers(),
+                                new StreamState.Now(null, stream.now().replicas())))
+                : blockage.apply(snapshot);
+
+        assertThatThrownBy(run::runToEnd)
+                .isInstanceOf(ApplyFailure.class)
+                .hasMessageContaining("has a leader")
+                .hasMessageNotContaining("former peers");
+        assertThat(requests).containsExactly(MOVE, CANCEL);
+    }
+
+    @Test
     void aMoveIsNotCancelledIfThatWouldResetADurableConsumer() {
         SimulatedRun run = blocking(1, Billing.ON_THE_NEW_PEER);
 
@@ -138,8 +159,12 @@ class RestartMoveRuleTest {
     }
 
     private ClusterSnapshot withBlockedMove(ClusterSnapshot snapshot, Billing billing) {
+        return withStream(snapshot, stream -> blocked(stream, snapshot, billing));
+    }
+
+    private ClusterSnapshot withStream(ClusterSnapshot snapshot, UnaryOperator<StreamState> change) {
         List<StreamState> streams = snapshot.streams().stream()
-                .map(stream -> StreamId.of(stream).equals(move.stream()) ? blocked(stream, snapshot, billing) : stream)
+                .map(stream -> StreamId.of(stream).equals(move.stream()) ? change.apply(stream) : stream)
                 .toList();
         return snapshot.with(snapshot.servers(), snapshot.meta(), streams);
     }
