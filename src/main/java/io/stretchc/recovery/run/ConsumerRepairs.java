@@ -284,9 +284,14 @@ final class ConsumerRepairs {
         return Reply.success(result);
     }
 
+    /** A consumer that is saved again, before it was restored, has a temporary number of replicas. */
     private SavedConsumer save(StreamId stream, ConsumerState consumer, Change change) throws RecorderFault {
-        String config =
-                consumer.parsedConfig().withReplicas(consumer.replicas()).toJson();
+        int originalReplicas = findPending(stream)
+                .filter(earlier -> earlier.name().equals(consumer.name()))
+                .map(earlier -> ParsedConsumerConfig.parse(earlier.config()).replicas())
+                .findFirst()
+                .orElse(consumer.replicas());
+        String config = consumer.parsedConfig().withReplicas(originalReplicas).toJson();
         var saved = new SavedConsumer(stream, consumer.name(), config, change);
         if (!pending.contains(saved)) {
             journal.write(new Entry.ConsumerSaved(

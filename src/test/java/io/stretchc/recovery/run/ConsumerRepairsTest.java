@@ -98,6 +98,20 @@ class ConsumerRepairsTest {
     }
 
     @Test
+    void aConsumerThatIsScaledTwiceGetsItsOriginalReplicasBack() throws QueryFault {
+        var account = new ScriptedAccount();
+        ConsumerRepairs repairs = startRun(account);
+        repairs.scaleTemporarily(FOO, CONSUMERS, 4).making().make();
+        var scaled =
+                new ConsumerState("billing", true, 4, CONSUMERS.get(0).json().replace(":3}", ":4}"), List.of(), null);
+
+        repairs.rescale(FOO, List.of(scaled)).making().make();
+
+        assertThat(account.requests).last().asString().contains("\"num_replicas\":3");
+        assertThat(repairs.isPending(FOO)).isFalse();
+    }
+
+    @Test
     void theNextRunCreatesADeletedConsumerWithoutThePlaceholder() throws QueryFault {
         var account = new ScriptedAccount("{}", ScriptedAccount.ERROR);
         startRun(account).recreate(FOO, CONSUMERS).making().make();
