@@ -7,7 +7,7 @@
 #   If the cluster changes, `apply` plans again, up to 10 times, but adds no irreversible step, risk or new value.
 #   Streams that applications create meanwhile are moved like the others, and deleted ones are skipped.
 #   Undeclared streams and consumers with no surviving replica may be missing from this plan. They lose their data, and do not stop the failover. `apply` names each such stream that it finds, and saves its configuration in the journal.
-#   On this version, a consumer that is created while its stream moves can block the move. `apply` may then reset it, delete the stream's ephemeral consumers, and briefly change its number of replicas. Clients recreate ordered consumers, such as key-value watchers.
+#   On this version, a move can stall, or be blocked by a consumer that is created during it. `apply` may then reset that consumer, delete the stream's ephemeral consumers, and briefly change its number of replicas. Clients recreate ordered consumers, such as key-value watchers.
 SYSTEM=--context=admin
 CLUSTER=STRETCH
 [ -n "${PROGRESS:-}" ] || PROGRESS=runbook-987ae1633003.progress

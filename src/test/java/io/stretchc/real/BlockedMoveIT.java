@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -34,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Streams move while applications create consumers much faster than any of them expires. */
+/** Moves that nats-server does not end: applications create consumers faster than any expires, or the handover stalls. */
 @DisabledOnOs(OS.WINDOWS)
 @ExtendWith(FixedPorts.class)
 final class BlockedMoveIT {
@@ -44,6 +45,9 @@ final class BlockedMoveIT {
 
     /** Each number of replicas needs another repair. */
     private static final Map<String, Integer> REPLICAS_BY_STREAM = Map.of("ORDERS", 3, "PAIR", 2, "SINGLE", 1);
+
+    /** The subjects on which new peers ask the leader for its messages. */
+    private static final String SYNC_SUBJECTS = "$JSC.SYNC.>";
 
     private static final int MESSAGES = 20;
     private static final int ACKNOWLEDGED = 7;
@@ -97,6 +101,48 @@ final class BlockedMoveIT {
         }
     }
 
+    /** The old servers get no request for messages until every stream is scaled up, as if no request met a leader. */
+    @Test
+    void aStalledHandoverEndsAndConsumersKeepTheirPositions(@TempDir Path home) throws Exception {
+        String version = "2.12.15";
+        try (var cluster = StreamCluster.startImported(version, ignoringSync(topology(version, "small")), home)) {
+            assertSucceeds(cluster.apply(planIgnoringSync(cluster, version, "small")));
+            publish(cluster, "ORDERS");
+            consumePartly(cluster, "PAIR");
+            consumePartly(cluster, "SINGLE");
+            // An election compacts the Raft log, from which new peers would otherwise get the messages.
+            cluster.request("STREAM.LEADER.STEPDOWN.ORDERS", "");
+            cluster.request("STREAM.LEADER.STEPDOWN.PAIR", "");
+            String plan = planIgnoringSync(cluster, version, "large");
+
+            CompletableFuture<CommandRun> apply = CompletableFuture.supplyAsync(() -> cluster.apply(plan));
+            await().atMost(Duration.ofMinutes(2)).until(() -> apply.isDone() || areAllScaledUp(Path.of(plan)));
+            cluster.reloadWithReplacement(SYNC_SUBJECTS, "unused");
+
+            assertSucceeds(apply.join());
+            assertThat(areAllScaledUp(Path.of(plan))).isTrue();
+            assertStreamsAreIn("large", cluster);
+            assertConsumersAreUnchanged(cluster, version, "PAIR");
+            assertConsumersAreUnchanged(cluster, version, "SINGLE");
+        }
+    }
+
+    private static String ignoringSync(String topology) {
+        String extra = "extra: { cluster: { permissions: { import: { deny: [\"%s\"] } } } }".formatted(SYNC_SUBJECTS);
+        return topology.replace("dc: small,", "dc: small, defaults: { " + extra + " },");
+    }
+
+    private static String planIgnoringSync(StreamCluster cluster, String version, String site) throws IOException {
+        Path file = Files.writeString(Path.of(cluster.newFile()), ignoringSync(topology(version, site)));
+        return cluster.plan(file.toString());
+    }
+
+    private static boolean areAllScaledUp(Path plan) throws IOException {
+        List<String> calls = Journal.ofPlan(plan).values("repair_call", "detail");
+        return REPLICAS_BY_STREAM.keySet().stream()
+                .allMatch(stream -> calls.stream().anyMatch(call -> call.contains("UPDATE." + stream + " replicas")));
+    }
+
     private static boolean hasCancelledMove(Path plan) {
         try {
             return Journal.ofPlan(plan).repairs().contains("cancel_move");
@@ -122,17 +168,20 @@ final class BlockedMoveIT {
             for (String site : List.of("large", "small")) {
                 placeStreams(cluster, version, site);
 
-                REPLICAS_BY_STREAM.forEach((stream, replicas) -> {
-                    assertThat(peers(cluster.request("STREAM.INFO." + stream, "")))
-                            .as(stream)
-                            .hasSize(replicas)
-                            .allMatch(peer -> peer.startsWith(site));
-                    assertConsumersAreUnchanged(cluster, version, stream);
-                });
+                assertStreamsAreIn(site, cluster);
+                REPLICAS_BY_STREAM.keySet().forEach(stream -> assertConsumersAreUnchanged(cluster, version, stream));
             }
         } finally {
             applications.shutdownNow();
         }
+    }
+
+    private static void assertStreamsAreIn(String site, StreamCluster cluster) {
+        REPLICAS_BY_STREAM.forEach((stream, replicas) -> {
+            JsonNode info = cluster.request("STREAM.INFO." + stream, "");
+            assertThat(peers(info)).as(stream).hasSize(replicas).allMatch(peer -> peer.startsWith(site));
+            assertThat(info.at("/state/messages").asInt()).as(stream).isEqualTo(MESSAGES);
+        });
     }
 
     private static Map<String, Integer> replicasByConsumer(String stream) {
@@ -190,10 +239,14 @@ final class BlockedMoveIT {
         return "{ name: %s, dc: %s, servers: [%s] }".formatted(name, name, servers);
     }
 
-    private static void consumePartly(StreamCluster cluster, String stream) throws Exception {
+    private static void publish(StreamCluster cluster, String stream) throws Exception {
         for (int i = 0; i < MESSAGES; i++) {
             cluster.connection().jetStream().publish(stream, new byte[0]);
         }
+    }
+
+    private static void consumePartly(StreamCluster cluster, String stream) throws Exception {
+        publish(cluster, stream);
         for (Map.Entry<String, Integer> durable : replicasByConsumer(stream).entrySet()) {
             String name = durable.getKey();
             cluster.putConsumer(stream, """

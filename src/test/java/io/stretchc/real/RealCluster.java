@@ -64,6 +64,14 @@ final class RealCluster implements AutoCloseable {
         Objects.requireNonNull(running.remove(name), name).kill();
     }
 
+    /** Makes every server read its files again. */
+    void reload() throws IOException, InterruptedException {
+        for (RealServer server : running.values()) {
+            Process kill = new ProcessBuilder("kill", "-HUP", Long.toString(server.pid())).start();
+            assertThat(kill.waitFor()).as("reload of %s", server.name()).isZero();
+        }
+    }
+
     /** Restarts a server with another binary, keeping its store. */
     void upgrade(String name, Path newBinary) throws IOException {
         kill(name);

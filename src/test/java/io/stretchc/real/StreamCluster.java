@@ -86,6 +86,15 @@ final class StreamCluster implements AutoCloseable {
         return compiled.resolve("servers");
     }
 
+    /** Replaces a text in the files of all servers, and reloads them. */
+    void reloadWithReplacement(String oldText, String newText) throws IOException, InterruptedException {
+        for (String server : servers.names()) {
+            Path file = serverFiles().resolve(server + ".conf");
+            Files.writeString(file, Files.readString(file).replace(oldText, newText));
+        }
+        servers.reload();
+    }
+
     Connection connection() {
         return client.connection();
     }

@@ -39,11 +39,12 @@ public record ApprovalLimits(
                 + " plan. They lose their data, and do not stop the failover. `apply` names each such stream that it"
                 + " finds, and saves its configuration in the journal."),
 
-        /** To end a move that new consumers block, those may be reset, and ephemeral consumers deleted. */
+        /** To end a stalled or blocked move, new consumers may be reset, and ephemeral consumers deleted. */
         @JsonProperty("interrupt_new_consumers")
-        INTERRUPT_NEW_CONSUMERS("On this version, a consumer that is created while its stream moves can block the move."
-                + " `apply` may then reset it, delete the stream's ephemeral consumers, and briefly change its number of"
-                + " replicas. Clients recreate ordered consumers, such as key-value watchers."),
+        INTERRUPT_NEW_CONSUMERS(
+                "On this version, a move can stall, or be blocked by a consumer that is created during it."
+                        + " `apply` may then reset that consumer, delete the stream's ephemeral consumers, and briefly change its"
+                        + " number of replicas. Clients recreate ordered consumers, such as key-value watchers."),
 
         /** A drain moves new undeclared streams with one replica, although that can reset their consumers. */
         @JsonProperty("reset_consumers_of_single_replicas")

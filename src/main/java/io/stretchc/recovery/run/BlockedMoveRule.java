@@ -29,10 +29,15 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  *
  * <p>Some streams with one replica have only the first way. A durable consumer that blocks them is recreated.
+ *
+ * <p>The second way also ends a {@link StalledHandover}.
  */
 final class BlockedMoveRule implements RepairRule {
 
-    private static final String NOTE =
+    private static final String STALLED_NOTE =
+            "the stream keeps losing its leader before its new peers have the messages: scaling it up until they do";
+
+    private static final String BLOCKED_NOTE =
             "consumers that were created during a move keep the stream on its former peers: taking them off those peers";
 
     /** nats-server checks twice a second whether a move can end. */
@@ -56,7 +61,7 @@ final class BlockedMoveRule implements RepairRule {
     private final StreamId stream;
     private final StepWatchdog watchdog;
 
-    /** The time since only consumers first held up the move; null before. */
+    /** The time since the move first stalled, or was held up only by consumers; null before. */
     private @Nullable ElapsedTimer sinceCopied;
 
     /** The consumers that existed by then. Younger ones may be reset, and are not waited for. */
@@ -68,7 +73,10 @@ final class BlockedMoveRule implements RepairRule {
     /** Whether this run has begun to remove peers, or an earlier one may have. */
     private boolean isRemovingPeers;
 
-    private boolean isBlocked;
+    /** What the operator is told about the latest call; null if its cause is unknown. */
+    private @Nullable String note;
+
+    private final StalledHandover stalledHandover;
 
     private final PeerRemovals removals;
 
@@ -80,13 +88,14 @@ final class BlockedMoveRule implements RepairRule {
         this.step = step;
         this.stream = stream;
         this.watchdog = watchdog;
+        this.stalledHandover = new StalledHandover(step, session.clock());
         this.removals = new PeerRemovals(session, step, stream);
         this.isRemovingPeers = session.progress.hasRepair(step.id(), RepairKind.FINISH_MOVE);
     }
 
     @Override
     public Policy policy() {
-        return Policy.immediate(RepairKind.FINISH_MOVE, isBlocked ? NOTE : null);
+        return Policy.immediate(RepairKind.FINISH_MOVE, note);
     }
 
     /** Returns whether the stream has yet to reach its final peers, so that consumers must keep their extra replicas. */
@@ -116,6 +125,11 @@ final class BlockedMoveRule implements RepairRule {
             return Optional.empty();
         }
         boolean mayRemovePeers = removals.canEnd(move);
+        Optional<MovingStream> stalled = stalledHandover.observe(move.state(), move.snapshot());
+        if (mayRemovePeers && stalled.isPresent()) {
+            note = STALLED_NOTE;
+            return trackRemoval(removals.keepOldPeers(stalled.get(), protectConsumers(stalled.get())));
+        }
         if (mayRemovePeers && isRemovingPeers) {
             return removeOldPeers(move);
         }
@@ -130,7 +144,8 @@ final class BlockedMoveRule implements RepairRule {
             return Optional.empty();
         }
         List<ConsumerState> blocking = move.findBlockingConsumers();
-        isBlocked = !blocking.isEmpty() || hasUnreachableConsumers;
+        boolean isBlocked = !blocking.isEmpty() || hasUnreachableConsumers;
+        note = isBlocked ? BLOCKED_NOTE : null;
         if (!isBlocked) {
             return move.leaving().stream().allMatch(move::isReachable)
                     ? Optional.empty()
@@ -183,11 +198,18 @@ final class BlockedMoveRule implements RepairRule {
     }
 
     private Optional<Call> removeOldPeers(MovingStream move) {
+        return trackRemoval(removals.findNextCall(move, protectConsumers(move)));
+    }
+
+    /** Returns the consumers that must keep their positions. */
+    private List<ConsumerState> protectConsumers(MovingStream move) {
         startTimer(move);
-        List<ConsumerState> consumers = move.state().consumers().stream()
+        return move.state().consumers().stream()
                 .filter(consumer -> protectedConsumers.contains(consumer.name()))
                 .toList();
-        Optional<Call> call = removals.findNextCall(move, consumers);
+    }
+
+    private Optional<Call> trackRemoval(Optional<Call> call) {
         if (call.isPresent()) {
             isRemovingPeers = true;
             if (removalCalls.add(call.get().detail())) {

@@ -41,6 +41,9 @@ final class PeerRemovals {
     /** A stream is scaled down to this many. With more, the empty replicas of a consumer would be a quorum. */
     private static final int FEWEST_REPLICAS = 2;
 
+    /** The limit of nats-server. A moving stream can have more peers. */
+    private static final int MOST_REPLICAS = 5;
+
     private final ApplySession session;
     private final Step step;
     private final StreamId stream;
@@ -120,6 +123,23 @@ final class PeerRemovals {
         return awaitedReplicas() > FEWEST_REPLICAS ? scaleDown(move, calls) : prepareOrScaleUp(move, consumers, calls);
     }
 
+    /**
+     * Returns the next call that ends the move at once, without dropping an old peer. An old peer then stays the leader
+     * while the new ones catch up, and {@link #findNextCall} does the rest. Empty while consumers catch up, and if the
+     * stream cannot be scaled up safely.
+     */
+    Optional<Call> keepOldPeers(MovingStream move, List<ConsumerState> consumers) {
+        // Beyond the limit, a new peer is dropped. The empty replicas that a consumer gets instead would be a quorum.
+        boolean endangersConsumers = move.state().members().size() > MOST_REPLICAS
+                && consumers.stream().anyMatch(ConsumerState::durable);
+        if (awaitedReplicas() >= MOST_REPLICAS
+                || endangersConsumers
+                || consumers.stream().anyMatch(move::isReplicating)) {
+            return Optional.empty();
+        }
+        return prepareOrScaleUp(move, consumers, session.actionCalls(move.snapshot()));
+    }
+
     /** Returns whether the stream has another number of replicas only to end its move. */
     boolean isScaled(MovingStream move) {
         return isScaledDown(move) || isScaledUp(move);
@@ -131,8 +151,7 @@ final class PeerRemovals {
     }
 
     private boolean isScaledUp(MovingStream move) {
-        boolean endsByScalingUp = awaitedReplicas() > 0 && awaitedReplicas() <= FEWEST_REPLICAS;
-        return endsByScalingUp && move.state().config().replicas() > awaitedReplicas() && !move.hasExtraPeers();
+        return awaitedReplicas() > 0 && move.state().config().replicas() > awaitedReplicas() && !move.hasExtraPeers();
     }
 
     /** nats-server also lowers the configured replicas of consumers, and does not raise them again. */
@@ -157,7 +176,8 @@ final class PeerRemovals {
         }
         int reachable =
                 (int) move.state().members().stream().filter(move::isReachable).count();
-        return calls.scaleStream(new ScaleStream(stream, Math.max(reachable, awaitedReplicas() + 1)));
+        return calls.scaleStream(
+                new ScaleStream(stream, Math.min(Math.max(reachable, awaitedReplicas() + 1), MOST_REPLICAS)));
     }
 
     /** If nats-server has a choice of followers to drop, every durable consumer needs a replica on all peers first. */

@@ -6,16 +6,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.json.JsonText;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.run.BlockedMove.Blocker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class BlockedMoveRuleTest {
     private static final String SCALE_BILLING = "CONSUMER.DURABLE.CREATE.foo.billing";
+    private static final ServerName OLD_PEER = new ServerName("us_1");
     private static final String REMOVE_PEER = "STREAM.PEER.REMOVE.foo";
 
     @Test
@@ -78,6 +82,44 @@ class BlockedMoveRuleTest {
 
         assertThat(stuck.isRepaired().getAsBoolean()).isTrue();
         assertThat(stuck.run().violations()).isEmpty();
+    }
+
+    @Test
+    void aStreamWithoutALeaderWhoseNewPeersLackMessagesIsScaledUp() throws Exception {
+        assertThat(requestedReplicasDuringCatchUp(null)).contains(4);
+    }
+
+    @Test
+    void aSlowCatchUpUnderOneLeaderIsLeftAlone() throws Exception {
+        assertThat(requestedReplicasDuringCatchUp(OLD_PEER)).doesNotContain(4);
+    }
+
+    /** For 30 s, or until the stream is scaled up, only an old peer has all its messages. */
+    private static List<Integer> requestedReplicasDuringCatchUp(@Nullable ServerName leader) throws Exception {
+        SimulatedRun run = SimulatedRun.of("recover", "2.12.15");
+        run.runUntil("move-APP-foo");
+        long end = run.cluster().nanos() + Duration.ofSeconds(30).toNanos();
+        var requested = new ArrayList<Integer>();
+        run.cluster().intercept = (subject, payload) -> {
+            if (!subject.equals("$JS.API.STREAM.UPDATE.foo")) {
+                return Optional.empty();
+            }
+            requested.add(JsonText.parseOrMissing(payload).path("num_replicas").asInt());
+            return Optional.of("{}");
+        };
+        run.cluster().snapshotFilter = snapshot -> run.cluster().nanos() > end || requested.contains(4)
+                ? snapshot
+                : StuckClusters.withFoo(snapshot, stream -> withUnlistedOldPeerAhead(stream, leader));
+
+        run.runToEnd();
+        return requested;
+    }
+
+    private static StreamState withUnlistedOldPeerAhead(StreamState stream, @Nullable ServerName leader) {
+        long lastSequence = stream.maxOverReplicas(StreamState.Replica::lastSequence);
+        var replicas = new ArrayList<>(List.of(new StreamState.Replica(OLD_PEER, 1, 1, 1, lastSequence)));
+        stream.now().replicas().forEach(replica -> replicas.add(new StreamState.Replica(replica.server(), 0, 0, 0, 0)));
+        return stream.with(stream.members(), stream.consumers(), new StreamState.Now(leader, replicas));
     }
 
     @Test

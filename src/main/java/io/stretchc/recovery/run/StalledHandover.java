@@ -1,0 +1,70 @@
+package io.stretchc.recovery.run;
+
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.Member;
+import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.recovery.steps.Step;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * Detects a move whose leader hands over before the new peers have its messages (2.12.15). It only checks that they have
+ * its Raft log. They then cannot lead, and ask for the messages every 5 s, while each old peer that is elected steps down
+ * again after 0.5 s. The stream accepts almost no writes until a request happens to meet a leader.
+ */
+final class StalledHandover {
+    /** Longer than the interval at which a new peer asks for messages, so that a handover that only stumbled can end. */
+    private static final Duration STALL_TIME = Duration.ofSeconds(8);
+
+    /** No leader that is handing over stays for this long. */
+    private static final Duration STABLE_LEADER_TIME = Duration.ofSeconds(3);
+
+    private enum Symptom {
+        LEADER,
+        STALL
+    }
+
+    private final Step step;
+    private final ConditionTimer symptoms;
+
+    StalledHandover(Step step, Clock clock) {
+        this.step = step;
+        this.symptoms = new ConditionTimer(clock);
+    }
+
+    /** Observes the stream in the next snapshot, and returns its move if that has stalled. */
+    Optional<MovingStream> observe(StreamState state, ClusterSnapshot snapshot) {
+        MovingStream move = MovingStream.of(withAllPeers(state), step, snapshot);
+        boolean hasStableLeader = symptoms.hasLasted(Symptom.LEADER, state.now().leader() != null, STABLE_LEADER_TIME);
+        boolean isStalled = !hasStableLeader && awaitsMessages(move);
+        return symptoms.hasLasted(Symptom.STALL, isStalled, STALL_TIME) ? Optional.of(move) : Optional.empty();
+    }
+
+    /** A leader that hands over takes the old peers out of the Raft group, although the stream is still assigned to them. */
+    private static StreamState withAllPeers(StreamState state) {
+        Stream<Member> unlisted = state.now().replicas().stream()
+                .map(StreamState.Replica::server)
+                .filter(server -> !state.hasMember(server))
+                .map(server -> new Member(server, server.peerId(), Member.Now.withoutLag(/* current= */ false)));
+        return state.with(Stream.concat(state.members().stream(), unlisted).toList(), state.consumers(), state.now());
+    }
+
+    private boolean awaitsMessages(MovingStream move) {
+        StreamState state = move.state();
+        long onOldPeers = lastSequences(state, move.leaving()).max().orElse(0);
+        return move.hasExtraPeers()
+                && state.config().replicas() == step.action().awaitedReplicas()
+                && state.members().stream().allMatch(move::isReachable)
+                && !move.isLedByStayingPeer()
+                && lastSequences(state, move.staying()).anyMatch(sequence -> sequence < onOldPeers);
+    }
+
+    private static LongStream lastSequences(StreamState state, List<Member> peers) {
+        return peers.stream()
+                .flatMap(peer -> state.replicaOn(peer.name()).stream())
+                .mapToLong(StreamState.Replica::lastSequence);
+    }
+}
