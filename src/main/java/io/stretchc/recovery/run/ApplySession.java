@@ -53,6 +53,7 @@ final class ApplySession {
     final AbandonedStreams abandonedStreams;
     final DeletedStreams deletedStreams;
     final ConsumerRepairs consumerRepairs;
+    final ClusterPoller poller;
     final FormerPeers formerPeers = new FormerPeers();
     /** The streams whose last update was rejected because they are being moved. The threads of calls update it. */
     final Set<StreamId> streamsBlockedByMove = ConcurrentHashMap.newKeySet();
@@ -78,6 +79,7 @@ final class ApplySession {
         this.setup = setup;
         this.progress = progress;
         this.threads = threads;
+        this.poller = new ClusterPoller(this);
         this.abandonedStreams = new AbandonedStreams(this);
         this.unplannedLosses = new UnplannedLosses(this);
         this.unplannedStreams = new UnplannedStreams(setup.plan());

@@ -111,8 +111,9 @@ final class CallTracker {
         lastReply = Messages.toOneLine(fault.getMessage());
     }
 
-    /** Journals a call, unless it repeats the previous one, and makes it. */
-    void start(Call call) throws RecorderFault {
+    /** Checks the locks, journals a call unless it repeats the previous one, and makes it. */
+    void start(Call call) throws ApplyFailure, RecorderFault {
+        session.poller.checkLock();
         long decidedNanos = session.clock().nanos();
         if (lastCall == null || !call.detail().equals(lastCall.detail())) {
             session.write(callEntry(call.detail()));

@@ -31,6 +31,9 @@ final class ClusterPoller {
     private @Nullable ClusterSnapshot previous;
     private Duration lastObservationTime = Duration.ZERO;
 
+    /** Whether the lock was checked after the latest snapshot. The calls that one snapshot leads to begin together. */
+    private boolean isLockChecked;
+
     ClusterPoller(ApplySession session) {
         this.session = session;
         this.newGroups = new NewGroups(session.plan(), session.clock());
@@ -80,6 +83,7 @@ final class ClusterPoller {
         }
         session.lastObservationStartNanos = startNanos;
         ClusterSnapshot snapshot = newGroups.excludeFrom(session.setup.cluster().look());
+        isLockChecked = false;
         previous = latest;
         latest = snapshot;
         lastObservationTime = Duration.ofNanos(session.clock().nanos() - startNanos);
@@ -116,6 +120,9 @@ final class ClusterPoller {
 
     /** Stops if another run holds the lock too. Each side of a network partition has its own lock until it heals. */
     void checkLock() throws ApplyFailure {
+        if (isLockChecked) {
+            return;
+        }
         Optional<String> otherRun;
         try {
             otherRun = session.setup.cluster().otherRun();
@@ -134,6 +141,7 @@ final class ClusterPoller {
 
                     Wait until the other apply has finished, then run this command again.""", Messages.sanitizeSentence(otherRun.get()));
         }
+        isLockChecked = true;
     }
 
     /** Stops a run that was suspended while another one took over, or for so long that anything may have changed. */

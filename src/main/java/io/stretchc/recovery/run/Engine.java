@@ -29,15 +29,15 @@ import org.slf4j.LoggerFactory;
  *       preflight check and the final verification run again in every run.
  *   <li><b>Group them.</b> {@link ParallelGroup} puts the steps of different streams into chains that may run at the
  *       same time. Groups run one after the other.
- *   <li><b>Before each group,</b> check that no other run holds the cluster lock, unless the group only waits. Then
- *       remove again any server that rejoined the meta group after its removal ({@link PlanRepairs}).
+ *   <li><b>Before each group,</b> remove again any server that rejoined the meta group after its removal ({@link PlanRepairs}).
  *   <li><b>Poll until the group is done.</b> In each round:
  *       <ol>
  *         <li>Take a snapshot ({@link ClusterPoller}), and stop at any sign of split-brain ({@link SplitBrainGuard}).
  *         <li>Repeat finished steps whose effect has lapsed: a quorum rescue or a leader move.
  *         <li>Start waiting chains, the most urgent first, within the limits ({@link ChainQueue}).
  *         <li>Advance the current step of each running chain ({@link StepExecution}). The step finishes, starts a
- *             repair ({@link RepairRule}), makes its call, waits, or stops the run.
+ *             repair ({@link RepairRule}), makes its call, waits, or stops the run. The locks are checked before
+ *             each call.
  *         <li>In a failover, announce once that writes are accepted again ({@link WriteAvailability}).
  *         <li>Sleep until a call returns or the poll interval ends.
  *       </ol>
@@ -217,7 +217,7 @@ public final class Engine {
         this.session = new ApplySession(setup, progress, threads, hasSuccessor);
         this.splitBrainGuard =
                 new SplitBrainGuard(setup.plan(), setup.topology().backbone());
-        this.poller = new ClusterPoller(session);
+        this.poller = session.poller;
         this.planRepairs = new PlanRepairs(session, poller, splitBrainGuard, running);
     }
 
@@ -236,9 +236,6 @@ public final class Engine {
         LOG.debug("Running {} of {} steps", pending.size(), setup.plan().steps().size());
         try {
             for (ParallelGroup group : ParallelGroup.partition(pending)) {
-                if (group.changesCluster()) {
-                    poller.checkLock();
-                }
                 planRepairs.repeatUndoneRemovals();
                 runGroup(group);
             }

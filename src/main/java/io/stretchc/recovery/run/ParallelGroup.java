@@ -50,11 +50,6 @@ record ParallelGroup(List<List<Step>> chains) {
         return groups;
     }
 
-    /** Returns whether a step of the group changes servers, streams or leaders. */
-    boolean changesCluster() {
-        return chains.stream().flatMap(List::stream).map(Step::action).anyMatch(StepWork::changesCluster);
-    }
-
     /**
      * Follows mirrors and sources back to the stream that they all copy from; in a cycle, returns the first by name.
      */

@@ -70,7 +70,6 @@ final class PlanRepairs {
                     && session.progress.isDone(step.id())
                     && peer.isListedByMetaLeader(snapshot)
                     && !isReadmittedByPlan(peer, step)) {
-                poller.checkLock();
                 repeatRemoval(step, peer);
             }
         }

@@ -72,7 +72,7 @@ final class RepairRunner {
     }
 
     /** Evaluates the rules against a snapshot, and starts at most one call. */
-    void startDueRepair(ClusterSnapshot snapshot) throws RecorderFault {
+    void startDueRepair(ClusterSnapshot snapshot) throws ApplyFailure, RecorderFault {
         if (isInFlightOrAwaitingEffect()) {
             return;
         }
@@ -114,7 +114,7 @@ final class RepairRunner {
         }
     }
 
-    private void start(RepairRule rule, RepairRule.Request request) throws RecorderFault {
+    private void start(RepairRule rule, RepairRule.Request request) throws ApplyFailure, RecorderFault {
         restartDelays();
         rule.beforeCall();
         latest = trackers.computeIfAbsent(

@@ -298,7 +298,7 @@ final class StepExecution {
                 && (conditions.preconditionsHold(snapshot) || isPartlyRestored(snapshot));
     }
 
-    private void call(ClusterSnapshot snapshot) throws RecorderFault {
+    private void call(ClusterSnapshot snapshot) throws ApplyFailure, RecorderFault {
         Optional<Call> call = step.action().accept(session.actionCalls(snapshot, this::recordSending));
         boolean hasItsEvidence = !conditions.hasPostconditions() && calls.hasSucceeded();
         if (call.isPresent() && !hasItsEvidence) {

@@ -483,6 +483,27 @@ class EngineTest {
         assertThat(run.doneSteps()).last().isEqualTo("remove-us_1");
     }
 
+    @Test
+    void noCallIsMadeOnceAnotherRunHoldsTheLock() throws Exception {
+        var complete = SimulatedRun.of("recover", "2.10.27");
+        complete.runToEnd();
+        for (int calls = 0; calls < complete.cluster().calls().size(); calls++) {
+            int callsBeforeLoss = calls;
+            var run = SimulatedRun.of("recover", "2.10.27");
+            var callsAtLoss = new ArrayList<Integer>();
+            run.cluster().snapshotFilter = snapshot -> {
+                if (callsAtLoss.isEmpty() && run.cluster().calls().size() >= callsBeforeLoss) {
+                    callsAtLoss.add(run.cluster().calls().size());
+                    run.cluster().otherRun = "run 577b8058 of ann";
+                }
+                return snapshot;
+            };
+
+            assertRefused(run::runToEnd, Reason.LOCK_HELD);
+            assertThat(run.cluster().calls()).hasSize(callsAtLoss.get(0));
+        }
+    }
+
     /** A resumed run begins with the preflight check, which changes nothing and so does not check the lock itself. */
     @Test
     void aRejoinedServerIsNotRemovedAgainWhileAnotherRunHoldsTheLock() throws Exception {
