@@ -27,6 +27,10 @@ public record HostProblem(String host, Kind kind, String text) {
         /** The step would replace a secret that the plan does not list. */
         UNPLANNED_CHANGE,
         CLOCK,
+        /** The boot check cannot work. */
+        BOOT_CHECK,
+        /** The pods start their servers without a boot check, because their template is from an earlier version. */
+        NO_BOOT_CHECK,
         /** The host reaches no running server of another site. */
         PARTITION,
         /** A lost server is not fenced, and could take a returning one for evidence that it may start. */
@@ -40,7 +44,10 @@ public record HostProblem(String host, Kind kind, String text) {
 
     /** Returns whether a step would fail, or do what it must not. The other problems are warnings. */
     public boolean blocksApply() {
-        return kind != Kind.CLOCK && kind != Kind.PARTITION && kind != Kind.UNFENCED_NEIGHBOUR;
+        return kind != Kind.CLOCK
+                && kind != Kind.NO_BOOT_CHECK
+                && kind != Kind.PARTITION
+                && kind != Kind.UNFENCED_NEIGHBOUR;
     }
 
     public String describe() {

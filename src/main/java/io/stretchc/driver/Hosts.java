@@ -24,6 +24,9 @@ public interface Hosts extends AutoCloseable {
 
     /** Excludes other runs of {@code apply} while the cluster itself cannot. */
     interface Lock extends AutoCloseable {
+        /** Throws unless this run still holds the lock. */
+        void check() throws HostException;
+
         @Override
         void close();
     }

@@ -70,7 +70,7 @@ abstract class ServerRuntimeContract {
     @TempDir
     Path home = Path.of("");
 
-    private String topology = "";
+    String topology = "";
     private int monitorPort;
     ServerRuntime runtime;
 
@@ -150,14 +150,14 @@ abstract class ServerRuntimeContract {
         checkFence();
     }
 
-    private void checkPrepare() {
+    void checkPrepare() {
         var action = new PrepareServers(List.of(location()), VERSION, /* isFirstDeployment= */ true);
         perform(action, () -> runtime.prepare(action));
 
         assertThat(readSetting("server_id")).as("preparing starts nothing").isEmpty();
     }
 
-    private void checkStart() {
+    void checkStart() {
         if (perform(START, () -> runtime.start(START))) {
             awaitSetting("server_name", SERVER.text());
             String process = readSetting("server_id");
@@ -299,7 +299,7 @@ abstract class ServerRuntimeContract {
     }
 
     /** Asks the server's monitoring endpoint; empty if no server answers. */
-    private String readSetting(String name) {
+    String readSetting(String name) {
         List<String> curl =
                 List.of("curl", "--silent", "--noproxy", "*", "http://" + host() + ":" + monitorPort + "/varz");
         String response = ProcessRunner.run(

@@ -24,12 +24,12 @@ import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.run.Driver;
+import io.stretchc.recovery.steps.ConfigureServer;
 import io.stretchc.recovery.steps.HostAction.FenceServers;
 import io.stretchc.recovery.steps.ShellWord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -42,6 +42,8 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the contract test against each driver. */
 @EnabledOnOs(OS.LINUX)
@@ -159,6 +161,21 @@ final class ServerRuntimesIT {
 
     @Nested
     final class Ssh extends ServerRuntimeContract {
+        /** Takes the file that has the number of calls until a fault and its kind, and the real program. */
+        private static final String FAILING_SSH = """
+                #!/bin/sh
+                if [ -e %1$s ]; then
+                    read -r calls kind <%1$s
+                    if [ "$calls" -gt 0 ]; then echo "$((calls - 1)) $kind" >%1$s; else rm %1$s; fault=$kind; fi
+                fi
+                case $fault in
+                failure) echo 'Connection reset' >&2; exit 255 ;;
+                lost-reply) %2$s "$@" >/dev/null; echo 'Broken pipe' >&2; exit 255 ;;
+                noise) printf 'Authorized use only' ;;
+                esac
+                exec %2$s "$@"
+                """;
+
         private final List<AutoCloseable> resources = new ArrayList<>();
         private SystemdHosts hosts;
 
@@ -168,8 +185,56 @@ final class ServerRuntimesIT {
             resources.add(hosts);
             String ssh = ShellWord.joinQuoted(
                     hosts.onOperatorMachine(List.of("/usr/bin/ssh")).toArray(String[]::new));
-            Path wrapper = Files.writeString(home.resolve("ssh"), "#!/bin/sh\nexec " + ssh + " \"$@\"\n");
+            Path wrapper = Files.writeString(home.resolve("ssh"), FAILING_SSH.formatted(home.resolve("fault"), ssh));
             assertThat(wrapper.toFile().setExecutable(true)).isTrue();
+        }
+
+        /** A timeout ends ssh like a lost reply. */
+        @ParameterizedTest
+        @ValueSource(strings = {"failure", "lost-reply", "noise"})
+        void eachCallOfAChangeMayGoWrong(String fault) throws Exception {
+            checkPrepare();
+            checkStart();
+            var configure = new ConfigureServer(SERVER, List.of(), /* restart= */ true);
+            for (int call = 0; call == 0 || !Files.deleteIfExists(home.resolve("fault")); call++) {
+                String oldLimit = readSetting("max_connections");
+                String newLimit = String.valueOf(2000 + call);
+                runtime = createRuntime(topology.replace("max_connections: 1000", "max_connections: " + newLimit));
+                Files.writeString(home.resolve("fault"), call + " " + fault + "\n");
+
+                Driver.Outcome outcome = runtime.configure(configure, /* isReachable= */ true);
+
+                if (outcome instanceof Driver.Outcome.Failed failed) {
+                    assertThat(fault).isNotEqualTo("noise");
+                    assertThat(failed.why()).doesNotContain("did not come up");
+                    assertThat(readSetting("max_connections")).isIn(oldLimit, newLimit);
+                    assertThat(runtime.configure(configure, /* isReachable= */ true))
+                            .isInstanceOf(Driver.Outcome.Acted.class);
+                }
+                assertThat(readSetting("max_connections")).isEqualTo(newLimit);
+            }
+        }
+
+        @Test
+        void aServerThatCannotStartIsRolledBackWhicheverReplyIsLost() throws Exception {
+            checkPrepare();
+            checkStart();
+            var configure = new ConfigureServer(SERVER, List.of(), /* restart= */ true);
+            String rolledBack = "runs as it did before this plan";
+            for (int call = 0; call == 0 || !Files.deleteIfExists(home.resolve("fault")); call++) {
+                runtime = createRuntime(topology.replace("monitor_listen: 0.0.0.0", "monitor_listen: 192.0.2.1"));
+                Files.writeString(home.resolve("fault"), call + " lost-reply\n");
+
+                Driver.Outcome outcome = runtime.configure(configure, /* isReachable= */ true);
+
+                assertThat(outcome).isInstanceOf(Driver.Outcome.Failed.class);
+                if (!outcome.toString().contains(rolledBack)) {
+                    assertThat(runtime.configure(configure, /* isReachable= */ false)
+                                    .toString())
+                            .contains(rolledBack);
+                }
+                assertThat(readSetting("max_connections")).isEqualTo("1000");
+            }
         }
 
         @Test
@@ -242,10 +307,11 @@ final class ServerRuntimesIT {
                     Map.of("PATH", home + ":" + System.getenv("PATH"), "HOME", home.toString()),
                     home,
                     (version, machine) -> findBinary(version),
-                    InstantSource.system());
+                    new RealTime());
             var sshHosts =
                     new SshHosts(Topologies.resolve(topology), new ConfigCompiler(Topologies.templates()), workstation);
             resources.add(sshHosts);
+            assertThat(sshHosts.inventory().unreachable()).isEmpty();
             return new SshDriver(sshHosts, planWithOrdersAtRisk(), "plan-" + resources.size(), "run");
         }
     }

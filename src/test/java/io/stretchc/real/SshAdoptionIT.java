@@ -46,6 +46,7 @@ final class SshAdoptionIT extends OnSystemdHosts {
         Binaries.of("2.12.15");
         operator.edit("2.12.8", "2.12.15");
         operator.planAndApply("--upgrade-to", "2.12.15");
+        List.of("h1", "h3").forEach(host -> hosts.run(host, "rm ~deploy/.bashrc && sync")); // for the checks below
         hosts.cutPower(List.of("h1", "h3", "h4"));
         hosts.boot(List.of("h1", "h3", "h4"));
 
@@ -133,6 +134,7 @@ final class SshAdoptionIT extends OnSystemdHosts {
                 .toList();
     }
 
+    /** The unit has another group than its user, and the login script of the operator prints. */
     private static void installByHand(SystemdHosts hosts, SshOperator operator) throws IOException {
         assertExit(ExitCode.OK, operator.run("compile", Operator.TOPOLOGY, "--out", "out"));
         for (int index = 0; index < SERVERS.size(); index++) {
@@ -148,10 +150,14 @@ final class SshAdoptionIT extends OnSystemdHosts {
             hosts.copyTo(host, operator.file("secrets/" + host + "/server.key"), "/etc/nats/tls/server.key");
             hosts.run(host, """
                     useradd --system broker
+                    groupadd --system certificates
+                    usermod --shell /bin/bash deploy
+                    sed -i '1i printf "Authorized use only"' ~deploy/.bashrc
                     install -d -o broker /var/lib/nats
                     cat >/etc/systemd/system/broker.service <<END
                     [Service]
                     User=broker
+                    Group=certificates
                     WorkingDirectory=/srv/broker
                     Environment=NATS_ADMIN_PASSWORD=%s NATS_APP_PASSWORD=%s
                     ExecStart=/usr/bin/nats-server --config conf/main.conf

@@ -75,6 +75,22 @@ final class SshDeploymentIT extends OnSystemdHosts {
     }
 
     @Test
+    void aHostOnWhichTheBootCheckCannotConnectIsRefused() throws Exception {
+        SystemdHosts hosts = bootHosts(4);
+        SshOperator operator = createOperator(hosts, 2, VERSION);
+        hosts.run("h2", """
+                mkdir -p /etc/systemd/system/run-.service.d
+                printf '[Service]\\nRestrictAddressFamilies=AF_UNIX\\n' >/etc/systemd/system/run-.service.d/policy.conf
+                systemctl daemon-reload""");
+        operator.plan();
+
+        CommandRun dryRun = operator.tryApply("--dry-run");
+
+        assertExit(ExitCode.REFUSED, dryRun);
+        assertThat(dryRun.err()).contains("- `h2`: No server would start after a reboot");
+    }
+
+    @Test
     void valuesStayTextAndSecretsStayWithTheService() throws Exception {
         SystemdHosts hosts = bootHosts(2);
         SshOperator operator = createOperator(hosts, 1, VERSION);

@@ -16,6 +16,8 @@ import io.stretchc.cluster.observe.UnsettledGroups;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.driver.HostException;
+import io.stretchc.driver.Hosts;
 import io.stretchc.nats.ClusterConnectionSettings;
 import io.stretchc.nats.ClusterLock;
 import io.stretchc.nats.ConnectionSettings;
@@ -59,6 +61,7 @@ final class ApplyCluster implements Cluster, AutoCloseable {
 
     private final Scenario scenario;
     private final ApplyLock lock;
+    private Hosts.@Nullable Lock hostLock;
     private @Nullable LiveAccounts accounts;
     private @Nullable ClusterConnectionSettings credentials;
     private @Nullable ServerPingMonitor system;
@@ -264,8 +267,20 @@ final class ApplyCluster implements Cluster, AutoCloseable {
         lock.acquire(lastMembers);
     }
 
+    /** Includes the lock of the hosts in every check of the cluster lock. */
+    void alsoCheck(Hosts.Lock lockOfHosts) {
+        hostLock = lockOfHosts;
+    }
+
     @Override
     public Optional<String> otherRun() throws QueryFault {
+        if (hostLock != null) {
+            try {
+                hostLock.check();
+            } catch (HostException e) {
+                throw QueryFault.unreachable("this apply has lost the lock of the hosts\n\n" + e.getMessage());
+            }
+        }
         return lock.otherHolder(lastMembers);
     }
 

@@ -50,7 +50,7 @@ final class ApplyHosts implements AutoCloseable {
     }
 
     /** Takes the lock of a plan that may begin while the cluster is down. */
-    void lock() throws ApplyFailure {
+    Hosts.Lock lock() throws ApplyFailure {
         Hosts hosts = requireHosts().hosts();
         try {
             lock = hosts.lock().orElseThrow(() -> ApplyFailure.refused(Reason.LOCK_HELD, """
@@ -65,6 +65,7 @@ final class ApplyHosts implements AutoCloseable {
                     "cannot lock the hosts\n\nNo changes were made. " + e.getMessage());
         }
         hosts.refreshAll(); // The previous holder may have changed them until now.
+        return lock;
     }
 
     /** Refuses to start servers if the hosts have changed in a way that forbids it. */

@@ -4,8 +4,13 @@ import static io.stretchc.recovery.steps.Trait.NEVER_SKIPPED;
 import static io.stretchc.recovery.steps.Trait.WAITS;
 
 import io.stretchc.application.session.Console;
+import io.stretchc.application.session.LiveTopology;
+import io.stretchc.cluster.host.HostInventory;
+import io.stretchc.cluster.host.InstalledServer;
+import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.DisplayedArgument;
+import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Progress;
@@ -20,6 +25,7 @@ import io.stretchc.render.PlanView;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -96,6 +102,30 @@ record ApplyReport(Console console, ApplyOptions options, Plan plan) {
         if (!leftToOwners.isEmpty()) {
             console.say(leftToOwners.stripTrailing());
         }
+    }
+
+    /** Names the servers of a lost site that nothing has fenced. */
+    void printUnfencedServers(LiveTopology topology, Path topologyFile) {
+        Optional<HostInventory> inventory =
+                topology.hosts().map(hosts -> hosts.hosts().inventory());
+        List<ServerName> unfenced = topology.topology().backbone().servers().stream()
+                .filter(server -> plan.scenario().recovers()
+                        && Objects.equals(server.site(), plan.scenario().lost()))
+                .filter(server -> inventory
+                        .filter(hosts -> hosts.isInState(ServerLocation.of(server), InstalledServer.State.FENCED))
+                        .isEmpty())
+                .map(ServerModel::name)
+                .toList();
+        if (unfenced.isEmpty()) {
+            return;
+        }
+        String remedy = inventory.isEmpty()
+                ? "Keep them stopped."
+                : "Only their boot checks keep them stopped, if they have any. Once their site is reachable, the next"
+                        + " plan fences them first: stretchc plan " + options.commandArguments(topologyFile)
+                        + " -o next.yaml";
+        console.say(Messages.format("Warning: stretchc has not fenced the lost [server|servers] %s.", unfenced)
+                + " A lost server that starts can acknowledge messages and then lose them. " + remedy);
     }
 
     void printViolations(List<String> violations) {

@@ -141,7 +141,7 @@ public final class ApplyRun {
         cluster.connectAccounts(accounts);
         LostServerCheck lostServers = probeLostServers(topology);
         if (plan.scenario().isPlannedFromHosts() && takesLock()) {
-            hosts.lock();
+            cluster.alsoCheck(hosts.lock());
         }
         hosts.checkStartIsSafe();
         ClusterSnapshot snapshot = lockAndObserve(topology, cluster);
@@ -185,6 +185,7 @@ public final class ApplyRun {
                     changedLab.get().completeChange(console, topology, source.file());
                 }
                 new StoreBackupCompletion(console, options, approved, driver).run();
+                reportOn(plan).printUnfencedServers(topology, source.file());
                 reportOn(plan).printNextCommand(source.file());
             }
             return code;

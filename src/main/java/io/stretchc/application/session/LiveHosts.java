@@ -88,7 +88,7 @@ public final class LiveHosts implements AutoCloseable {
                     console.clock()::now,
                     releases == null ? null : directory.resolve(releases));
             var workstation =
-                    new SshHosts.Workstation(console.environment(), directory, binaries::find, console.clock()::now);
+                    new SshHosts.Workstation(console.environment(), directory, binaries::find, console.clock());
             return new SshHosts(topology, compiler, workstation);
         } catch (IOException e) {
             throw CommandExitException.cannotWrite(System.getProperty("java.io.tmpdir"), e);

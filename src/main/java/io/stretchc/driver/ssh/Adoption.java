@@ -2,6 +2,7 @@ package io.stretchc.driver.ssh;
 
 import io.stretchc.driver.CompiledServer;
 import io.stretchc.language.topology.ServerVersion;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -38,17 +39,15 @@ record Adoption(
 
     /** Fills a trial revision with what the process runs. */
     void addTrialTo(HostScript script, String trialDirectory) {
+        script.callWithAll("check_redirection", redirectionArguments());
         stage(script, trialDirectory + "/binary", configurationPath);
     }
 
     void addTo(HostScript script, ServerSetup setup) {
-        String kept = configurationPath + KEPT_SUFFIX;
-        String redirection = "# Managed by stretchc. The previous content is in " + kept + ".\n"
-                + HostLayout.includeLine(configurationPath, currentConfiguration());
-        script.call("begin_revision");
-        stage(script, layout.binary(version), kept);
+        script.callWithAll("check_redirection", redirectionArguments()).call("begin_revision");
+        stage(script, layout.binary(version), keptPath());
         script.call("commit_revision")
-                .call("redirect_configuration", configurationPath, kept, HostScript.encode(redirection))
+                .callWithAll("redirect_configuration", redirectionArguments())
                 .call("grant_permit")
                 .call("write_setting", "adopted", configurationPath)
                 .call("write_setting", "epoch", 0);
@@ -58,6 +57,16 @@ record Adoption(
                 dropIn());
         setup.addBootCheckTo(script);
         script.call("enable_at_boot");
+    }
+
+    private String keptPath() {
+        return configurationPath + KEPT_SUFFIX;
+    }
+
+    private List<String> redirectionArguments() {
+        String redirection = "# Managed by stretchc. The previous content is in " + keptPath() + ".\n"
+                + HostLayout.includeLine(configurationPath, currentConfiguration());
+        return List.of(configurationPath, keptPath(), HostScript.encode(redirection));
     }
 
     private String currentConfiguration() {

@@ -5,7 +5,9 @@ import io.stretchc.driver.HostException;
 import io.stretchc.driver.Hosts;
 import io.stretchc.platform.system.Threads;
 import io.stretchc.platform.text.Messages;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,9 +22,14 @@ public final class HostLock implements Hosts.Lock {
     /** The session of a killed run takes a moment to end. */
     private static final int WAIT_SECONDS = 5;
 
+    /** What the session prints once it has the lock. A login script may print before it. */
+    private static final String LOCKED = "stretchc-holds-the-lock";
+
+    private final String host;
     private final Process session;
 
-    private HostLock(Process session) {
+    private HostLock(String host, Process session) {
+        this.host = host;
         this.session = session;
     }
 
@@ -41,9 +48,9 @@ public final class HostLock implements Hosts.Lock {
                             file,
                             "sh",
                             "-c",
-                            "echo && exec cat"));
-            if (session.getInputStream().read() >= 0) {
-                return Optional.of(new HostLock(session));
+                            "echo " + LOCKED + " && exec cat"));
+            if (awaitConfirmation(session)) {
+                return Optional.of(new HostLock(host, session));
             }
             if (session.waitFor() == HELD_BY_OTHER) {
                 return Optional.empty();
@@ -53,6 +60,25 @@ public final class HostLock implements Hosts.Lock {
             throw new HostException("Cannot run `ssh` on this machine.");
         } catch (InterruptedException e) {
             throw Threads.restoreInterrupt(new HostException("Interrupted."));
+        }
+    }
+
+    private static boolean awaitConfirmation(Process session) throws IOException {
+        BufferedReader output = session.inputReader(StandardCharsets.UTF_8);
+        for (String line = output.readLine(); line != null; line = output.readLine()) {
+            if (line.equals(LOCKED)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** ssh ends within 15 s of losing its connection. */
+    @Override
+    public void check() throws HostException {
+        if (!session.isAlive()) {
+            throw new HostException(
+                    "The SSH session that held the lock on host " + Messages.quote(host) + " has ended.");
         }
     }
 

@@ -5,6 +5,7 @@ import io.stretchc.driver.CompiledServer;
 import io.stretchc.driver.HostException;
 import io.stretchc.driver.HostProblem;
 import io.stretchc.driver.HostProblem.Kind;
+import io.stretchc.driver.ssh.HostScript.Exit;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.process.ProcessResult;
@@ -143,9 +144,10 @@ public final class HostPreflight {
         if (installed.isUnmanaged() && installed.isRunning()) {
             return checkAdoption(host, server);
         }
-        return SshDriver.needsInstallation(installed, server.location(), plan)
-                ? checkRevision(host, Revision.forInstallation(hosts, server, host, version))
-                : List.of();
+        if (SshDriver.needsInstallation(installed, server.location(), plan)) {
+            return checkRevision(host, Revision.forInstallation(hosts, server, host, version));
+        }
+        return installed.isManaged() ? runTrial(host, server, null, null) : List.of();
     }
 
     /** The unit keeps its own working directory, so a relative path of the topology would mean another file. */
@@ -284,7 +286,16 @@ public final class HostPreflight {
         if (content != null) {
             content.addTrialTo(script, directory);
         }
-        ProcessResult result = hosts.run(host.host(), script.call("test_stage"), TRIAL_TIMEOUT);
+        script.call("test_stage");
+        if (getsNewBootCheck(server)) {
+            script.call("try_boot_check", ServerSetup.WITNESS_SEARCH);
+        }
+        ProcessResult result = hosts.run(host.host(), script, TRIAL_TIMEOUT);
+        if (Exit.BOOT_CHECK_FAILED.isIn(result)) {
+            return List.of(HostProblem.of(host.host(), Kind.BOOT_CHECK, """
+                    No server would start after a reboot: a systemd service cannot read the greeting of a server on this \
+                    host. Install `bash`, and check that no security policy keeps it from connecting."""));
+        }
         return result.isSuccess()
                 ? List.of()
                 : List.of(HostProblem.of(
@@ -293,5 +304,12 @@ public final class HostPreflight {
                         "The %s would not start: %s",
                         server.location().describe(),
                         hosts.describeOutput(result).strip().replace(directory + "/", "")));
+    }
+
+    /** A failover is not held up by this check. */
+    private boolean getsNewBootCheck(CompiledServer server) {
+        return hosts.setupOf(server).findWitnesses().isPresent()
+                && plan.steps().stream()
+                        .anyMatch(step -> step.action().preparedServers().contains(server.location()));
     }
 }

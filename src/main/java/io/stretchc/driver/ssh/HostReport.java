@@ -5,7 +5,9 @@ import io.stretchc.cluster.host.InstalledServer;
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.cluster.host.StoreDirectory;
 import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.driver.HostException;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.platform.text.Messages;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,11 +29,23 @@ record HostReport(String host, List<ServerModel> declared, Map<String, ReportSec
     private static final String STORE_HEADING = "store ";
     private static final long BYTES_PER_KIB = 1024;
 
+    /** The first version with {@code systemd-run --collect}. */
+    static final int OLDEST_SYSTEMD = 236;
+
     /** Parses a report that the host wrote between two instants of this machine. */
-    static HostReport parse(String host, List<ServerModel> declared, String text, Instant sent, Instant received) {
+    static HostReport parse(String host, List<ServerModel> declared, String text, Instant sent, Instant received)
+            throws HostException {
         Map<String, ReportSection> sections = ReportSection.parse(text);
-        Instant hostTime = Instant.ofEpochSecond(
-                sections.getOrDefault("host", ReportSection.EMPTY).number("time"));
+        ReportSection general = sections.get("host");
+        if (general == null) {
+            throw new HostException("The host's report is incomplete, so its record of lost servers is unknown.");
+        }
+        if (general.number("systemd") < OLDEST_SYSTEMD) {
+            throw new HostException(Messages.format(
+                    "The host has systemd %s, but the SSH driver needs %s or later.",
+                    general.value("systemd"), OLDEST_SYSTEMD));
+        }
+        Instant hostTime = Instant.ofEpochSecond(general.number("time"));
         Duration offset = Duration.ZERO;
         if (hostTime.isAfter(received)) {
             offset = Duration.between(received, hostTime);

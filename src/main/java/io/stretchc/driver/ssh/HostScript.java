@@ -1,6 +1,7 @@
 package io.stretchc.driver.ssh;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.stretchc.driver.Deadlines;
 import io.stretchc.platform.process.ProcessResult;
 import io.stretchc.platform.template.PackagedText;
 import io.stretchc.recovery.steps.ShellWord;
@@ -9,7 +10,6 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -18,21 +18,20 @@ import java.util.stream.Stream;
  * travels on standard input, so it may contain secrets. The calls form one block, so a truncated script does nothing.
  */
 final class HostScript {
-    private static final String FUNCTIONS = Stream.of("server", "greeting", "inspect", "install", "control")
-            .map(name -> PackagedText.read("driver/ssh/" + name + ".sh"))
-            .collect(Collectors.joining("\n"));
+    private static final String FUNCTIONS = Deadlines.AWAIT_START_FUNCTION
+            + Stream.of("server", "greeting", "inspect", "install", "control")
+                    .map(name -> PackagedText.read("driver/ssh/" + name + ".sh"))
+                    .collect(Collectors.joining("\n"));
 
     /** The exit codes with which the functions report an expected result. Each is a variable of the script. */
     enum Exit {
         /** The binary or the configuration did not pass its test. */
         INVALID(20),
         ALREADY_RUNNING(21),
-        /** The server did not come up, and there is no earlier revision to return to. */
+        /** The server did not come up, and is stopped. */
         START_FAILED(22),
-        /** The server did not come up, and runs with its previous revision again. */
-        ROLLED_BACK(23),
-        /** The server came up with neither revision. */
-        ROLLBACK_FAILED(24);
+        /** The boot check cannot find a running server from this host. */
+        BOOT_CHECK_FAILED(23);
 
         private final int code;
 
@@ -40,10 +39,8 @@ final class HostScript {
             this.code = code;
         }
 
-        static Optional<Exit> of(ProcessResult result) {
-            return Stream.of(values())
-                    .filter(exit -> exit.code == result.exitCode())
-                    .findFirst();
+        boolean isIn(ProcessResult result) {
+            return result.exitCode() == code;
         }
     }
 

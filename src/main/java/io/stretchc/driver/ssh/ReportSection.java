@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 record ReportSection(Map<String, List<String>> values) {
     static final ReportSection EMPTY = new ReportSection(Map.of());
 
-    /** Splits a report into its sections, by heading. Text before the first, such as a login banner, is ignored. */
+    /** Splits a report into its sections, by heading. */
     static Map<String, ReportSection> parse(String report) {
         var sections = new LinkedHashMap<String, ReportSection>();
         Map<String, List<String>> current = new HashMap<>();

@@ -58,7 +58,10 @@ public record ReturnChecks(SshHosts hosts) {
             if (!hosts.query(
                             location.host(),
                             hosts.newScript()
-                                    .call("read_greeting", other.model().clientAddress()))
+                                    .call(
+                                            "read_greeting",
+                                            other.host(),
+                                            other.model().ports().client()))
                     .isBlank()) {
                 return false;
             }

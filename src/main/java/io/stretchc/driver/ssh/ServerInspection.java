@@ -61,6 +61,11 @@ record ServerInspection(ReportSection section) {
         return new SiteName(section.text("site"));
     }
 
+    /** Returns the id of the plan that replaced the previous revision; empty if there is no such revision. */
+    Optional<String> findLastChange() {
+        return section.all("changed-by").stream().findFirst();
+    }
+
     long epoch() {
         return section.number("epoch");
     }

@@ -2,14 +2,12 @@ package io.stretchc.driver.ssh;
 
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.resolve.ClusterModel;
-import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.driver.CompiledServer;
+import io.stretchc.driver.Witnesses;
 import io.stretchc.language.topology.SshSettings;
 import io.stretchc.platform.hash.Sha256;
-import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.template.PackagedText;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -21,8 +19,10 @@ record ServerSetup(ClusterModel cluster, boolean isFencingEnabled, SshSettings s
     /** A unit in this directory can be masked, unlike one in /etc. */
     private static final String UNIT_DIRECTORY = "/usr/local/lib/systemd/system/";
 
-    private static final String BOOT_CHECK = "#!/bin/sh\n" + PackagedText.read("driver/ssh/greeting.sh") + "\n"
-            + PackagedText.read("driver/ssh/boot-check.sh");
+    static final String WITNESS_SEARCH = PackagedText.read("driver/ssh/greeting.sh") + "\n" + Witnesses.SHELL_FUNCTION;
+
+    private static final String BOOT_CHECK =
+            "#!/bin/sh\n" + WITNESS_SEARCH + "\n" + PackagedText.read("driver/ssh/boot-check.sh");
 
     private HostLayout layout() {
         return new HostLayout(cluster.name());
@@ -45,6 +45,7 @@ record ServerSetup(ClusterModel cluster, boolean isFencingEnabled, SshSettings s
                 BOOT_CHECK,
                 server.model().role().title(),
                 HostLayout.storeOf(server),
+                String.valueOf(needsStore()),
                 String.valueOf(findWitnesses()));
         return Sha256.hex(
                 text.lines().filter(line -> !line.strip().startsWith("#")).collect(Collectors.joining("\n")));
@@ -69,6 +70,11 @@ record ServerSetup(ClusterModel cluster, boolean isFencingEnabled, SshSettings s
                 .ifPresentOrElse(
                         witnesses -> script.call("write_setting", "witnesses", witnesses),
                         () -> script.call("rm", "-f", directory + "/witnesses"));
+        if (needsStore()) {
+            script.call("write_setting", "needs-store", "");
+        } else {
+            script.call("rm", "-f", directory + "/needs-store");
+        }
         writeFile(script, directory + "/boot-check", BOOT_CHECK);
         writeFile(script, UNIT_DIRECTORY + "nats-" + location.instance() + "-boot.service", bootUnit());
         script.call("finish_setup", digest());
@@ -87,25 +93,14 @@ record ServerSetup(ClusterModel cluster, boolean isFencingEnabled, SshSettings s
                 .collect(Collectors.joining("\n"));
     }
 
-    /**
-     * Lists the servers that let this one start after a boot; empty if it needs none. A regular server does not accept
-     * a later generation, which runs because the site was lost.
-     */
+    /** A member of a meta group always has data, so its store is empty only if the disk is missing. */
+    private boolean needsStore() {
+        return server.model().votes() && !cluster.isStandalone();
+    }
+
+    /** Lists the servers that let this one start after a boot; empty if it needs none. */
     Optional<String> findWitnesses() {
-        ServerModel self = server.model();
-        if (!isFencingEnabled || !self.votes() || cluster.isStandalone()) {
-            return Optional.empty();
-        }
-        return Optional.of(cluster.all()
-                .filter(other ->
-                        other.isDeclared() && other.votes() && !other.name().equals(self.name()))
-                .filter(other -> Objects.equals(other.declaredSite(), self.declaredSite()))
-                .filter(other ->
-                        other.role() == Role.SERVER || (other.role() == Role.REPLACEMENT && self.role() != Role.SERVER))
-                .map(other -> other.clientAddress() + " "
-                        + JsonText.escapeLikeGo(
-                                "\"" + JsonText.escape(other.name().text()) + "\"") + "\n")
-                .collect(Collectors.joining()));
+        return isFencingEnabled ? Witnesses.of(server.model(), cluster).map(Witnesses::toLines) : Optional.empty();
     }
 
     String serverUnit() {
@@ -118,6 +113,7 @@ record ServerSetup(ClusterModel cluster, boolean isFencingEnabled, SshSettings s
                 After=network-online.target
                 # Only `stretchc apply` and the boot check create this file.
                 AssertPathExists=%2$s
+                RequiresMountsFor=%7$s
                 StartLimitIntervalSec=0
 
                 [Service]
@@ -139,7 +135,13 @@ record ServerSetup(ClusterModel cluster, boolean isFencingEnabled, SshSettings s
                         settings.serviceUser(),
                         HostLayout.HOME,
                         layout().currentRevision(location),
-                        HostLayout.CONFIGURATION);
+                        HostLayout.CONFIGURATION,
+                        quotePath(HostLayout.storeOf(server)));
+    }
+
+    /** Only command lines of a unit expand variables. */
+    private static String quotePath(String path) {
+        return Adoption.quoteForSystemd(path).replace("$$", "$");
     }
 
     private String bootUnit() {

@@ -7,11 +7,15 @@ import io.stretchc.compiler.compile.TagsLine;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.driver.Capability;
 import io.stretchc.driver.CompiledServer;
+import io.stretchc.driver.Deadlines;
+import io.stretchc.driver.Fencing;
 import io.stretchc.driver.HostException;
 import io.stretchc.driver.HostProblem;
+import io.stretchc.driver.Rollback;
 import io.stretchc.driver.ServerFile;
 import io.stretchc.driver.ServerRuntime;
 import io.stretchc.driver.ShellStoreFiles;
+import io.stretchc.driver.StartResult;
 import io.stretchc.driver.StoreBackups;
 import io.stretchc.driver.ssh.HostScript.Exit;
 import io.stretchc.language.topology.ServerName;
@@ -30,7 +34,6 @@ import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StopServer;
 import io.stretchc.recovery.steps.Trait;
 import io.stretchc.recovery.steps.UpgradeServer;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -38,12 +41,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Operates servers on Linux hosts with systemd. Each operation inspects the host, and then runs one script there. A
+ * Operates servers on Linux hosts with systemd. Each operation inspects the host, and then runs scripts there. A
  * script runs to its end even if this process is killed, and is safe to repeat.
  */
 public final class SshDriver implements ServerRuntime {
-    private static final Duration OPERATION_TIMEOUT = Duration.ofMinutes(15);
-
     private final SshHosts hosts;
     private final Plan plan;
     private final String planId;
@@ -137,7 +138,7 @@ public final class SshDriver implements ServerRuntime {
 
     @Override
     public Outcome fence(FenceServers action) {
-        return attempt(() -> new Fencing(hosts).fence(action));
+        return attempt(() -> new Fencing(new HostFencing(hosts)).fence(action));
     }
 
     @Override
@@ -163,6 +164,7 @@ public final class SshDriver implements ServerRuntime {
                 script.call("set_aside_store", HostLayout.storeOf(server));
             }
             ProcessResult result = run(location, script.call("start_server", epoch));
+            toStartResult(result).requireUp(describePlace(location));
             if (action.role() == Role.STAND_IN) {
                 hosts.refresh(location.host()); // Later steps must find the stand-in under this name.
             }
@@ -192,7 +194,7 @@ public final class SshDriver implements ServerRuntime {
     public Outcome restart(RestartServer action, boolean isReachable) {
         return attempt(() -> {
             ServerLocation location = locator.locate(action);
-            run(location, newScript(location, inspectManaged(location)).call("restart_server"));
+            rollbackOf(location).restartOrRollBack();
             return describe("Restarted", location);
         });
     }
@@ -209,7 +211,8 @@ public final class SshDriver implements ServerRuntime {
                         script,
                         ServerFile.withFeatureFlag(report.server(location).configuration()));
             }
-            run(location, script.call("test_stage").call("commit_revision").call("restart_server"));
+            run(location, script.call("test_stage").call("commit_revision"));
+            rollbackOf(location).restartOrRollBack();
             return describe("Upgraded", location);
         });
     }
@@ -243,10 +246,10 @@ public final class SshDriver implements ServerRuntime {
             HostScript script = newScript(location, report);
             Revision.forChange(hosts, server, report, action.tags()).addInstallationTo(script, hosts, report);
             addSetupTo(script, server, report);
-            if (action.restart()) {
-                script.call("restart_server");
-            }
             run(location, script);
+            if (action.restart()) {
+                rollbackOf(location).restartOrRollBack();
+            }
             return describe(
                     action.restart() ? "Reconfigured and restarted" : "Installed the new configuration of", location);
         });
@@ -255,7 +258,8 @@ public final class SshDriver implements ServerRuntime {
     @Override
     public Outcome reload(ServerName server) {
         return attempt(() -> {
-            runOnRunning(server, "reload_server");
+            ServerLocation location = locator.locateRunning(server);
+            run(location, newScript(location, inspectManaged(location)).call("reload_server"));
             return "Reloaded the server.";
         });
     }
@@ -263,16 +267,44 @@ public final class SshDriver implements ServerRuntime {
     @Override
     public boolean revert(ServerName server) {
         try {
-            runOnRunning(server, "revert_revision");
-            return true;
+            return rollbackOf(locator.locateRunning(server)).revert();
         } catch (HostException e) {
             return false;
         }
     }
 
-    private void runOnRunning(ServerName server, String function) throws HostException {
-        ServerLocation location = locator.locateRunning(server);
-        run(location, newScript(location, inspectManaged(location)).call(function));
+    private Rollback rollbackOf(ServerLocation location) {
+        return new Rollback(planId, new InstalledUnit(location));
+    }
+
+    /** The unit and the revisions of one server. */
+    private final class InstalledUnit implements Rollback.Target {
+        private final ServerLocation location;
+
+        InstalledUnit(ServerLocation location) {
+            this.location = location;
+        }
+
+        @Override
+        public String describe() {
+            return describePlace(location);
+        }
+
+        @Override
+        public StartResult restart() throws HostException {
+            HostScript script = newScript(location, inspectManaged(location)).call("restart_server");
+            return toStartResult(run(location, script));
+        }
+
+        @Override
+        public Optional<String> findLastChange() throws HostException {
+            return inspectManaged(location).server(location).findLastChange();
+        }
+
+        @Override
+        public void restorePrevious() throws HostException {
+            run(location, newScript(location, hosts.report(location.host())).call("restore_previous_revision"));
+        }
     }
 
     @Override
@@ -334,30 +366,27 @@ public final class SshDriver implements ServerRuntime {
         return hosts.newScript(location, report).set("plan", planId);
     }
 
-    /** Runs a script, and turns each failure into its message. A server that was already running is no failure. */
+    /** Runs a script, and throws unless it succeeds, or finds that its server is already running or does not come up. */
     @CanIgnoreReturnValue
     private ProcessResult run(ServerLocation location, HostScript script) throws HostException {
-        ProcessResult result = hosts.run(location.host(), script, OPERATION_TIMEOUT);
-        if (result.isSuccess()) {
+        ProcessResult result = hosts.run(location.host(), script, Deadlines.OPERATION);
+        if (result.isSuccess() || Exit.ALREADY_RUNNING.isIn(result) || Exit.START_FAILED.isIn(result)) {
             return result;
         }
-        String subject = location.describe() + " on host " + Messages.quote(location.host());
-        String output = hosts.describeOutput(result);
-        Exit exit = Exit.of(result)
-                .orElseThrow(() -> new HostException("The operation on " + subject + " failed:\n" + output));
-        String notUp = "The " + subject + " did not come up";
-        String log = " The end of its log:\n" + output;
-        return switch (exit) {
-            case ALREADY_RUNNING -> result;
-            case INVALID ->
-                throw new HostException("The " + subject + " was not changed: its new revision is invalid.\n" + output);
-            case START_FAILED -> throw new HostException(notUp + ", and is stopped." + log);
-            case ROLLED_BACK ->
-                throw new HostException(
-                        notUp + ". It was rolled back, and runs with its previous configuration and version." + log);
-            case ROLLBACK_FAILED ->
-                throw new HostException(notUp + ", not even with its previous configuration and version." + log);
-        };
+        String summary = Exit.INVALID.isIn(result)
+                ? "The " + describePlace(location) + " was not changed: its new revision is invalid."
+                : "The operation on " + describePlace(location) + " failed:";
+        throw new HostException(summary + "\n" + hosts.describeOutput(result));
+    }
+
+    private StartResult toStartResult(ProcessResult result) {
+        return Exit.START_FAILED.isIn(result)
+                ? new StartResult.Down(hosts.describeOutput(result))
+                : new StartResult.Up();
+    }
+
+    private static String describePlace(ServerLocation location) {
+        return location.describe() + " on host " + Messages.quote(location.host());
     }
 
     private static String describe(String verb, ServerLocation location) {

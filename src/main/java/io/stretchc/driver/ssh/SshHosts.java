@@ -19,13 +19,13 @@ import io.stretchc.language.topology.Topology;
 import io.stretchc.platform.process.ProcessResult;
 import io.stretchc.platform.system.Threads;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.run.Clock;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -51,7 +51,7 @@ public final class SshHosts implements Hosts {
     private final SshTransport transport;
     private final BinaryUploads binaries;
     private final CommandTranscript transcript;
-    private final InstantSource clock;
+    private final Clock clock;
     private final ExecutorService threads = Threads.pool("ssh", MAX_PARALLEL_HOSTS);
     private final Map<String, Future<HostReport>> reports = Collections.synchronizedSortedMap(new TreeMap<>());
 
@@ -60,8 +60,7 @@ public final class SshHosts implements Hosts {
      *
      * @param directory the directory against which the paths of {@code lifecycle} are resolved
      */
-    public record Workstation(
-            Map<String, String> environment, Path directory, BinarySupplier binaries, InstantSource clock) {}
+    public record Workstation(Map<String, String> environment, Path directory, BinarySupplier binaries, Clock clock) {}
 
     /** Provides the binaries to install. */
     public interface BinarySupplier {
@@ -83,7 +82,7 @@ public final class SshHosts implements Hosts {
         secrets = new LocalSecrets(
                 workstation.environment(),
                 workstation.directory().resolve(settings.secrets()).normalize());
-        transport = new SshTransport(settings, workstation.environment());
+        transport = new SshTransport(settings, workstation.environment(), workstation.clock());
         binaries = new BinaryUploads(transport, layout, workstation.binaries());
         transcript = new CommandTranscript(
                 workstation.environment(),
@@ -153,7 +152,7 @@ public final class SshHosts implements Hosts {
 
     private HostReport inspect(String host) throws HostException {
         List<CompiledServer> hosted = serversOn(host);
-        HostScript script = newScript().call("inspect_host");
+        HostScript script = newScript().call("inspect_host", HostReport.OLDEST_SYSTEMD);
         for (CompiledServer server : hosted) {
             String instance = server.location().instance();
             setupOf(server)
@@ -166,9 +165,9 @@ public final class SshHosts implements Hosts {
                 .map(HostLayout::resolve)
                 .distinct()
                 .forEach(path -> script.call("inspect_file", path));
-        Instant sent = clock.instant();
+        Instant sent = clock.now();
         String text = query(host, script);
-        return HostReport.parse(host, hosted.stream().map(CompiledServer::model).toList(), text, sent, clock.instant());
+        return HostReport.parse(host, hosted.stream().map(CompiledServer::model).toList(), text, sent, clock.now());
     }
 
     /** Runs a script that only reads, and returns its output. */

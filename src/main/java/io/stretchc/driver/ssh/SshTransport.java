@@ -5,7 +5,9 @@ import io.stretchc.language.topology.SshSettings;
 import io.stretchc.platform.process.ProcessResult;
 import io.stretchc.platform.process.ProcessRunner;
 import io.stretchc.platform.system.AtomicFile;
+import io.stretchc.platform.system.Threads;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.run.Clock;
 import io.stretchc.recovery.steps.ShellWord;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,11 +32,19 @@ final class SshTransport implements AutoCloseable {
     /** The exit code of ssh itself, as opposed to that of the command. */
     private static final int CONNECTION_FAILED = 255;
 
-    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
+    /** A login script may print anything. The output of a command begins after this line. */
+    private static final String OUTPUT_MARKER = "stretchc-output-follows";
+
+    /** For the commands that need no connection. */
+    private static final Duration LOCAL_TIMEOUT = Duration.ofSeconds(5);
+
+    /** By default, sshd begins to drop new connections while ten others are logging in. */
+    private static final int PROXY_ATTEMPTS = 4;
+
+    private static final Duration PROXY_BACKOFF = Duration.ofMillis(300);
     private static final List<String> OPTIONS = List.of(
             "BatchMode=yes",
             "StrictHostKeyChecking=yes",
-            "ConnectTimeout=5",
             "ServerAliveInterval=5",
             "ServerAliveCountMax=3",
             "ControlMaster=auto",
@@ -43,13 +54,17 @@ final class SshTransport implements AutoCloseable {
 
     private final SshSettings settings;
     private final Map<String, String> environment;
+    private final Clock clock;
     private final String program;
     private final Path socketDirectory;
 
     /** The sockets are numbered, since the path of one may have only about 100 characters. */
     private final Map<String, Path> sockets = new TreeMap<>();
 
-    SshTransport(SshSettings settings, Map<String, String> environment) throws IOException {
+    private final Map<String, SshClientSettings> clientSettings = new ConcurrentHashMap<>();
+
+    SshTransport(SshSettings settings, Map<String, String> environment, Clock clock) throws IOException {
+        this.clock = clock;
         this.settings = settings;
         this.environment = environment;
         this.program = new ProcessRunner(environment).locate("ssh");
@@ -66,18 +81,65 @@ final class SshTransport implements AutoCloseable {
     }
 
     ProcessResult run(String host, List<String> command, InputStream input, Duration timeout) throws HostException {
-        ProcessResult result = new ProcessRunner(environment).exchange(asRoot(host, command), input, timeout);
+        connectThroughProxy(host);
+        Duration limit = timeout.plus(clientSettings(host).connectTimeout());
+        ProcessResult result = new ProcessRunner(environment).exchange(asRoot(host, command), input, limit);
         LOG.debug("Host {}: {} with code {}", host, result.ending(), result.exitCode());
         if (result.ending() == ProcessResult.Ending.NOT_STARTED) {
             throw new HostException("Cannot run `ssh` on this machine. Install the OpenSSH client.");
         }
         if (result.ending() == ProcessResult.Ending.TIMED_OUT) {
-            throw new HostException("The host did not finish within " + timeout.toSeconds() + " s.");
+            throw new HostException("The host did not finish within " + limit.toSeconds() + " s.");
         }
-        if (result.exitCode() == CONNECTION_FAILED) {
+        String markerLine = OUTPUT_MARKER + "\n";
+        int marker = result.out().indexOf(markerLine);
+        if (result.exitCode() == CONNECTION_FAILED || marker < 0) {
             throw new HostException(describeAccessFailure(host, result));
         }
-        return result;
+        String output = result.out().substring(marker + markerLine.length());
+        return new ProcessResult(result.ending(), result.exitCode(), output, result.err());
+    }
+
+    /**
+     * Opens the shared connection to a host behind a proxy, and tries again if that drops it. No command has begun by
+     * then. A host that does not respond is not waited for twice.
+     */
+    private void connectThroughProxy(String host) throws HostException {
+        if (!clientSettings(host).usesProxy() || Files.exists(socketOf(host))) {
+            return;
+        }
+        Duration timeout = clientSettings(host).connectTimeout();
+        for (int attempt = 1; ; attempt++) {
+            long startNanos = clock.nanos();
+            ProcessResult result = new ProcessRunner(environment)
+                    .exchange(asRoot(host, List.of("true")), InputStream.nullInputStream(), timeout.multipliedBy(2));
+            if (result.ending() != ProcessResult.Ending.TIMED_OUT && result.exitCode() != CONNECTION_FAILED) {
+                return;
+            }
+            boolean wasDropped = clock.nanos() - startNanos < timeout.toNanos();
+            if (!wasDropped || attempt == PROXY_ATTEMPTS) {
+                throw new HostException(describeAccessFailure(host, result));
+            }
+            pause(PROXY_BACKOFF.multipliedBy(attempt));
+        }
+    }
+
+    private void pause(Duration duration) throws HostException {
+        try {
+            clock.pause(duration);
+        } catch (InterruptedException e) {
+            throw Threads.restoreInterrupt(new HostException("Interrupted."));
+        }
+    }
+
+    private SshClientSettings clientSettings(String host) {
+        return clientSettings.computeIfAbsent(host, key -> {
+            var command = new ArrayList<>(List.of(program, "-G"));
+            command.addAll(destination(host));
+            return SshClientSettings.parse(new ProcessRunner(environment)
+                    .exchange(command, InputStream.nullInputStream(), LOCAL_TIMEOUT)
+                    .out());
+        });
     }
 
     /** Quotes the error of ssh or sudo, and gives the command that must work. */
@@ -91,26 +153,29 @@ final class SshTransport implements AutoCloseable {
                 ShellWord.joinQuoted(command.toArray(String[]::new)));
     }
 
-    /** Starts a command that runs until its standard input is closed. */
-    Process start(String host, List<String> command) throws IOException {
+    /** Starts a command that runs until its standard input is closed. Its output follows that of login scripts. */
+    Process start(String host, List<String> command) throws IOException, HostException {
+        connectThroughProxy(host);
         var builder = new ProcessBuilder(asRoot(host, command)).redirectError(ProcessBuilder.Redirect.DISCARD);
         builder.environment().clear();
         builder.environment().putAll(environment);
         return builder.start();
     }
 
+    /** With {@code exec}, the login shell prints nothing after the command. */
     private List<String> asRoot(String host, List<String> command) {
-        List<String> arguments = sshArguments(host);
+        var arguments = new ArrayList<>(List.of(program, "-S", socketOf(host).toString()));
+        OPTIONS.forEach(option -> arguments.addAll(List.of("-o", option)));
+        arguments.addAll(List.of(
+                "-o", "ConnectTimeout=" + clientSettings(host).connectTimeout().toSeconds()));
         arguments.addAll(destination(host));
-        arguments.add("sudo -n " + ShellWord.joinQuoted(command.toArray(String[]::new)));
+        arguments.add(
+                "echo " + OUTPUT_MARKER + "; exec sudo -n " + ShellWord.joinQuoted(command.toArray(String[]::new)));
         return arguments;
     }
 
-    private synchronized List<String> sshArguments(String host) {
-        Path socket = sockets.computeIfAbsent(host, key -> socketDirectory.resolve(String.valueOf(sockets.size())));
-        var arguments = new ArrayList<>(List.of(program, "-S", socket.toString()));
-        OPTIONS.forEach(option -> arguments.addAll(List.of("-o", option)));
-        return arguments;
+    private synchronized Path socketOf(String host) {
+        return sockets.computeIfAbsent(host, key -> socketDirectory.resolve(String.valueOf(sockets.size())));
     }
 
     private List<String> destination(String host) {
@@ -137,7 +202,7 @@ final class SshTransport implements AutoCloseable {
                         .run(
                                 List.of(program, "-S", socket.toString(), "-O", "exit", "--", host),
                                 socketDirectory,
-                                CLOSE_TIMEOUT);
+                                LOCAL_TIMEOUT);
             }
         });
         try {

@@ -125,15 +125,18 @@ record DriverCalls(Driver driver, Cluster cluster, ServerVersion version, Cluste
         String name = Messages.quote(action.server());
         return snapshot.server(action.server())
                 .map(server -> new Call("new configuration for " + name + ", by a reload", NO_RETRY, () -> {
-                    Reply reply = reload(configure(action), server);
-                    if (!isFatal(reply)) {
+                    Outcome written = configure(action);
+                    Reply reply = reload(written, server);
+                    boolean isUnwritten = written instanceof Outcome.Failed;
+                    // A command of the operator's may have failed because it reloaded the server itself.
+                    if (!isFatal(reply) || (isUnwritten && driver.mayRollBack())) {
                         return reply;
                     }
                     LOG.debug("Driver: revert {}", server.name());
                     String remedy = driver.revert(server.name())
                             ? "The previous configuration file was restored."
                             : "Restore the previous configuration file: the server may not start with the new one.";
-                    return Reply.permanentFailure("Server " + name + " rejected its new configuration: "
+                    return Reply.permanentFailure("Server " + name + " did not load its new configuration: "
                             + reply.text().replaceFirst("[.]$", "") + ".\n" + remedy);
                 }));
     }

@@ -9,6 +9,7 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.recovery.steps.Trait;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -77,7 +78,7 @@ final class StepWatchdog {
                 snapshot,
                 stream -> conditions.awaitsStream(stream, snapshot),
                 session.clock().nanos());
-        if (progress.observe(conditions.awaited(snapshot, calls), snapshot)) {
+        if (progress.observe(conditions.awaited(snapshot, calls), snapshot) || isWatchedByDriver(calls)) {
             restartTimeout();
         }
         if (hasTimedOut() && !isCopyingStores(calls)) {
@@ -107,6 +108,9 @@ final class StepWatchdog {
         if (isCopyingStores(calls)) {
             return "no timeout while stores are copied";
         }
+        if (isWatchedByDriver(calls)) {
+            return "no timeout while the driver makes progress";
+        }
         return "timeout in " + timeLeft().toSeconds() + " s";
     }
 
@@ -132,6 +136,13 @@ final class StepWatchdog {
     /** Copying takes as long as the size of the stores requires, so it has no timeout. */
     private boolean isCopyingStores(CallStatus calls) {
         return !step.action().serversToCopy().isEmpty() && calls.isInFlight();
+    }
+
+    /** Such a driver has its own deadlines, and must get to roll the server back. */
+    private boolean isWatchedByDriver(CallStatus calls) {
+        return calls.isInFlight()
+                && step.action().is(Trait.NEEDS_DRIVER)
+                && session.setup.driver().mayRollBack();
     }
 
     private void checkRemovedServers(ClusterSnapshot snapshot) throws ApplyFailure {

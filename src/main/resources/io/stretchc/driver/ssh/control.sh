@@ -20,27 +20,37 @@ disable_at_boot() {
     [ -e "$directory/unit" ] || systemctl --quiet disable -- "$unit" 2>/dev/null || true
 }
 
+require_stopped() {
+    if is_running; then
+        echo "$unit is still running."
+        exit 1
+    fi
+}
+
 # Sends SIGTERM first, because the unit's own signal begins lame duck mode, which takes up to two minutes.
 stop_unit() {
     if is_running; then
-        kill -TERM "$(unit_property MainPID)" 2>/dev/null || true
+        kill -TERM "$pid" 2>/dev/null || true
     fi
     [ "$(unit_property LoadState)" = not-found ] || systemctl stop -- "$unit"
-    ! is_running
+    require_stopped
 }
 
-# Succeeds once the server has opened its client port and stays up. Loading a large store can take longer than this
-# waits; apply then continues to wait through the cluster.
+has_client_port() {
+    list_ports_of_process "$started_pid" | grep -qx "$(read_setting current/port)"
+}
+
+print_started_pid() {
+    [ -d "/proc/$started_pid" ] && echo "$started_pid"
+}
+
+# Succeeds once the server has opened its client port and stays up.
 await_server() {
-    client_port=$(read_setting current/port)
-    pid=$(unit_property MainPID)
-    deadline=$(($(date +%s) + 300))
-    until list_ports_of_process "$pid" | grep -qx "$client_port" || [ "$(date +%s)" -gt "$deadline" ]; do
-        [ "$pid" != 0 ] && [ -d "/proc/$pid" ] || return 1
-        sleep 0.1
-    done
+    is_running || return 1
+    started_pid=$pid
+    await_start has_client_port print_started_pid || return 1
     sleep 0.3 # Some versions open the route port after the client port.
-    [ "$(unit_property MainPID)" = "$pid" ]
+    is_running && [ "$pid" = "$started_pid" ]
 }
 
 start_unit() {
@@ -114,14 +124,15 @@ restart_server() {
     ! start_unit || return 0
     print_log
     stop_unit
-    revert_revision || exit "$START_FAILED"
-    start_unit >/dev/null || exit "$ROLLBACK_FAILED"
-    exit "$ROLLED_BACK"
+    exit "$START_FAILED"
 }
 
 reload_server() {
-    is_running
-    kill -HUP "$(unit_property MainPID)"
+    is_running || {
+        echo "$unit is not running."
+        return 1
+    }
+    kill -HUP "$pid"
 }
 
 stop_server() {
@@ -137,7 +148,7 @@ fence_server() {
     stop_server
     systemctl --quiet mask -- "$unit" 2>/dev/null || true
     systemctl daemon-reload
-    ! is_running
+    require_stopped
 }
 
 # record_loss INSTANCE EPOCH

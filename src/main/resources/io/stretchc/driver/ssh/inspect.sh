@@ -18,9 +18,13 @@ report_if() {
     fi
 }
 
+# inspect_host OLDEST_SYSTEMD. Ends the script on an older systemd, which cannot answer the other queries.
 inspect_host() {
     echo '[host]'
-    systemctl show --property=Version >/dev/null
+    version=$(systemctl show --property=Version)
+    version=$(printf %s "$version" | sed 's/^[^0-9]*//; s/[^0-9].*//')
+    report systemd "$version"
+    [ "$version" -ge "$1" ] || exit 0
     report machine "$(uname -m)"
     report time "$(date +%s)"
     report free "$(free_space "$root")"
@@ -45,8 +49,7 @@ inspect_host() {
 }
 
 inspect_process() {
-    pid=$(unit_property MainPID)
-    if [ "$pid" != 0 ]; then
+    if is_running; then
         report running true
         for port in $(list_ports_of_process "$pid"); do
             report port "$port"
@@ -65,6 +68,7 @@ inspect_managed_server() {
     for setting in setup epoch rolled-back; do
         report "$setting" "$(read_setting "$setting")"
     done
+    [ ! -e "$directory/previous" ] || report changed-by "$(read_setting changed-by)"
     report_if enabled systemctl is-enabled "$boot_unit"
     report_if first-start test -e "$directory/first-start"
     report_if adopted test -e "$directory/adopted"

@@ -10,10 +10,16 @@ select_user() {
     fi
 }
 
+# A unit's own group replaces the primary group of its user.
+select_group() {
+    group=$(unit_property Group)
+    [ -n "$group" ] || group=$(id -g "$user")
+}
+
 create_user() {
     select_user
     id "$user" >/dev/null 2>&1 || useradd --system --no-create-home --home-dir "$home" --shell /bin/false "$user"
-    group=$(id -g "$user")
+    select_group
     [ -d "$home" ] || install -d -m 750 -o "$user" -g "$group" "$home"
 }
 
@@ -30,7 +36,7 @@ begin_stage() {
     mkdir -p "$stage/config"
     chmod 750 "$stage"
     [ ! -e "$directory/current" ] || cp -a "$directory/current/." "$stage"
-    chgrp "$group" "$stage"
+    chgrp -hR "$group" "$stage"
     [ -e "$stage/environment" ] || write_file "$stage/environment" 600 0 ''
 }
 
@@ -44,7 +50,7 @@ begin_revision() {
 begin_trial() {
     select_user
     id "$user" >/dev/null 2>&1 || user=root
-    group=$(id -g "$user")
+    select_group
     stage=$1
     trap 'rm -rf "$stage"' EXIT
     begin_stage
@@ -100,15 +106,41 @@ install_file() {
     write_file "$1" 640 "$group" "$2"
 }
 
+# Tests with the user and the groups of the unit.
 test_stage() (
     cd "$home" 2>/dev/null || cd /
+    set -- --user="$user"
+    for member_of in "$group" $(unit_property SupplementaryGroups) $(id -G "$user" | cut -s -d ' ' -f 2-); do
+        name=$(getent group "$member_of" | cut -d : -f 1)
+        [ -z "$name" ] || set -- "$@" --supp-group="$name"
+        [ -z "$name" ] || [ "$member_of" != "$group" ] || set -- "$@" --group="$name"
+    done
     set -a
     . "$stage/environment"
-    output=$(runuser -u "$user" -- "$stage/nats-server" -t -c "$stage/config/nats.conf" 2>&1) || {
+    output=$(runuser "$@" -- "$stage/nats-server" -t -c "$stage/config/nats.conf" 2>&1) || {
         printf '%s\n' "$output"
         exit "$INVALID"
     }
 )
+
+# Lets systemd run the boot check's search for a witness, with a temporary server on loopback as that witness:
+# try_boot_check FUNCTIONS. It then has the same environment and SELinux domain as after a boot.
+try_boot_check() {
+    timeout 60 "$stage/nats-server" --addr 127.0.0.1 --port -1 --server_name trial --jetstream \
+        --store_dir "$stage/store" --pid "$stage/pid" >/dev/null 2>&1 9>&- &
+    trial=$!
+    port=
+    while [ -z "$port" ] && kill -0 "$trial" 2>/dev/null; do
+        sleep 0.05
+        [ ! -s "$stage/pid" ] || port=$(list_ports_of_process "$(cat "$stage/pid")")
+    done
+    printf '%s\n' "$1" "echo '127.0.0.1:$port \"trial\"' | find_running_witness" >"$stage/boot-check"
+    result=0
+    systemd-run --quiet --collect --service-type=oneshot /bin/sh "$stage/boot-check" || result=$BOOT_CHECK_FAILED
+    kill "$trial" 2>/dev/null || true
+    wait "$trial" || true
+    return "$result"
+}
 
 revision_digest() {
     (cd "$1" && find . -type f -exec sha256sum {} + | sort | digest)
@@ -146,24 +178,38 @@ commit_revision() {
     done
 }
 
-# Returns to the previous revision, but only if this plan has replaced it.
-revert_revision() {
-    [ -e "$directory/previous" ] && [ "$(read_setting changed-by)" = "$plan" ] || return 1
+restore_previous_revision() {
+    [ -e "$directory/previous" ] || return 0
+    write_setting rolled-back "$plan"
     switch_link current "$(readlink "$directory/previous")"
     rm -f "$directory/previous"
-    write_setting rolled-back "$plan"
+}
+
+# Refuses to adopt a server if that would lose its configuration: check_redirection PATH KEPT BASE64. An interrupted
+# adoption has left the same content in KEPT, or has already replaced PATH.
+check_redirection() {
+    if [ -e "$2" ] && [ "$(digest <"$1")" != "$(digest <"$2")" ] && [ "$(base64 -w 0 <"$1")" != "$3" ]; then
+        echo "$2 is left from an earlier adoption, and differs from $1. Move it away."
+        exit 1
+    fi
 }
 
 # Makes the file that an adopted server reads include its current revision: redirect_configuration PATH KEPT BASE64.
 redirect_configuration() {
-    [ -e "$2" ] || cp -p "$1" "$2"
-    sync "$2"
+    check_redirection "$@"
+    if [ ! -e "$2" ]; then
+        cp -p "$1" "$2.stretchc-new"
+        sync "$2.stretchc-new"
+        mv "$2.stretchc-new" "$2"
+    fi
     write_file "$1" 644 0 "$3"
 }
 
 # Ends the installation or adoption of a server. From here on, it counts as managed.
 finish_setup() {
     systemctl daemon-reload
+    select_group
+    chgrp -hR "$group" "$directory/revisions"
     write_setting user "$user"
     write_setting setup "$1"
     write_setting unit "$unit"

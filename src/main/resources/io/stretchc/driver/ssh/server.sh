@@ -29,8 +29,13 @@ unit_property() {
     systemctl show --value --property="$1" -- "$unit"
 }
 
+# Sets $pid, which is 0 unless the server runs. Ends the script if systemd cannot be asked.
 is_running() {
-    [ "$(unit_property MainPID)" != 0 ]
+    pid=$(unit_property MainPID) && [ -n "$pid" ] || {
+        echo "Cannot ask systemd about $unit." >&2
+        exit 1
+    }
+    [ "$pid" != 0 ]
 }
 
 # Prints the port, in hexadecimal, and the inode of each listening TCP socket.
