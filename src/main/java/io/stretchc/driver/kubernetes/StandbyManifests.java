@@ -13,8 +13,8 @@ import java.util.Set;
 
 /**
  * Creates the objects of an arbiter or stand-in: a StatefulSet of one pod with a claim, and a headless Service. The pod
- * has the variables, certificates and resources of a release, but not its labels, so that neither clients nor the
- * release's disruption budget see it.
+ * has the variables, certificates, resources, other containers and labels of a release. It does not match the release's
+ * selector, so that neither clients nor the disruption budget see it.
  *
  * @param release the StatefulSet to model it on
  */
@@ -22,8 +22,13 @@ record StandbyManifests(ServerModel server, PodLayout layout, StatefulSet releas
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String NAME_LABEL = "stretchc.io/standby";
 
+    /** The part of the official chart's selector that network policies rarely use. */
+    private static final String COMPONENT_LABEL = "app.kubernetes.io/component";
+
     /** The chart's ConfigMap is not needed, and exists only in the namespace of its release. */
-    private static final Set<String> REPLACED_VOLUMES = Set.of("config", PodLayout.VOLUME);
+    private static final String CHART_VOLUME = "config";
+
+    private static final Set<String> REPLACED_VOLUMES = Set.of(CHART_VOLUME, PodLayout.VOLUME);
 
     JsonNode toList() {
         ObjectNode list = JSON.createObjectNode().put("apiVersion", "v1").put("kind", "List");
@@ -40,6 +45,18 @@ record StandbyManifests(ServerModel server, PodLayout layout, StatefulSet releas
         return labels.put(NAME_LABEL, name());
     }
 
+    private ObjectNode podLabels() {
+        ObjectNode labels = JSON.createObjectNode();
+        release.json().at("/spec/template/metadata/labels").forEachEntry(labels::set);
+        JsonNode selector = release.json().at("/spec/selector/matchLabels");
+        if (selector.has(COMPONENT_LABEL)) {
+            labels.put(COMPONENT_LABEL, "standby");
+        } else {
+            selector.forEachEntry((key, value) -> labels.remove(key));
+        }
+        return labels.setAll(labels());
+    }
+
     private ObjectNode newObject(String apiVersion, String kind) {
         ObjectNode object =
                 JSON.createObjectNode().put("apiVersion", apiVersion).put("kind", kind);
@@ -47,6 +64,7 @@ record StandbyManifests(ServerModel server, PodLayout layout, StatefulSet releas
         return object;
     }
 
+    /** Without a protocol, a service mesh waits for the client to speak first, which no NATS client does. */
     private ObjectNode service() {
         ObjectNode service = newObject("v1", "Service");
         ObjectNode spec = service.putObject("spec").put("clusterIP", "None").put("publishNotReadyAddresses", true);
@@ -55,7 +73,7 @@ record StandbyManifests(ServerModel server, PodLayout layout, StatefulSet releas
         server.ports()
                 .byPurpose()
                 .forEach((purpose, port) ->
-                        ports.addObject().put("name", purpose).put("port", port));
+                        ports.addObject().put("name", purpose).put("port", port).put("appProtocol", "tcp"));
         return service;
     }
 
@@ -69,7 +87,7 @@ record StandbyManifests(ServerModel server, PodLayout layout, StatefulSet releas
         spec.putObject("selector").set("matchLabels", labels());
         ObjectNode template = spec.putObject("template");
         ObjectNode metadata = template.putObject("metadata");
-        metadata.set("labels", labels());
+        metadata.set("labels", podLabels());
         JsonNode annotations = release.json().at("/spec/template/metadata/annotations");
         if (annotations.isObject()) {
             metadata.set("annotations", annotations);
@@ -91,7 +109,15 @@ record StandbyManifests(ServerModel server, PodLayout layout, StatefulSet releas
         if (spec.path("affinity") instanceof ObjectNode affinity) {
             affinity.remove("podAntiAffinity");
         }
-        spec.putArray("containers").add(container());
+        ArrayNode containers = spec.putArray("containers").add(container());
+        release.template()
+                .spec()
+                .path("containers")
+                .valueStream()
+                .filter(other -> !other.path("name").asText().equals(PodLayout.CONTAINER))
+                .filter(other ->
+                        !other.path("volumeMounts").findValuesAsText("name").contains(CHART_VOLUME))
+                .forEach(containers::add);
         spec.set("volumes", replaceVolume(spec.path("volumes"), layout.volume()));
         return spec;
     }
