@@ -115,6 +115,34 @@ final class KubernetesCluster implements AutoCloseable {
         kubectl("--namespace=" + namespace, "wait", "--for=delete", "pods", "--all", "--timeout=3m");
     }
 
+    /** Drops all traffic between the present pods of a namespace and other pods. */
+    void isolate(String namespace) {
+        String addresses = kubectl("--namespace=" + namespace, "get", "pods", "--output=jsonpath={..status.podIP}")
+                .replace(' ', ',');
+        dropForwarded("ip saddr { %1$s } ip daddr != { %1$s }".formatted(addresses));
+        dropForwarded("ip saddr != { %1$s } ip daddr { %1$s }".formatted(addresses));
+    }
+
+    /** Drops all traffic from pods to this port of other pods. */
+    void blockPort(int port) {
+        dropForwarded("tcp dport " + port);
+    }
+
+    private void dropForwarded(String match) {
+        run(List.of("nft", "--file", "-"), """
+                table ip partition {
+                    chain forward {
+                        type filter hook forward priority 0
+                        %s drop
+                    }
+                }
+                """.formatted(match));
+    }
+
+    void endIsolation() {
+        run(List.of("nft", "delete", "table", "ip", "partition"), "");
+    }
+
     /** Waits until so many containers run in a namespace. Their servers may still wait for a configuration. */
     void awaitRunningPods(String namespace, int count) {
         await().until(() -> kubectl("--namespace=" + namespace, "get", "pods", "--no-headers")

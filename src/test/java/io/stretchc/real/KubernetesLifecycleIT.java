@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.stretchc.application.session.ExitCode;
+import io.stretchc.compiler.compile.PodLayout;
 import io.stretchc.real.KubernetesCluster.Network;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.release.Technique;
@@ -75,10 +76,69 @@ final class KubernetesLifecycleIT extends OnKubernetes {
         assertThat(failOver(Technique.RESCUE).err()).contains("not fenced yet");
         operator.reconnectApi("east");
         operator.syncReleases(List.of("east"));
-        cluster.awaitRunningPods(namespaceOf("east"), EAST_PODS.size());
-        assertThat(operator.planAndApply().scenario()).isEqualTo(new Scenario.UpdateHosts());
-        syncEastAndExpectItFenced();
+        awaitEastWaitingBecause("This server was declared lost");
         restore("east-0", "--rebuild", "east", "--same-names");
+    }
+
+    /** The writer also knows the addresses of the east pods, and reaches them throughout. */
+    @Test
+    @Tag("long")
+    void aLostSiteThatReturnsUnfencedBehindAPartitionAcknowledgesNothing() throws Exception {
+        boot("2.12.15");
+        deploy();
+        loseEast();
+        operator.cutOffApi("east");
+        assertThat(failOver(Technique.STAND_INS).err()).contains("has not fenced the lost servers `east-0`");
+
+        cluster.isolate(namespaceOf("west"));
+        operator.syncReleases(List.of("east"));
+        awaitEastWaitingBecause("another site does not answer");
+        writer.awaitWrites();
+        cluster.endIsolation();
+        awaitEastWaitingBecause("This server was declared lost");
+
+        operator.reconnectApi("east");
+        restore("east-0.1");
+        assertOldStoreIsKept();
+    }
+
+    private void awaitEastWaitingBecause(String reason) {
+        cluster.awaitRunningPods(namespaceOf("east"), EAST_PODS.size());
+        for (String pod : EAST_PODS) {
+            await().untilAsserted(() -> assertThat(cluster.kubectl("--namespace=" + namespaceOf("east"), "logs", pod))
+                    .contains(reason));
+        }
+        assertThat(EAST_PODS).noneMatch(pod -> runsServer("east", pod));
+    }
+
+    @Test
+    @Tag("long")
+    void podsRestartWithoutAnOperatorUnlessTheirSiteIsIsolated() throws Exception {
+        boot("2.12.15");
+        deploy();
+
+        cluster.kubectl("delete", "pods", "--all", "--all-namespaces");
+        writer.awaitWrites();
+        awaitHealthy();
+
+        cluster.isolate(namespaceOf("west"));
+        cluster.kubectl("--namespace=" + namespaceOf("east"), "delete", "pod", "east-2");
+        cluster.awaitRunningPods(namespaceOf("east"), EAST_PODS.size());
+        await().until(() -> runsServer("east", "east-2"));
+        cluster.endIsolation();
+        awaitHealthy();
+
+        cluster.blockPort(PodLayout.LOSS_RECORD_PORT);
+        cluster.crash("east", namespaceOf("east"));
+        operator.syncReleases(List.of("east"));
+        awaitEastWaitingBecause("another site does not answer");
+        assertThat(operator.planAndApply().scenario()).isInstanceOf(Scenario.Start.class);
+        writer.awaitWrites();
+    }
+
+    private void awaitHealthy() {
+        await().pollInSameThread()
+                .untilAsserted(() -> assertExit(ExitCode.OK, operator.run("verify", Operator.TOPOLOGY)));
     }
 
     @Test
@@ -199,8 +259,7 @@ final class KubernetesLifecycleIT extends OnKubernetes {
                 operator.edit("{ name: " + pod + ",", "{ name: " + pod + ", generation: 1,");
             }
         }
-        await().pollInSameThread()
-                .untilAsserted(() -> assertExit(ExitCode.OK, operator.run("verify", Operator.TOPOLOGY)));
+        awaitHealthy();
         writer.awaitWrites();
         writer.awaitReplicationTo(expectedName);
         writer.assertNoAcknowledgedMessageIsLost();

@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
  *
  * <p>Each site has a Secret with one file for each pod that is to run a server. The container waits until its file
  * exists. So removing the file fences a server, whatever Helm does, and the driver can reach the store of a pod before
- * its server starts.
+ * its server starts. A file can come with a boot check, which the container must pass first. Every pod also serves its
+ * site's record of lost servers, for the boot checks of the other sites.
  */
 public record PodLayout(String cluster, SiteName site) {
     public static final String CONTAINER = "nats";
@@ -24,10 +25,24 @@ public record PodLayout(String cluster, SiteName site) {
     /** If this file exists when a pod is deleted, its server stops at once instead of in lame duck mode. */
     public static final String PLANNED_STOP_FILE = "/var/run/nats/planned-stop";
 
-    private static final String START_SCRIPT = "trap 'exit 0' TERM;"
-            + " [ -e \"$1\" ] || echo 'Waiting until stretchc apply starts a server in this pod.';"
-            + " until [ -e \"$1\" ]; do sleep 1 & wait; done;"
-            + " exec nats-server --config \"$1\" --pid " + PID_FILE;
+    /** The key of the Secret with the site's record of lost servers, and the port on which each pod serves it. */
+    public static final String LOSS_RECORD = "stretchc-losses";
+
+    public static final int LOSS_RECORD_PORT = 6229;
+
+    /** The boot check of a pod has the name of its file, with this suffix. */
+    public static final String BOOT_CHECK_SUFFIX = ".check";
+
+    private static final String START_SCRIPT =
+            """
+            trap 'exit 0' TERM
+            while :; do nc -l -p %1$s -e cat %2$s || sleep 5; done >/dev/null 2>&1 &
+            [ -e "$1" ] || echo 'Waiting until stretchc apply starts a server in this pod.'
+            may_start() { [ -e "$1" ] && { [ ! -e "$1%3$s" ] || sh "$1%3$s"; }; }
+            until may_start "$1" & wait $!; do sleep 1 & wait $!; done
+            exec nats-server --config "$1" --pid %4$s
+            """.formatted(LOSS_RECORD_PORT, DIRECTORY + "/" + LOSS_RECORD, BOOT_CHECK_SUFFIX, PID_FILE);
+
     private static final String STOP_SCRIPT = "[ -e " + PLANNED_STOP_FILE + " ] || [ ! -e " + PID_FILE + " ]"
             + " || nats-server --signal ldm=" + PID_FILE;
 
@@ -47,6 +62,11 @@ public record PodLayout(String cluster, SiteName site) {
     /** Returns the Secret with included files, certificates and keys, which the user owns. */
     public String filesSecret() {
         return Workload.toObjectName(cluster + "-files");
+    }
+
+    /** Returns whether the command of a container runs the boot check. Earlier versions compiled none. */
+    public static boolean runsBootCheck(List<String> command) {
+        return command.stream().anyMatch(word -> word.contains("$1" + BOOT_CHECK_SUFFIX));
     }
 
     public static String fileOf(String pod) {

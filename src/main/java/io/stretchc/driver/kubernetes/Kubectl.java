@@ -6,23 +6,19 @@ import io.stretchc.driver.HostException;
 import io.stretchc.language.topology.KubernetesSettings.Target;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.process.ProcessResult;
-import io.stretchc.platform.process.ProcessRunner;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.steps.ShellWord;
-import java.io.ByteArrayInputStream;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
  * Runs {@code kubectl} for one namespace. It brings the contexts and login plug-ins of the operator. Timeouts apply to
  * the process, because {@code --request-timeout} keeps kubectl from using the service account of a pod.
  */
-record Kubectl(Map<String, String> environment, Target target) {
+record Kubectl(KubectlProcess process, Target target) {
     /** A failover waits this long for the API of a lost site. */
     static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
 
@@ -30,15 +26,7 @@ record Kubectl(Map<String, String> environment, Target target) {
 
     /** Runs a command. Secrets belong in the input, since other processes can read the arguments. */
     ProcessResult attempt(List<String> arguments, String input, Duration timeout) {
-        return new ProcessRunner(environment)
-                .exchange(
-                        command(arguments), new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)), timeout);
-    }
-
-    List<String> command(List<String> arguments) {
-        var command = new ArrayList<>(target.kubectl(arguments));
-        command.set(0, new ProcessRunner(environment).locate(command.get(0)));
-        return command;
+        return process.run(target.kubectl(arguments), input, timeout);
     }
 
     /** Runs a command that must succeed, and returns its output. */
@@ -62,7 +50,12 @@ record Kubectl(Map<String, String> environment, Target target) {
     List<JsonNode> get(Collection<String> objects) throws HostException {
         var arguments = new ArrayList<>(List.of("get", "--ignore-not-found", "--output=json"));
         arguments.addAll(objects);
-        JsonNode result = JsonText.parseOrMissing(run(arguments, "", READ_TIMEOUT));
+        String output = run(arguments, "", READ_TIMEOUT);
+        JsonNode result = JsonText.parseOrMissing(output);
+        if (!output.isBlank() && !result.isObject()) {
+            throw new HostException(
+                    describe("get") + " printed something other than JSON. Check its wrappers and plug-ins.");
+        }
         if (result.has("items")) {
             return result.path("items").valueStream().toList();
         }
@@ -94,8 +87,11 @@ record Kubectl(Map<String, String> environment, Target target) {
         run(arguments, "", WRITE_TIMEOUT);
     }
 
-    void annotate(String object, String annotation) throws HostException {
-        run(List.of("annotate", "--overwrite", object, annotation), "", WRITE_TIMEOUT);
+    void annotate(List<String> objects, String annotation) throws HostException {
+        var arguments = new ArrayList<>(List.of("annotate", "--overwrite"));
+        arguments.addAll(objects);
+        arguments.add(annotation);
+        run(arguments, "", WRITE_TIMEOUT);
     }
 
     /** Returns a command for the operator in backticks. It is never abbreviated, as a value in a message would be. */

@@ -3,11 +3,14 @@ package io.stretchc.driver.kubernetes;
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.compile.TagsLine;
 import io.stretchc.driver.Capability;
+import io.stretchc.driver.Fencing;
 import io.stretchc.driver.HostException;
 import io.stretchc.driver.HostProblem;
+import io.stretchc.driver.Rollback;
 import io.stretchc.driver.ServerFile;
 import io.stretchc.driver.ServerRuntime;
 import io.stretchc.driver.ShellStoreFiles;
+import io.stretchc.driver.StartResult;
 import io.stretchc.driver.StoreBackups;
 import io.stretchc.driver.kubernetes.ServersSecret.Entry;
 import io.stretchc.driver.kubernetes.ServersSecret.Status;
@@ -29,7 +32,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /**
  * Operates servers in pods. A server starts when its file appears in the Secret of its site, and restarts when its pod
@@ -99,7 +101,7 @@ final class KubernetesDriver implements ServerRuntime {
     @Override
     public Outcome fence(FenceServers action) {
         try {
-            return new Outcome.Acted(new KubernetesFencing(hosts, action).fence());
+            return new Outcome.Acted(new Fencing(new PodFencing(hosts)).fence(action));
         } catch (HostException e) {
             return new Outcome.Failed(e.getMessage());
         }
@@ -125,7 +127,7 @@ final class KubernetesDriver implements ServerRuntime {
             if (!hasFile) {
                 startInWaitingPod(server, objects.secret(), action.needsEmptyStore() ? Store.EMPTY : Store.KEPT);
             }
-            awaitServer(server, control(server).awaitRunning());
+            awaitServer(server, control(server).awaitRunning()).requireUp(server.describe());
             return "Started " + server.describe() + ".";
         });
     }
@@ -195,8 +197,9 @@ final class KubernetesDriver implements ServerRuntime {
     @Override
     public Outcome restart(RestartServer action, boolean isReachable) {
         return attempt(action, (server, objects) -> {
-            var unused = requireFile(server, objects);
-            replacePod(server);
+            // This also installs the boot check of a pod that has none yet.
+            install(server, objects, requireFile(server, objects));
+            rollbackOf(server).restartOrRollBack();
             return "Restarted " + server.describe() + ".";
         });
     }
@@ -206,14 +209,12 @@ final class KubernetesDriver implements ServerRuntime {
     public Outcome upgrade(UpgradeServer action, boolean isReachable) {
         return attempt(action, (server, objects) -> {
             String installed = requireFile(server, objects);
-            if (action.usesFeatureFlag()) {
-                install(server, objects, ServerFile.withFeatureFlag(installed));
-            }
+            install(server, objects, action.usesFeatureFlag() ? ServerFile.withFeatureFlag(installed) : installed);
             if (server.workload().isStandby()) {
                 Release release = Release.findNear(server, hosts);
                 applyStandby(server, release, release.statefulSet().template().image());
             }
-            replacePod(server);
+            replacePod(server).requireUp(server.describe());
             return "Upgraded " + server.describe() + ".";
         });
     }
@@ -235,34 +236,51 @@ final class KubernetesDriver implements ServerRuntime {
     public Outcome configure(ConfigureServer action, boolean isReachable) {
         return attempt(action, (server, objects) -> {
             var unused = requireFile(server, objects);
-            String configuration = server.configurationWith(action.tags());
-            install(server, objects, configuration);
+            install(server, objects, server.configurationWith(action.tags()));
             if (!action.restart()) {
                 return "Installed the new configuration of " + server.describe() + ".";
             }
-            try {
-                replacePod(server);
-            } catch (ServerDownException e) {
-                throw rollBack(server, configuration, e);
-            }
+            rollbackOf(server).restartOrRollBack();
             return "Reconfigured and restarted " + server.describe() + ".";
         });
     }
 
-    private HostException rollBack(ServerPod server, String rejected, HostException failure) throws HostException {
-        ServersSecret before = server.site().read().secret();
-        if (before.previousFile(server.pod())
-                .filter(text -> !text.equals(rejected))
-                .isEmpty()) {
-            return failure;
+    private Rollback rollbackOf(ServerPod server) {
+        return new Rollback(planId, new InstalledPod(server));
+    }
+
+    /** The pod and the files of one server. */
+    private final class InstalledPod implements Rollback.Target {
+        private final ServerPod server;
+
+        InstalledPod(ServerPod server) {
+            this.server = server;
         }
-        server.site().update(secret -> {
-            secret.restorePreviousFile(server.pod());
-            secret.entry(server.pod()).ifPresent(entry -> secret.setEntry(server.pod(), entry.withRollback(planId)));
-        });
-        replacePod(server);
-        return new HostException(
-                failure.getMessage() + "\nIt was rolled back, and runs with its previous configuration.");
+
+        @Override
+        public String describe() {
+            return server.describe();
+        }
+
+        @Override
+        public StartResult restart() throws HostException {
+            return replacePod(server);
+        }
+
+        @Override
+        public Optional<String> findLastChange() throws HostException {
+            return server.findEntry(server.site().read().secret()).map(Entry::changedBy);
+        }
+
+        /** A container that keeps ending cannot show its file. The next pod reads the Secret anew. */
+        @Override
+        public void restorePrevious() throws HostException {
+            server.site().update(secret -> secret.restorePreviousFile(server.pod()));
+            KubernetesSite.Objects objects = server.site().read();
+            if (objects.pod(server.workload()).filter(pod -> pod.exits() == 0).isPresent()) {
+                awaitFileIfRunning(server, objects, requireFile(server, objects));
+            }
+        }
     }
 
     @Override
@@ -295,15 +313,11 @@ final class KubernetesDriver implements ServerRuntime {
 
     @Override
     public boolean revert(ServerName name) {
-        Outcome outcome = attempt(() -> ServerPod.runningAs(name, hosts), (server, objects) -> {
-            String previous = objects.secret()
-                    .previousFile(server.pod())
-                    .orElseThrow(() -> new HostException("There is no previous configuration."));
-            server.site().update(secret -> secret.restorePreviousFile(server.pod()));
-            awaitFileIfRunning(server, objects, previous);
-            return "";
-        });
-        return outcome instanceof Outcome.Acted;
+        try {
+            return rollbackOf(ServerPod.runningAs(name, hosts)).revert();
+        } catch (HostException e) {
+            return false;
+        }
     }
 
     @Override
@@ -346,12 +360,8 @@ final class KubernetesDriver implements ServerRuntime {
                         server.location().describe())));
     }
 
-    private static void install(ServerPod server, KubernetesSite.Objects objects, String configuration)
-            throws HostException {
-        server.site().update(secret -> {
-            secret.setFile(server.pod(), configuration);
-            secret.entry(server.pod()).ifPresent(entry -> secret.setEntry(server.pod(), entry.withRollback(null)));
-        });
+    private void install(ServerPod server, KubernetesSite.Objects objects, String configuration) throws HostException {
+        server.site().update(secret -> secret.changeFile(server.pod(), configuration, planId));
         awaitFileIfRunning(server, objects, configuration);
     }
 
@@ -365,22 +375,14 @@ final class KubernetesDriver implements ServerRuntime {
         }
     }
 
-    private void replacePod(ServerPod server) throws HostException {
+    private StartResult replacePod(ServerPod server) throws HostException {
         control(server).deleteAndAwaitEnd();
-        awaitServer(server, control(server).awaitContainer());
+        return awaitServer(server, control(server).awaitContainer());
     }
 
-    private void awaitServer(ServerPod server, Pod pod) throws HostException {
-        if (!pod.isRunning()
-                || !server.shell()
-                        .awaitListener(server.compiled().model().ports().client())) {
-            throw new ServerDownException("The " + server.describe() + " did not come up. The end of its log:\n"
-                    + control(server)
-                            .readLog()
-                            .lines()
-                            .map(line -> "  " + Messages.escapeControls(line))
-                            .collect(Collectors.joining("\n")));
-        }
+    private StartResult awaitServer(ServerPod server, Pod pod) throws HostException {
+        return control(server)
+                .awaitServer(pod, server.compiled().model().ports().client());
     }
 
     private PodControl control(ServerPod server) {

@@ -41,16 +41,24 @@ public final class KubernetesHosts implements Hosts {
 
     public KubernetesHosts(
             ResolvedTopology topology, ConfigCompiler compiler, Map<String, String> environment, Clock clock) {
+        this(topology, compiler, KubectlProcess.in(environment), clock);
+    }
+
+    KubernetesHosts(ResolvedTopology topology, ConfigCompiler compiler, KubectlProcess kubectl, Clock clock) {
         this.cluster = topology.backbone();
         this.clock = clock;
         KubernetesSettings settings = topology.source().lifecycle().kubernetes();
+        var bootChecks = new BootChecks(cluster, topology.source().cluster().isFencingEnabled());
         var servers = new TreeMap<SiteName, List<CompiledServer>>();
         for (CompiledServer server : CompiledServer.compileAll(cluster, compiler)) {
             servers.computeIfAbsent(Objects.requireNonNull(server.model().declaredSite()), site -> new ArrayList<>())
                     .add(server);
         }
         servers.forEach((site, ofSite) -> sites.add(new KubernetesSite(
-                new Kubectl(environment, settings.targetOf(site)), new PodLayout(cluster.name(), site), ofSite)));
+                new Kubectl(kubectl, settings.targetOf(site)),
+                new PodLayout(cluster.name(), site),
+                ofSite,
+                bootChecks)));
         refreshAll();
     }
 

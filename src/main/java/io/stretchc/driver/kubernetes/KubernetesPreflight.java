@@ -2,6 +2,7 @@ package io.stretchc.driver.kubernetes;
 
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.resolve.Role;
+import io.stretchc.compiler.resolve.Workload;
 import io.stretchc.driver.CompiledServer;
 import io.stretchc.driver.HostException;
 import io.stretchc.driver.HostProblem;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Checks, before the first step, every site and pod that a plan touches. {@link PodChecks} has the checks of a pod. */
 record KubernetesPreflight(KubernetesHosts hosts, Plan plan) {
@@ -45,9 +47,23 @@ record KubernetesPreflight(KubernetesHosts hosts, Plan plan) {
             return problems;
         }
         var checks = new PodChecks(hosts, plan);
-        return runAll(byServer.entrySet().stream()
+        List<HostProblem> ofPods = runAll(byServer.entrySet().stream()
                 .<Callable<List<HostProblem>>>map(entry -> () -> checks.check(entry.getKey(), entry.getValue()))
                 .toList());
+        return Stream.concat(ofPods.stream(), findSitesWithoutBootCheck()).toList();
+    }
+
+    private Stream<HostProblem> findSitesWithoutBootCheck() {
+        return hosts.reachableSites().stream()
+                .filter(site -> site.site().bootChecks().isFencingEnabled())
+                .filter(site -> site.site().servers().stream()
+                        .filter(server -> server.model().role() == Role.SERVER)
+                        .flatMap(server -> site.objects().statefulSet(Workload.of(server.model())).stream())
+                        .anyMatch(set ->
+                                set.template().isManaged() && !set.template().hasBootCheck()))
+                .map(site -> HostProblem.of("site " + site.site().name(), Kind.NO_BOOT_CHECK, """
+                        If this site is lost and returns behind a partition, it can lose acknowledged messages: its pods have \
+                        no boot check. Run `helm upgrade` with new values from `stretchc compile --format helm`, then `plan`."""));
     }
 
     private static List<HostProblem> runAll(List<Callable<List<HostProblem>>> checks) {

@@ -21,7 +21,7 @@ import java.util.function.Consumer;
  *
  * @param servers the regular and standby servers that the topology puts into the site
  */
-record KubernetesSite(Kubectl kubectl, PodLayout layout, List<CompiledServer> servers) {
+record KubernetesSite(Kubectl kubectl, PodLayout layout, List<CompiledServer> servers, BootChecks bootChecks) {
     private static final int SAVE_ATTEMPTS = 3;
 
     /** The objects of a site at one moment, by name. */
@@ -100,6 +100,7 @@ record KubernetesSite(Kubectl kubectl, PodLayout layout, List<CompiledServer> se
         for (int attempt = 1; ; attempt++) {
             ServersSecret secret = ServersSecret.read(name, kubectl.find("secret/" + name));
             edit.accept(secret);
+            bootChecks.writeTo(secret);
             ProcessResult result = kubectl.save(secret.toManifest());
             if (result.isSuccess()) {
                 return;

@@ -101,7 +101,7 @@ record NackCheck(Kubectl kubectl) {
     private String describePause(JsonNode deployment) {
         var target = new KubernetesSettings.Target(
                 kubectl.target().context(), deployment.at("/metadata/namespace").asText());
-        return new Kubectl(kubectl.environment(), target)
+        return new Kubectl(kubectl.process(), target)
                 .describe("scale", "deployment", deployment.at("/metadata/name").asText(), "--replicas=0");
     }
 }

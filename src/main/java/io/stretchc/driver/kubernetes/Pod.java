@@ -33,6 +33,13 @@ record Pod(JsonNode json) {
         return !isTerminating() && status().path("state").has("running");
     }
 
+    /** Returns whether a probe shows that its server runs. Standby servers have no probes. */
+    boolean isProvenReady() {
+        JsonNode container = template().container();
+        return (container.has("startupProbe") || container.has("readinessProbe"))
+                && status().path("ready").asBoolean();
+    }
+
     boolean isTerminating() {
         return json.path("metadata").has("deletionTimestamp");
     }

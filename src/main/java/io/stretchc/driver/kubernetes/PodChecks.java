@@ -69,6 +69,7 @@ final class PodChecks {
             if (actions.stream()
                     .anyMatch(action -> action.startedServer() != null || action.is(Trait.CONFIGURES_SERVER))) {
                 checkConfiguration(server);
+                checkBootCheck(server);
             }
             return List.of();
         } catch (ProblemException e) {
@@ -204,6 +205,19 @@ final class PodChecks {
         TlsBlock routes = hosts.cluster().tls().forKind("cluster");
         if (routes != null && server.workload().isStandby()) {
             checkCertificate(compiled.model(), routes, release, files);
+        }
+    }
+
+    /** A failover is not held up by this check. */
+    private void checkBootCheck(ServerPod server) throws HostException {
+        Release release = Release.findNear(server, hosts);
+        if (plan.scenario().lost() == null
+                && server.site().bootChecks().isFencingEnabled()
+                && release.statefulSet().template().hasBootCheck()
+                && !release.shell().hasProgram("nc")) {
+            throw new ProblemException(Kind.BOOT_CHECK, """
+                    A pod that restarts would not start its server: the boot check needs `nc`. Use an image whose tag ends
+                    with `-alpine`, or set `cluster.fencing` to false.""");
         }
     }
 

@@ -3,6 +3,8 @@ package io.stretchc.driver.kubernetes;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.stretchc.compiler.compile.PodLayout;
 import io.stretchc.driver.HostException;
+import io.stretchc.driver.StartResult;
+import io.stretchc.platform.process.ProcessResult;
 import io.stretchc.platform.system.Threads;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.Clock;
@@ -10,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Deletes one pod, and waits for what follows. It never forces a deletion, which would hide a server that still runs. */
 record PodControl(KubernetesSite site, String name, Clock clock) {
@@ -17,6 +20,9 @@ record PodControl(KubernetesSite site, String name, Clock clock) {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+    /** The status of a pod shows the end of its container within a few seconds. */
+    private static final int STATUS_ATTEMPTS = 30;
+
     private static final int LOG_LINES = 15;
 
     /** Deletes the pod, and waits until its container has ended. Its StatefulSet then creates a new one. */
@@ -53,6 +59,42 @@ record PodControl(KubernetesSite site, String name, Clock clock) {
     Pod awaitRunning() throws HostException {
         return await(pod -> pod.filter(Pod::isRunning).isPresent(), "has not started")
                 .orElseThrow();
+    }
+
+    /**
+     * Lets the server of a pod start, and waits for the result. The script that waits ends with the container, but also
+     * with its connection, so only the pod's status shows that the server has ended.
+     */
+    StartResult awaitServer(Pod before, int port) throws HostException {
+        Pod pod = before;
+        for (int attempt = 1; pod.isRunning() && pod.exits() == before.exits(); attempt++) {
+            ProcessResult result = site.shell(name).awaitListener(port);
+            if (result.isSuccess()) {
+                return new StartResult.Up();
+            }
+            if (result.exitCode() == PodShell.STALLED) {
+                break;
+            }
+            if (attempt == STATUS_ATTEMPTS || result.ending() != ProcessResult.Ending.EXITED) {
+                throw new HostException(
+                        Messages.format("It is unknown whether the server in pod `%s` has started.", name) + " "
+                                + site.shell(name).failure(result).getMessage());
+            }
+            pause();
+            pod = awaitContainer();
+        }
+        return new StartResult.Down(readLogForMessage());
+    }
+
+    private String readLogForMessage() {
+        try {
+            return readLog()
+                    .lines()
+                    .map(line -> "  " + Messages.escapeControls(line))
+                    .collect(Collectors.joining("\n"));
+        } catch (HostException e) {
+            return ""; // Its secrets cannot be hidden, and a rollback does not need it.
+        }
     }
 
     private static boolean hasCrashed(Pod pod) {

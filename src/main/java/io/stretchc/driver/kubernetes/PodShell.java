@@ -2,6 +2,7 @@ package io.stretchc.driver.kubernetes;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.stretchc.compiler.compile.PodLayout;
+import io.stretchc.driver.Deadlines;
 import io.stretchc.driver.HostException;
 import io.stretchc.platform.hash.Sha256;
 import io.stretchc.platform.process.ProcessResult;
@@ -19,8 +20,11 @@ record PodShell(Kubectl kubectl, String pod) {
     /** Without a change of its pod, the kubelet looks at a Secret once a minute. */
     private static final Duration FILE_TIMEOUT = Duration.ofMinutes(3);
 
-    /** A server opens its client port after it has recovered its store. */
-    private static final Duration START_TIMEOUT = Duration.ofMinutes(10);
+    /** The exit code with which {@link #awaitListener} reports a server that hangs. */
+    static final int STALLED = 22;
+
+    /** A wrapper of kubectl may print anything. The output of a script begins after this line. */
+    static final String OUTPUT_MARKER = "stretchc-output-follows\n";
 
     /** Fails if the store cannot be read, which does not show that it is empty. */
     boolean hasData(String store) throws HostException {
@@ -33,7 +37,9 @@ record PodShell(Kubectl kubectl, String pod) {
 
     /** Returns whether the container has started nats-server, instead of waiting for its file. */
     boolean runsServer() throws HostException {
-        return run("cat /proc/[0-9]*/comm 2>/dev/null || true", TIMEOUT).lines().anyMatch("nats-server"::equals);
+        return run("cat /proc/[0-9]*/comm 2>/dev/null || true", Kubectl.READ_TIMEOUT)
+                .lines()
+                .anyMatch("nats-server"::equals);
     }
 
     /** Renames the data of a store. An earlier directory of that name stays, and the new one gets a suffix. */
@@ -51,7 +57,7 @@ record PodShell(Kubectl kubectl, String pod) {
 
     /** Makes the kubelet update the mounted Secret now, which any change of the pod does. */
     void syncFile(String text) throws HostException {
-        kubectl.annotate("pod/" + pod, "stretchc.io/configuration=" + Sha256.hex(text));
+        kubectl.annotate(List.of("pod/" + pod), "stretchc.io/configuration=" + Sha256.hex(text));
     }
 
     /** Waits until the container sees a configuration. */
@@ -64,13 +70,21 @@ record PodShell(Kubectl kubectl, String pod) {
                 FILE_TIMEOUT);
     }
 
-    /** Waits until a port is open. Returns false if that takes too long, or the container ends first. */
-    boolean awaitListener(int port) {
+    /** Lets the server start, and waits until its port is open. The script also fails if the container ends. */
+    ProcessResult awaitListener(int port) {
         String listener = String.format(Locale.ROOT, ":%04X 0*:0000 0A", port);
         return attempt(
-                        "until grep -qs '%s' /proc/net/tcp /proc/net/tcp6; do sleep 0.2; done".formatted(listener),
-                        START_TIMEOUT)
-                .isSuccess();
+                Deadlines.AWAIT_START_FUNCTION + """
+                is_listening() { grep -qs '%2$s' /proc/net/tcp /proc/net/tcp6; }
+                print_pid() { pidof -s nats-server || echo 1; }
+                touch %1$s 2>/dev/null || true
+                trap 'rm -f %1$s' EXIT
+                await_start is_listening print_pid || exit %3$s""".formatted(BootChecks.PERMIT, listener, STALLED),
+                Deadlines.OPERATION);
+    }
+
+    boolean hasProgram(String name) throws HostException {
+        return !run("command -v " + name + " || true", TIMEOUT).isBlank();
     }
 
     /** The plan has moved the leaders away, so lame duck mode would only delay it. A failure has the same effect. */
@@ -118,7 +132,7 @@ record PodShell(Kubectl kubectl, String pod) {
     }
 
     /** The first line of the errors is the script's. kubectl adds only the exit code. */
-    private HostException failure(ProcessResult result) {
+    HostException failure(ProcessResult result) {
         return result.err()
                 .lines()
                 .findFirst()
@@ -128,7 +142,14 @@ record PodShell(Kubectl kubectl, String pod) {
     }
 
     ProcessResult attempt(String script, Duration timeout) {
-        return kubectl.attempt(execArguments(), withoutInput(script), timeout);
+        ProcessResult result =
+                kubectl.attempt(execArguments(), withoutInput("printf '" + OUTPUT_MARKER + "'\n" + script), timeout);
+        int marker = result.out().indexOf(OUTPUT_MARKER);
+        if (marker < 0 && result.isSuccess()) {
+            return new ProcessResult(result.ending(), 1, "", "kubectl did not run the script");
+        }
+        String output = marker < 0 ? "" : result.out().substring(marker + OUTPUT_MARKER.length());
+        return new ProcessResult(result.ending(), result.exitCode(), output, result.err());
     }
 
     private List<String> execArguments() {

@@ -21,6 +21,11 @@ record PodTemplate(JsonNode spec) {
         return JsonText.texts(container().path("args")).equals(PodLayout.arguments());
     }
 
+    /** Returns whether the container can wait although it has a configuration. */
+    boolean hasBootCheck() {
+        return PodLayout.runsBootCheck(JsonText.texts(container().path("command")));
+    }
+
     /** Returns whether the container sees the files of a Secret where the driver expects them. */
     boolean mounts(String secret) {
         String path = findNamed(container().path("volumeMounts"), PodLayout.VOLUME)

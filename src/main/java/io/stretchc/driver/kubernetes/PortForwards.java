@@ -58,12 +58,14 @@ public final class PortForwards implements AutoCloseable {
         for (ServerModel server : servers) {
             int localPort = findFreePort(Set.copyOf(forwards.localPorts.values()));
             forwards.localPorts.put(server.clientAddress(), localPort);
-            List<String> command = new Kubectl(environment, settings.targetOf(server.declaredSite()))
-                    .command(List.of(
-                            "port-forward",
-                            "--address=127.0.0.1",
-                            "pod/" + Workload.of(server).pod(),
-                            localPort + ":" + server.ports().client()));
+            List<String> command = KubectlProcess.locate(
+                    settings.targetOf(server.declaredSite())
+                            .kubectl(List.of(
+                                    "port-forward",
+                                    "--address=127.0.0.1",
+                                    "pod/" + Workload.of(server).pod(),
+                                    localPort + ":" + server.ports().client())),
+                    environment);
             Threads.start("port-forward", () -> forwards.keepRunning(command));
         }
         forwards.awaitStart();

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An editable copy of the Secret that stretchc owns in a site. For each pod, it has the configuration file while a server
- * is to run there, the file before that, and an {@link Entry}. It also records which servers of any site were declared
+ * is to run there, the file before that, an {@link Entry} and its {@link BootChecks boot check}. It also records which servers of any site were declared
  * lost.
  */
 final class ServersSecret {
@@ -50,6 +50,7 @@ final class ServersSecret {
      * The server of a pod.
      *
      * @param epoch the epoch of the cluster when a plan last started it
+     * @param changedBy the id of the plan that replaced its previous file; null if no plan may return to that file
      * @param rolledBackBy the id of the plan whose configuration it did not start with; null if there is none
      */
     record Entry(
@@ -58,10 +59,11 @@ final class ServersSecret {
             @JsonProperty("host") String host,
             @JsonProperty("status") Status status,
             @JsonProperty("epoch") long epoch,
+            @JsonProperty("changed_by") @Nullable String changedBy,
             @JsonProperty("rolled_back_by") @Nullable String rolledBackBy) {
 
         static Entry of(ServerLocation server, Status status, long epoch) {
-            return new Entry(server.server().text(), server.role(), server.host(), status, epoch, null);
+            return new Entry(server.server().text(), server.role(), server.host(), status, epoch, null, null);
         }
 
         ServerLocation location() {
@@ -73,8 +75,8 @@ final class ServersSecret {
             return location().instance().equals(other.instance());
         }
 
-        Entry withRollback(@Nullable String planId) {
-            return new Entry(server, role, host, status, epoch, planId);
+        private Entry withHistory(@Nullable String newChangedBy, @Nullable String newRolledBackBy) {
+            return new Entry(server, role, host, status, epoch, newChangedBy, newRolledBackBy);
         }
     }
 
@@ -169,8 +171,31 @@ final class ServersSecret {
         }
     }
 
+    /** Replaces the file of a running server, so that only this plan can undo that. */
+    void changeFile(String pod, String text, String planId) {
+        boolean differs = !file(pod).equals(Optional.of(text));
+        setFile(pod, text);
+        entry(pod).ifPresent(entry -> setEntry(pod, entry.withHistory(differs ? planId : entry.changedBy(), null)));
+    }
+
+    /** Undoes the last {@link #changeFile}. */
     void restorePreviousFile(String pod) {
-        previousFile(pod).ifPresent(text -> files.put(PodLayout.fileOf(pod), text));
+        entry(pod).filter(entry -> entry.changedBy() != null).ifPresent(entry -> {
+            previousFile(pod).ifPresent(text -> files.put(PodLayout.fileOf(pod), text));
+            setEntry(pod, entry.withHistory(null, entry.changedBy()));
+        });
+    }
+
+    void setLossRecord(String text) {
+        files.put(PodLayout.LOSS_RECORD, text);
+    }
+
+    void setBootCheck(String pod, String script) {
+        files.put(PodLayout.fileOf(pod) + PodLayout.BOOT_CHECK_SUFFIX, script);
+    }
+
+    void removeBootCheck(String pod) {
+        files.remove(PodLayout.fileOf(pod) + PodLayout.BOOT_CHECK_SUFFIX);
     }
 
     void removeFile(String pod) {

@@ -24,34 +24,51 @@ import java.util.concurrent.Callable;
  * What a site shows of its servers. Each pod counts as a host. One that should run but does not is unreachable, like a
  * machine that is down: Kubernetes starts it again by itself, so no plan can.
  *
- * @param hasData for each running pod that waits for a configuration, whether its store has data; absent if unknown
+ * @param contents what was found in each pod that may be waiting; absent if it could not be entered
  */
-record SiteInspection(KubernetesSite site, KubernetesSite.Objects objects, Map<String, Boolean> hasData) {
+record SiteInspection(KubernetesSite site, KubernetesSite.Objects objects, Map<String, Content> contents) {
+
+    /** What a running container has. */
+    enum Content {
+        SERVER,
+        ONLY_DATA,
+        NOTHING
+    }
 
     static SiteInspection of(KubernetesSite site) throws HostException {
         KubernetesSite.Objects objects = site.read();
-        var tasks = new TreeMap<String, Callable<Map<String, Boolean>>>();
+        var tasks = new TreeMap<String, Callable<Map<String, Content>>>();
         for (CompiledServer server : site.servers()) {
             objects.pod(Workload.of(server.model()))
-                    .filter(pod -> pod.isRunning() && pod.template().isManaged())
-                    .filter(pod -> objects.secret().file(pod.name()).isEmpty())
-                    .ifPresent(pod -> tasks.putIfAbsent(pod.name(), () -> inspectStore(site, pod, server)));
+                    .filter(pod -> mayBeWaiting(pod, objects.secret()))
+                    .ifPresent(pod -> tasks.putIfAbsent(pod.name(), () -> inspect(site, objects.secret(), server)));
         }
-        var hasData = new HashMap<String, Boolean>();
+        var contents = new HashMap<String, Content>();
         Threads.runAll(
                         "stores",
                         tasks.size(),
                         List.copyOf(tasks.values()),
                         HostException.class,
                         () -> new HostException("Interrupted."))
-                .forEach(hasData::putAll);
-        return new SiteInspection(site, objects, hasData);
+                .forEach(contents::putAll);
+        return new SiteInspection(site, objects, contents);
     }
 
-    private static Map<String, Boolean> inspectStore(KubernetesSite site, Pod pod, CompiledServer server) {
+    /** A container waits for its file, and then for its boot check. */
+    private static boolean mayBeWaiting(Pod pod, ServersSecret secret) {
+        return pod.isRunning()
+                && pod.template().isManaged()
+                && (secret.file(pod.name()).isEmpty() || (pod.template().hasBootCheck() && !pod.isProvenReady()));
+    }
+
+    private static Map<String, Content> inspect(KubernetesSite site, ServersSecret secret, CompiledServer server) {
+        String pod = Workload.of(server.model()).pod();
+        PodShell shell = site.shell(pod);
         try {
-            return Map.of(
-                    pod.name(), site.shell(pod.name()).hasData(server.model().storeDir()));
+            if (secret.file(pod).isPresent() && shell.runsServer()) {
+                return Map.of(pod, Content.SERVER);
+            }
+            return Map.of(pod, shell.hasData(server.model().storeDir()) ? Content.ONLY_DATA : Content.NOTHING);
         } catch (HostException e) {
             return Map.of(); // Its node may be down, which must not hide the other pods.
         }
@@ -93,7 +110,7 @@ record SiteInspection(KubernetesSite site, KubernetesSite.Objects objects, Map<S
                     Pod `%s` does not exist. To create it, run `helm upgrade --install` with the values from `stretchc
                     compile --format helm`.""", workload.pod()));
         }
-        boolean isInspected = hasFile || !pod.template().isManaged() || hasData.containsKey(pod.name());
+        boolean isInspected = !mayBeWaiting(pod, objects.secret()) || contents.containsKey(pod.name());
         if (pod.isRunning() && isInspected) {
             return Optional.empty();
         }
@@ -126,7 +143,7 @@ record SiteInspection(KubernetesSite site, KubernetesSite.Objects objects, Map<S
     }
 
     private boolean hasData(Workload workload) {
-        return hasData.getOrDefault(workload.pod(), runsServer(workload));
+        return runsServer(workload) || contents.get(workload.pod()) == Content.ONLY_DATA;
     }
 
     boolean runsServer(Workload workload) {
@@ -134,6 +151,7 @@ record SiteInspection(KubernetesSite site, KubernetesSite.Objects objects, Map<S
                 .filter(Pod::isRunning)
                 .filter(pod -> !pod.template().isManaged()
                         || objects.secret().file(pod.name()).isPresent())
+                .filter(pod -> contents.getOrDefault(pod.name(), Content.SERVER) == Content.SERVER)
                 .isPresent();
     }
 

@@ -23,9 +23,11 @@ class PodShellTest {
 
     PodShellTest(@TempDir Path directory) throws IOException {
         store = directory.resolve("store");
-        Path kubectl = Files.writeString(directory.resolve("kubectl"), "#!/bin/sh\nexec sh -es\n");
+        Path kubectl = Files.writeString(
+                directory.resolve("kubectl"), "#!/bin/sh\nprintf 'A wrapper prints this.'\nexec sh -es\n");
         Files.setPosixFilePermissions(kubectl, PosixFilePermissions.fromString("rwx------"));
-        shell = new PodShell(new Kubectl(Map.of("PATH", directory + ":/usr/bin:/bin"), Target.CURRENT), "nats-0");
+        shell = new PodShell(
+                new Kubectl(KubectlProcess.in(Map.of("PATH", directory + ":/usr/bin:/bin")), Target.CURRENT), "nats-0");
     }
 
     @Test

@@ -31,7 +31,7 @@ class ServersSecretTest {
         ServersSecret secret = ServersSecret.read("servers", Optional.of(written));
 
         assertThat(secret.entry("east-0"))
-                .contains(new Entry("east-0.1", Role.REPLACEMENT, "h", Status.FENCED, 2, null));
+                .contains(new Entry("east-0.1", Role.REPLACEMENT, "h", Status.FENCED, 2, null, null));
         assertThat(secret.losses()).isEqualTo(Map.of("east-0.1", 3L));
         assertThat(written.at("/metadata/resourceVersion").asText()).isEqualTo("7");
     }
@@ -44,10 +44,10 @@ class ServersSecretTest {
 
     @Test
     void repeatedWriteKeepsTheFileToRollBackTo() throws HostException {
-        ServersSecret secret = ServersSecret.read("servers", Optional.empty());
+        ServersSecret secret = read(FORMAT_1);
         secret.setFile("east-0", "old");
-        secret.setFile("east-0", "new");
-        secret.setFile("east-0", "new");
+        secret.changeFile("east-0", "new", "plan");
+        secret.changeFile("east-0", "new", "plan");
 
         secret.restorePreviousFile("east-0");
 

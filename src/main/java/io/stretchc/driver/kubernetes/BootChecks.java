@@ -1,0 +1,87 @@
+package io.stretchc.driver.kubernetes;
+
+import io.stretchc.cluster.host.ServerLocation;
+import io.stretchc.compiler.compile.PodLayout;
+import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.driver.Witnesses;
+import io.stretchc.driver.kubernetes.ServersSecret.Entry;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.platform.template.PackagedText;
+import io.stretchc.recovery.steps.ShellWord;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Generates the scripts that keep the pods of a lost site from serving, even if no plan could reach that site. A server
+ * starts only on one of these grounds:
+ *
+ * <ul>
+ *   <li>{@code apply} has given its pod a permit, which lasts for one start.
+ *   <li>One of its {@link Witnesses} is running.
+ *   <li>Every other site serves a record of lost servers that does not have it.
+ * </ul>
+ */
+record BootChecks(ClusterModel cluster, boolean isFencingEnabled) {
+    /** In memory, so that it does not outlast a power failure. */
+    static final String PERMIT = "/dev/shm/stretchc-permit";
+
+    private static final String FUNCTIONS =
+            Witnesses.SHELL_FUNCTION + PackagedText.read("driver/kubernetes/boot-check.sh");
+
+    private static final String RECORD_FOOTER = "(end)";
+
+    /** Brings the record and the checks in the Secret of a site up to date with its entries. */
+    void writeTo(ServersSecret secret) {
+        var record = new StringBuilder(recordHeader() + "\n");
+        secret.losses().forEach((instance, epoch) -> record.append(instance + " " + epoch + "\n"));
+        secret.setLossRecord(record + RECORD_FOOTER + "\n");
+        secret.entries().forEach((pod, entry) -> {
+            if (secret.file(pod).isEmpty() || !isFencingEnabled) {
+                secret.removeBootCheck(pod);
+            } else {
+                findScript(entry).ifPresent(script -> secret.setBootCheck(pod, script));
+            }
+        });
+    }
+
+    private String recordHeader() {
+        return "(lost servers of " + ServerLocation.toIdentifier(cluster.name()) + ")";
+    }
+
+    /** A server that the topology no longer has keeps the check that it had. */
+    private Optional<String> findScript(Entry entry) {
+        return cluster.all()
+                .filter(server -> server.isDeclared() && entry.is(ServerLocation.of(server)))
+                .findFirst()
+                .flatMap(server -> Witnesses.of(server, cluster).map(witnesses -> toScript(server, entry, witnesses)));
+    }
+
+    private String toScript(ServerModel server, Entry entry, Witnesses witnesses) {
+        String call = ShellWord.joinQuoted(
+                "check_evidence",
+                entry.location().instance(),
+                String.valueOf(entry.epoch()),
+                witnesses.toLines(),
+                listOtherSites(server));
+        return FUNCTIONS
+                + "PERMIT=" + PERMIT + "\n"
+                + "LOSS_RECORD_PORT=" + PodLayout.LOSS_RECORD_PORT + "\n"
+                + "RECORD_HEADER=" + ShellWord.quote(recordHeader()) + "\n"
+                + "RECORD_FOOTER=" + ShellWord.quote(RECORD_FOOTER) + "\n"
+                + call + "\n";
+    }
+
+    private String listOtherSites(ServerModel self) {
+        var hostsBySite = new TreeMap<SiteName, StringJoiner>();
+        cluster.servers().stream()
+                .filter(other -> !Objects.equals(other.declaredSite(), self.declaredSite()))
+                .forEach(other -> hostsBySite
+                        .computeIfAbsent(Objects.requireNonNull(other.declaredSite()), site -> new StringJoiner(" "))
+                        .add(other.host()));
+        return hostsBySite.values().stream().map(StringJoiner::toString).collect(Collectors.joining("\n"));
+    }
+}

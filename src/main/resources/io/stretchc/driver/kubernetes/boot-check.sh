@@ -1,0 +1,50 @@
+# Succeeds if the server of a pod may start: check_evidence INSTANCE EPOCH WITNESSES OTHER_SITES. Each line of
+# OTHER_SITES has the hosts of one site.
+read_greeting() {
+    timeout 3 nc "$1" "$2" </dev/null | head -n 1
+}
+
+# Prints the first complete record of lost servers that one of these hosts serves.
+read_loss_record() {
+    for host in "$@"; do
+        record=$(timeout 3 nc "$host" "$LOSS_RECORD_PORT" </dev/null 2>/dev/null)
+        case $record in
+        "$RECORD_HEADER"*"$RECORD_FOOTER")
+            printf '%s\n' "$record"
+            return 0
+            ;;
+        esac
+    done
+    return 1
+}
+
+# Any other site can have recorded a failover, so all must answer.
+ask_other_sites() {
+    while read -r hosts; do
+        [ -n "$hosts" ] || continue
+        record=$(read_loss_record $hosts) || {
+            echo "No other server of this site is running, and another site does not answer on port $LOSS_RECORD_PORT."
+            return 1
+        }
+        lost_in=$(printf '%s\n' "$record" | while read -r name number; do [ "$name" != "$1" ] || echo "$number"; done)
+        if [ "${lost_in:-0}" -gt "$2" ]; then
+            echo "This server was declared lost."
+            return 1
+        fi
+    done
+    echo "No other site has declared this server lost."
+}
+
+check_evidence() {
+    if rm "$PERMIT" 2>/dev/null; then
+        return 0
+    fi
+    if reason=$(printf %s "$3" | find_running_witness || printf '%s\n' "$4" | ask_other_sites "$1" "$2"); then
+        echo "Starting the server. $reason"
+        rm -f "$PERMIT.refusal"
+        return 0
+    fi
+    [ "$reason" = "$(cat "$PERMIT.refusal" 2>/dev/null)" ] || echo "The server stays stopped. $reason Run \`stretchc plan\`."
+    echo "$reason" >"$PERMIT.refusal"
+    return 1
+}

@@ -1,0 +1,79 @@
+package io.stretchc.driver.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stretchc.Topologies;
+import io.stretchc.cluster.host.ServerLocation;
+import io.stretchc.compiler.compile.ConfigCompiler;
+import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.driver.ServerRuntime;
+import io.stretchc.recovery.plan.LostSite;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.run.Driver.Outcome;
+import io.stretchc.recovery.steps.HostAction.FenceServers;
+import io.stretchc.recovery.steps.HostAction.PrepareServers;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+/** The manual's example, deployed on a simulated Kubernetes with the limit {@value #FIRST_LIMIT}. */
+final class ExampleCluster {
+    static final int FIRST_LIMIT = 111;
+
+    private static final Map<String, ResolvedTopology> TOPOLOGIES = new ConcurrentHashMap<>();
+    /** No operation that is tested here depends on the steps. */
+    private static final Plan PLAN = LostSite.recover("2.12.15");
+
+    private static final ConfigCompiler COMPILER = new ConfigCompiler(Topologies.templates());
+
+    final SimulatedKubernetes kubernetes = new SimulatedKubernetes();
+
+    ExampleCluster() {
+        ClusterModel cluster = topology(FIRST_LIMIT).backbone();
+        var prepare = new PrepareServers(
+                cluster.servers().stream().map(ServerLocation::of).toList(),
+                Objects.requireNonNull(cluster.version()),
+                /* isFirstDeployment= */ false);
+        Outcome outcome = apply("deployment", FIRST_LIMIT, driver -> driver.prepare(prepare));
+        assertThat(outcome).isInstanceOf(Outcome.Acted.class);
+    }
+
+    /** Performs one operation in a new run of a plan. */
+    <T> T apply(String planId, int limit, Function<ServerRuntime, T> operation) {
+        try (KubernetesHosts hosts = inspect(limit)) {
+            return operation.apply(hosts.createDriver(PLAN, planId, "run"));
+        }
+    }
+
+    KubernetesHosts inspect(int limit) {
+        var hosts = new KubernetesHosts(topology(limit), COMPILER, kubernetes, kubernetes);
+        var unused = hosts.inventory();
+        return hosts;
+    }
+
+    static FenceServers failoverFromEast() {
+        return new FenceServers(
+                topology(FIRST_LIMIT).backbone().servers().stream()
+                        .filter(server -> server.name().text().startsWith("east"))
+                        .map(ServerLocation::of)
+                        .toList(),
+                FenceServers.Cause.FAILOVER);
+    }
+
+    private static ResolvedTopology topology(int limit) {
+        return TOPOLOGIES.computeIfAbsent(String.valueOf(limit), text -> {
+            try {
+                return Topologies.resolve(Files.readString(Path.of("src/docs/examples/kubernetes.yaml"))
+                        .replace("10000", text));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+    }
+}

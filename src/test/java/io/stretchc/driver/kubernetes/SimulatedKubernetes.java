@@ -1,0 +1,229 @@
+package io.stretchc.driver.kubernetes;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.stretchc.compiler.compile.PodLayout;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.platform.json.JsonText;
+import io.stretchc.platform.process.ProcessResult;
+import io.stretchc.platform.process.ProcessResult.Ending;
+import io.stretchc.recovery.run.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/** The API and the kubelets of the manual's example, behind a {@code kubectl} that can fail at a chosen call. */
+final class SimulatedKubernetes implements KubectlProcess, Clock {
+    /** A server ends at once with this limit. */
+    static final int FATAL_LIMIT = 666;
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Pattern LIMIT = Pattern.compile("max_connections: (\\d+)");
+
+    enum Fault {
+        FAILURE,
+        TIMEOUT,
+        LOST_REPLY,
+        NOISE
+    }
+
+    /** A pod, with the limit that its server has started with; 0 while it waits for a file. */
+    private record Container(int uid, int limit) {}
+
+    private final Map<String, ObjectNode> objects = new HashMap<>();
+    private final Map<String, Container> containers = new HashMap<>();
+    private final Set<String> unreachableSites = new HashSet<>();
+    private final Thread testThread = Thread.currentThread();
+    private int version;
+    private long nanos;
+    private int callsUntilFault = -1;
+    private Fault fault = Fault.FAILURE;
+
+    /** Runs whenever somebody waits. */
+    Runnable onPause = () -> {};
+
+    SimulatedKubernetes() {
+        for (String site : List.of("east", "west")) {
+            IntStream.range(0, 3).forEach(number -> containers.put(site + "-" + number, new Container(++version, 0)));
+        }
+    }
+
+    /** Counts only the calls of the test's thread. Inspections in the background would change the count from run to run. */
+    synchronized void failCall(int number, Fault kind) {
+        callsUntilFault = number;
+        fault = kind;
+    }
+
+    /** Cancels the fault, and returns whether it has occurred. */
+    synchronized boolean endFault() {
+        boolean hasOccurred = callsUntilFault < 0;
+        callsUntilFault = -1;
+        return hasOccurred;
+    }
+
+    synchronized void cutOff(String site) {
+        unreachableSites.add(site);
+    }
+
+    synchronized int runningLimit(String pod) {
+        return container(pod).limit();
+    }
+
+    /** Returns the limit in the file of a pod; 0 if it has none. */
+    synchronized int installedLimit(String pod) {
+        Matcher limit =
+                LIMIT.matcher(secretOf(pod.substring(0, pod.indexOf('-'))).getOrDefault(pod + ".conf", ""));
+        return limit.find() ? Integer.parseInt(limit.group(1)) : 0;
+    }
+
+    synchronized Map<String, String> secretOf(String site) {
+        JsonNode secret = objects.get("secret/prod-" + site + "-servers");
+        return secret == null ? Map.of() : ServersSecret.decode(secret);
+    }
+
+    synchronized void delete(String object) {
+        objects.remove(object);
+    }
+
+    @Override
+    public synchronized ProcessResult run(List<String> command, String input, Duration timeout) {
+        if (unreachableSites.stream().anyMatch(site -> command.contains("--context=" + site))) {
+            return failure("connection refused");
+        }
+        List<String> words =
+                command.stream().skip(1).filter(word -> !word.startsWith("--")).toList();
+        if (!Thread.currentThread().equals(testThread) || callsUntilFault-- != 0) {
+            return execute(words, input);
+        }
+        return switch (fault) {
+            case FAILURE -> failure("connection reset by peer");
+            case TIMEOUT -> new ProcessResult(Ending.TIMED_OUT, -1, "", "");
+            case LOST_REPLY -> {
+                var unused = execute(words, input);
+                yield failure("unexpected EOF");
+            }
+            case NOISE -> {
+                ProcessResult result = execute(words, input);
+                yield new ProcessResult(
+                        result.ending(),
+                        result.exitCode(),
+                        "Token refreshed" + result.out(),
+                        "Warning\n" + result.err());
+            }
+        };
+    }
+
+    private ProcessResult execute(List<String> words, String input) {
+        List<String> names = words.subList(1, words.size());
+        return switch (words.get(0)) {
+            case "get" -> get(names);
+            case "create", "replace" -> save((ObjectNode) JsonText.parseOrMissing(input));
+            case "delete" -> delete(names);
+            case "exec" -> runScript(names.get(0), input);
+            case "annotate", "logs" -> success("");
+            default -> throw new AssertionError(words);
+        };
+    }
+
+    private ProcessResult get(List<String> names) {
+        ObjectNode list = JSON.createObjectNode();
+        ArrayNode items = list.putArray("items");
+        for (String name : names) {
+            String pod = name.replaceFirst("^pod/", "");
+            if (containers.containsKey(pod)) {
+                items.add(describePod(pod));
+            } else if (objects.containsKey(name)) {
+                items.add(objects.get(name));
+            }
+        }
+        return success(items.isEmpty() ? "" : list.toString());
+    }
+
+    private JsonNode describePod(String name) {
+        Container container = container(name);
+        ObjectNode pod = JSON.createObjectNode().put("kind", "Pod");
+        pod.putObject("metadata").put("name", name).put("uid", container.uid());
+        ObjectNode spec = JSON.valueToTree(new PodLayout("PROD", new SiteName("east")).containerFields());
+        pod.putObject("spec").putArray("containers").add(spec.put("name", PodLayout.CONTAINER));
+        pod.putObject("status")
+                .putArray("containerStatuses")
+                .addObject()
+                .put("name", PodLayout.CONTAINER)
+                .putObject("state")
+                .putObject(container.limit() == FATAL_LIMIT ? "terminated" : "running");
+        return pod;
+    }
+
+    private ProcessResult save(ObjectNode object) {
+        String name = object.path("kind").asText().toLowerCase(Locale.ROOT) + "/"
+                + object.at("/metadata/name").asText();
+        JsonNode stored = objects.getOrDefault(name, JSON.createObjectNode());
+        if (!stored.at("/metadata/resourceVersion").equals(object.at("/metadata/resourceVersion"))) {
+            return failure("conflict");
+        }
+        object.withObjectProperty("metadata").put("resourceVersion", String.valueOf(++version));
+        objects.put(name, object);
+        containers.replaceAll((pod, container) ->
+                container.limit() == 0 ? new Container(container.uid(), installedLimit(pod)) : container);
+        return success("");
+    }
+
+    private ProcessResult delete(List<String> names) {
+        for (String name : names) {
+            objects.remove(name);
+            containers.computeIfPresent(
+                    name.replaceFirst("^pod/", ""), (pod, old) -> new Container(++version, installedLimit(pod)));
+        }
+        return success("");
+    }
+
+    private ProcessResult runScript(String pod, String script) {
+        int limit = container(pod).limit();
+        if (limit == FATAL_LIMIT) {
+            return failure("container not found");
+        }
+        boolean listsRunningServer = limit != 0 && script.contains("/comm");
+        return success(PodShell.OUTPUT_MARKER + (listsRunningServer ? "nats-server\n" : ""));
+    }
+
+    private Container container(String pod) {
+        return Objects.requireNonNull(containers.get(pod), pod);
+    }
+
+    private static ProcessResult success(String output) {
+        return new ProcessResult(Ending.EXITED, 0, output, "");
+    }
+
+    private static ProcessResult failure(String error) {
+        return new ProcessResult(Ending.EXITED, 1, "", "error: " + error);
+    }
+
+    @Override
+    public synchronized Instant now() {
+        return Instant.EPOCH.plusNanos(nanos);
+    }
+
+    @Override
+    public synchronized long nanos() {
+        return nanos;
+    }
+
+    @Override
+    public void pause(Duration duration) {
+        synchronized (this) {
+            nanos += duration.toNanos();
+        }
+        onPause.run();
+    }
+}
