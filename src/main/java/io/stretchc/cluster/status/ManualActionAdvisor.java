@@ -14,9 +14,7 @@ import java.util.List;
 record ManualActionAdvisor(StatusInputs inputs, String commandSuffix, List<NextStep> steps) {
     void addSteps() {
         if (!inputs.duplicateProcesses().isEmpty()) {
-            addCheckAgainStep(
-                    "Two processes use the same server name, so no plan can be created. Stop and fence the newer one: "
-                            + String.join("; ", inputs.duplicateProcesses()) + ". Then run:");
+            addDuplicateStep(String.join("; ", inputs.duplicateProcesses()));
             return;
         }
         var slowServers = new ArrayList<>(inputs.membership().partiallyObserved());
@@ -47,6 +45,23 @@ record ManualActionAdvisor(StatusInputs inputs, String commandSuffix, List<NextS
         }
         addInvariantRemedies();
         steps.addAll(new AccountAdvisor(inputs.context().snapshot(), inputs.problems()).steps());
+    }
+
+    /** A driver with hosts finds every lost server there, even one that does not respond through the cluster. */
+    private void addDuplicateStep(String duplicates) {
+        if (inputs.context().topology().source().lifecycle().managesHosts()) {
+            steps.add(NextStep.run(
+                    NextStep.Kind.PLAN,
+                    "Two processes use the same server name, and may have acknowledged different messages. The newer is "
+                            + duplicates
+                            + ". If you started it yourself, stop it. If a lost site has returned, this plan"
+                            + " fences all its servers:",
+                    "stretchc plan " + commandSuffix + " -o fence.yaml"));
+        } else {
+            addCheckAgainStep(
+                    "Two processes use the same server name, so no plan can be created. Stop and fence the newer one: "
+                            + duplicates + ". Then run:");
+        }
     }
 
     /**

@@ -89,15 +89,33 @@ final class StatusReaderTest {
         assertThat(status.nextSteps()).extracting(NextStep::kind).containsExactly(NextStep.Kind.VERIFY);
     }
 
-    /** The lost host boots, and its server runs beside the stand-in that took its place. */
     @Test
     void newestProcessOfADuplicateNameIsReportedWithItsHost() {
-        ResolvedTopology topology = Topologies.resolve(
-                Topologies.STRETCH
+        ClusterStatus status = statusWithADuplicate("");
+
+        assertThat(status.nextSteps())
+                .singleElement()
+                .satisfies(n -> assertThat(n.text())
+                        .contains("`us_1`", "`10.1.0.1`", "2026-01-01T00:00:00Z")
+                        .doesNotContain("10.2.0.1"));
+        assertThat(status.nextSteps()).extracting(NextStep::kind).containsExactly(NextStep.Kind.CHECK_AGAIN);
+        assertThat(commands(status)).containsExactly("stretchc status stretch.yaml");
+    }
+
+    @Test
+    void aDriverWithHostsFencesADuplicateWithAPlan() {
+        assertThat(commands(statusWithADuplicate("lifecycle: { kind: ssh }\n")))
+                .containsExactly("stretchc plan stretch.yaml -o fence.yaml");
+    }
+
+    /** The lost host boots, and its server runs beside the stand-in that took its place. */
+    private static ClusterStatus statusWithADuplicate(String lifecycle) {
+        ResolvedTopology topology = Topologies.resolve(Topologies.STRETCH
                         .replace("name: us_1,", "name: us_1, host: 10.1.0.1,")
                         .replace(
                                 "placements:\n",
-                                "    stand_ins: [{ for: us_1, host: 10.2.0.1, ports: { client: 4230, cluster: 4250 } }]\nplacements:\n"));
+                                "    stand_ins: [{ for: us_1, host: 10.2.0.1, ports: { client: 4230, cluster: 4250 } }]\nplacements:\n")
+                + lifecycle);
         ClusterSnapshot snapshot = World.of(topology).snapshot();
         ServerState booted = snapshot.server(new ServerName("us_1")).orElseThrow();
         List<String> tags = topology.backbone().standbys(Role.STAND_IN).get(0).tags();
@@ -120,15 +138,7 @@ final class StatusReaderTest {
                 snapshot.streams(),
                 snapshot.gaps());
 
-        ClusterStatus status = StatusReader.read(topology, both, null, "stretch.yaml", List.of());
-
-        assertThat(status.nextSteps())
-                .singleElement()
-                .satisfies(n -> assertThat(n.text())
-                        .contains("`us_1`", "`10.1.0.1`", "2026-01-01T00:00:00Z")
-                        .doesNotContain("10.2.0.1"));
-        assertThat(status.nextSteps()).extracting(NextStep::kind).containsExactly(NextStep.Kind.CHECK_AGAIN);
-        assertThat(commands(status)).containsExactly("stretchc status stretch.yaml");
+        return StatusReader.read(topology, both, null, "stretch.yaml", List.of());
     }
 
     @Test
