@@ -27,6 +27,12 @@ inputs:
   options:
     description: Additional options for `stretchc apply`, separated by spaces
     default: ""
+  ssh-key:
+    description: Private key with which `plan`, `apply` and `drift` reach the hosts; omit it if the runner has one
+    default: ""
+  ssh-known-hosts:
+    description: Public keys of the hosts, in the format of `known_hosts`
+    default: ""
   token:
     description: Token that `review` uses to read the pull request description and to post its comment
     default: ${{ github.token }}
@@ -130,7 +136,10 @@ runs:
         LOST: ${{ inputs.lost }}
         APPLIED: ${{ steps.applied.outputs.ref }}
         BEFORE: ${{ github.event.before }}
+        SSH_KEY: ${{ inputs.ssh-key }}
+        SSH_KNOWN_HOSTS: ${{ inputs.ssh-known-hosts }}
       run: |
+        source "$GITHUB_ACTION_PATH/ssh-agent.sh"
         # Use the last applied revision, or else the branch before this push. plan verifies it against the servers.
         if [ -z "$BASE" ] && [ -z "$LOST" ]; then
           recorded=$(git ls-remote origin "$APPLIED")
@@ -165,7 +174,10 @@ runs:
         REASON: ${{ inputs.reason }}
         OPTIONS: ${{ inputs.options }}
         APPLIED: ${{ steps.applied.outputs.ref }}
+        SSH_KEY: ${{ inputs.ssh-key }}
+        SSH_KNOWN_HOSTS: ${{ inputs.ssh-known-hosts }}
       run: |
+        source "$GITHUB_ACTION_PATH/ssh-agent.sh"
         if [ ! -d out ]; then stretchc compile "$TOPOLOGY"; fi
         read -ra options <<< "$OPTIONS"
         stretchc apply "$PLAN" --topology "$TOPOLOGY" --approve "$APPROVE" \
@@ -191,7 +203,11 @@ runs:
       shell: bash
       env:
         TOPOLOGY: ${{ inputs.topology }}
-      run: stretchc drift "$TOPOLOGY"
+        SSH_KEY: ${{ inputs.ssh-key }}
+        SSH_KNOWN_HOSTS: ${{ inputs.ssh-known-hosts }}
+      run: |
+        source "$GITHUB_ACTION_PATH/ssh-agent.sh"
+        stretchc drift "$TOPOLOGY"
 
     - name: Run a failover drill
       if: inputs.do == 'drill'

@@ -2,6 +2,8 @@
 #   - Replace OWNER and VERSION with the owner and a tag or commit of the stretchc repository.
 #   - Set the path of your topology, and its password variables.
 #   - Add required reviewers to the environment `production`. They see the plan in the run summary.
+#   - Limit the environments `production` and `production-read` to the main branch, and give both the secrets below.
+#     SSH_KEY and SSH_KNOWN_HOSTS are for a `lifecycle` that uses SSH; omit them if the runner has its own.
 #   - Make `review` a required status check, so that an unacknowledged critical change cannot be merged.
 #   - Run the jobs plan, apply and drift on runners that can reach the cluster.
 on:
@@ -32,6 +34,7 @@ jobs:
   plan:
     if: github.event_name == 'push' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
+    environment: production-read
     permissions: { contents: read }
     outputs:
       changes: ${{ steps.plan.outputs.changes }}
@@ -41,7 +44,12 @@ jobs:
         with: { fetch-depth: 0 }
       - id: plan
         uses: OWNER/stretchc/.github/actions/stretchc@VERSION
-        with: { do: plan, topology: topologies/prod.yaml, lost: "${{ inputs.lost }}" }
+        with:
+          do: plan
+          topology: topologies/prod.yaml
+          lost: ${{ inputs.lost }}
+          ssh-key: ${{ secrets.SSH_KEY }}
+          ssh-known-hosts: ${{ secrets.SSH_KNOWN_HOSTS }}
         env: # The system user is enough to plan. With the other passwords, plan also compares configuration digests.
           NATS_ADMIN_PASSWORD: ${{ secrets.NATS_ADMIN_PASSWORD }}
           NATS_APP_PASSWORD: ${{ secrets.NATS_APP_PASSWORD }}
@@ -53,22 +61,12 @@ jobs:
     if: needs.plan.outputs.changes == 'true'
     runs-on: ubuntu-latest
     environment: production
-    concurrency: production
+    concurrency: { group: production, queue: max } # without the queue, a push would cancel a waiting failover
     permissions: { contents: write } # to record the applied revision under refs/stretchc
     steps:
       - uses: actions/checkout@v4
       - uses: actions/download-artifact@v4
         with: { name: plan }
-      - name: Install the SSH key for the `lifecycle` commands (omit if the runner has one)
-        env: # secrets of the environment `production`
-          SSH_KEY: ${{ secrets.SSH_KEY }}
-          SSH_KNOWN_HOSTS: ${{ secrets.SSH_KNOWN_HOSTS }}
-        run: |
-          umask 077
-          set -o noclobber # never replace a key of a self-hosted runner
-          mkdir -p ~/.ssh
-          printf '%s\n' "$SSH_KEY" > ~/.ssh/id_ed25519
-          printf '%s\n' "$SSH_KNOWN_HOSTS" >> ~/.ssh/known_hosts
       - uses: OWNER/stretchc/.github/actions/stretchc@VERSION
         with:
           do: apply
@@ -76,6 +74,8 @@ jobs:
           approve: ${{ needs.plan.outputs.plan-id }}
           lost: ${{ inputs.lost }}
           reason: ${{ inputs.reason }}
+          ssh-key: ${{ secrets.SSH_KEY }}
+          ssh-known-hosts: ${{ secrets.SSH_KNOWN_HOSTS }}
         env: # the system user, and a user of each account whose streams change
           NATS_ADMIN_PASSWORD: ${{ secrets.NATS_ADMIN_PASSWORD }}
           NATS_APP_PASSWORD: ${{ secrets.NATS_APP_PASSWORD }}
@@ -83,11 +83,16 @@ jobs:
   drift:
     if: github.event_name == 'schedule'
     runs-on: ubuntu-latest
+    environment: production-read
     permissions: { contents: read }
     steps:
       - uses: actions/checkout@v4
       - uses: OWNER/stretchc/.github/actions/stretchc@VERSION
-        with: { do: drift, topology: topologies/prod.yaml }
+        with:
+          do: drift
+          topology: topologies/prod.yaml
+          ssh-key: ${{ secrets.SSH_KEY }}
+          ssh-known-hosts: ${{ secrets.SSH_KNOWN_HOSTS }}
         env:
           NATS_ADMIN_PASSWORD: ${{ secrets.NATS_ADMIN_PASSWORD }}
           NATS_APP_PASSWORD: ${{ secrets.NATS_APP_PASSWORD }}

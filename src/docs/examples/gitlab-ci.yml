@@ -1,22 +1,41 @@
-# GitLab CI pipeline for stretchc. Include this file, set TOPOLOGY, and use an image with stretchc, bash, git, curl, jq
-# and ssh. Create these CI/CD variables:
+# GitLab CI pipeline for stretchc. Copy it to .gitlab-ci.yml, set TOPOLOGY, and use an image
+# with stretchc, bash, git, curl, jq and ssh. Create these CI/CD variables:
 #   Environment scope        Variables
 #   review                   STRETCHC_TOKEN, a project access token with the scope `api`, for the merge request comment
-#   production* (wildcard)   the password variables of the topology
-#   production               SSH_KEY and SSH_KNOWN_HOSTS, as variables of type file, for the `lifecycle` commands
+#   production* (wildcard)   the password variables of the topology; protect them
+#   production* (wildcard)   SSH_KEY and SSH_KNOWN_HOSTS, as protected variables of type file, if `lifecycle` uses SSH
 # Allow job tokens to push to the repository: apply records the applied revision under refs/stretchc.
 # Turn on "Pipelines must succeed", so that an unacknowledged critical change cannot be merged.
+spec:
+  inputs: # new projects may not start a pipeline with variables
+    base: { default: "", description: "The deployed Git revision; defaults to the last applied one" }
+    lost: { default: "", description: "For a failover: the site to declare permanently lost" }
+    reason: { default: "", description: "For a failover: how you confirmed that the site is down and fenced" }
+    options: { default: "", description: "Additional options for stretchc apply, separated by spaces" }
+---
 variables:
   TOPOLOGY: topologies/stretch.yaml
   GIT_DEPTH: 0
-  BASE: { value: "", description: "The deployed Git revision; defaults to the last applied one" }
-  LOST: { value: "", description: "For a failover: the site to declare permanently lost" }
-  REASON: { value: "", description: "For a failover: how you confirmed that the site is down and fenced" }
-  APPLY_OPTIONS: { value: "", description: "Additional options for stretchc apply, separated by spaces" }
+  BASE: { value: "$[[ inputs.base ]]", expand: false }
+  LOST: { value: "$[[ inputs.lost ]]", expand: false }
+  REASON: { value: "$[[ inputs.reason ]]", expand: false }
+  APPLY_OPTIONS: { value: "$[[ inputs.options ]]", expand: false }
 
 stages: [review, plan, apply, nightly]
 
 .applied-ref: &applied-ref applied=refs/stretchc/applied/${TOPOLOGY//[^A-Za-z0-9_]/-}
+
+# The key stays in the memory of an agent, which ends with the job.
+.ssh-agent: &ssh-agent |
+  if [ -n "${SSH_KEY:-}" ]; then
+    eval "$(ssh-agent -s -t 6h)" > /dev/null
+    trap 'ssh-agent -k > /dev/null' EXIT
+    ssh-add -q - <<< "$(cat "$SSH_KEY")"
+    mkdir -p -m 700 ~/.ssh
+    while read -r line; do
+      grep -qsxF -- "$line" ~/.ssh/known_hosts || printf '%s\n' "$line" >> ~/.ssh/known_hosts
+    done <<< "$(cat "$SSH_KNOWN_HOSTS")"
+  fi
 
 # Fails on destructive changes and lost fault tolerance. Acknowledge them in the description, then retry the job.
 review:
@@ -57,6 +76,7 @@ plan:
   environment: { name: production-read, action: verify }
   script:
     - *applied-ref
+    - *ssh-agent
     # Use the last applied revision, or else the branch before this push. plan verifies it against the servers.
     - |
       if [ -z "$BASE" ] && [ -z "$LOST" ]; then
@@ -87,11 +107,7 @@ apply:
   resource_group: production
   script:
     - *applied-ref
-    - |
-      if [ -n "${SSH_KEY:-}" ] && [ ! -e ~/.ssh/id_ed25519 ]; then
-        install -D -m 600 "$SSH_KEY" ~/.ssh/id_ed25519
-        cat "$SSH_KNOWN_HOSTS" >> ~/.ssh/known_hosts
-      fi
+    - *ssh-agent
     - if [ ! -d out ]; then stretchc compile "$TOPOLOGY"; fi
     - read -ra options <<< "$APPLY_OPTIONS"
     - >-
@@ -115,6 +131,7 @@ nightly:
     - if: $CI_PIPELINE_SOURCE == "schedule"
   environment: { name: production-read, action: verify }
   script:
+    - *ssh-agent
     - stretchc drift "$TOPOLOGY"
 
 # Starts its own servers on the runner, and needs no credentials.

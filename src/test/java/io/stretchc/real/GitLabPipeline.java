@@ -6,11 +6,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Runs the jobs of {@code gitlab-ci.yml}, with the variable scopes that its header prescribes. */
 final class GitLabPipeline extends Pipeline {
-    private static final Map<String, String> INPUT_VARIABLES =
-            Map.of("base", "BASE", "lost", "LOST", "reason", "REASON", "options", "APPLY_OPTIONS");
+    private static final Pattern INPUT = Pattern.compile("\\$\\[\\[ inputs\\.(\\w+) ]]");
 
     GitLabPipeline(Path home, GitRepository repository) {
         super(home, repository);
@@ -56,7 +57,11 @@ final class GitLabPipeline extends Pipeline {
                         variable.getValue()
                                 .path("value")
                                 .asText(variable.getValue().asText())));
-        run.inputs().forEach((input, value) -> variables.put(INPUT_VARIABLES.get(input), value));
+        variables.replaceAll((name, value) -> INPUT.matcher(value).replaceAll(input -> {
+            String defaultValue = template.requiredAt("/spec/inputs/" + input.group(1) + "/default")
+                    .asText();
+            return Matcher.quoteReplacement(run.inputs().getOrDefault(input.group(1), defaultValue));
+        }));
         variables.putAll(Map.of(
                 "TOPOLOGY",
                 TOPOLOGY,
@@ -83,7 +88,7 @@ final class GitLabPipeline extends Pipeline {
         for (Map.Entry<String, String> secret : secrets.entrySet()) {
             if (secret.getKey().startsWith("NATS_") && environment.startsWith("production")) {
                 variables.put(secret.getKey(), secret.getValue());
-            } else if (environment.equals("production")) {
+            } else if (environment.startsWith("production")) {
                 Path file = Files.writeString(machine.home().resolve(secret.getKey()), secret.getValue());
                 variables.put(secret.getKey(), file.toString());
             }

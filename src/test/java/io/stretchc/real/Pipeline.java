@@ -2,6 +2,8 @@ package io.stretchc.real;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.real.GitRepository.Push;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,7 +14,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.yaml.snakeyaml.Yaml;
 
-/** Runs the jobs of a shipped pipeline definition, each on a fresh machine with a fresh clone. */
+/** Runs the jobs of a shipped pipeline definition, each with a fresh clone and home directory. They share {@code ~/.ssh}. */
 abstract class Pipeline {
     static final String TOPOLOGY = "topologies/prod.yaml";
 
@@ -20,6 +22,9 @@ abstract class Pipeline {
 
     /** The secrets that the project has configured. */
     final Map<String, String> secrets = new ConcurrentHashMap<>();
+
+    /** The variables that the runners have of their own. */
+    final Map<String, String> runnerVariables = new ConcurrentHashMap<>();
 
     /** The address of the API that takes comments. */
     String apiUrl = "";
@@ -64,7 +69,14 @@ abstract class Pipeline {
         var machine = new JobShell(Files.createTempDirectory(home, "runner"));
         String cache = System.getenv().getOrDefault("XDG_CACHE_HOME", System.getenv("HOME") + "/.cache");
         machine.export(Map.of("XDG_CACHE_HOME", cache));
+        machine.export(runnerVariables);
+        Files.createSymbolicLink(machine.home().resolve(".ssh"), Files.createDirectories(sshDirectory()));
         return machine;
+    }
+
+    /** Returns the directory that a runner keeps from job to job. */
+    Path sshDirectory() {
+        return home.resolve("runner-ssh");
     }
 
     /** Fetches the commit of a run; a depth of 0 fetches its whole history. */
@@ -100,7 +112,12 @@ abstract class Pipeline {
         return variables;
     }
 
+    /** Reads the keys of all documents of a file. */
     static JsonNode readYaml(String file) throws IOException {
-        return new ObjectMapper().valueToTree(new Yaml().load(Files.readString(Path.of(file))));
+        ObjectNode keys = JsonNodeFactory.instance.objectNode();
+        for (Object document : new Yaml().loadAll(Files.readString(Path.of(file)))) {
+            keys.setAll(new ObjectMapper().<ObjectNode>valueToTree(document));
+        }
+        return keys;
     }
 }

@@ -102,7 +102,6 @@ final class PipelineIT {
 
     private void operateCluster(String version) throws Exception {
         pipeline.secrets.putAll(PASSWORDS);
-        pipeline.secrets.putAll(Map.of("SSH_KEY", "unused", "SSH_KNOWN_HOSTS", "unused"));
         hosts = new LoopbackHosts(home.resolve("hosts"), version, PASSWORDS);
         ScheduledExecutorService writer = Threads.scheduledPool("writer", 1);
         try {
