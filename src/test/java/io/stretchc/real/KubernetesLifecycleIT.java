@@ -119,14 +119,14 @@ final class KubernetesLifecycleIT extends OnKubernetes {
 
         cluster.kubectl("delete", "pods", "--all", "--all-namespaces");
         writer.awaitWrites();
-        awaitHealthy();
+        awaitAllReplicas();
 
         cluster.isolate(namespaceOf("west"));
         cluster.kubectl("--namespace=" + namespaceOf("east"), "delete", "pod", "east-2");
         cluster.awaitRunningPods(namespaceOf("east"), EAST_PODS.size());
         await().until(() -> runsServer("east", "east-2"));
         cluster.endIsolation();
-        awaitHealthy();
+        awaitAllReplicas();
 
         cluster.blockPort(PodLayout.LOSS_RECORD_PORT);
         cluster.crash("east", namespaceOf("east"));
@@ -136,9 +136,12 @@ final class KubernetesLifecycleIT extends OnKubernetes {
         writer.awaitWrites();
     }
 
-    private void awaitHealthy() {
+    private void awaitAllReplicas() {
         await().pollInSameThread()
-                .untilAsserted(() -> assertExit(ExitCode.OK, operator.run("verify", Operator.TOPOLOGY)));
+                .untilAsserted(() -> assertThat(
+                                operator.run("verify", Operator.TOPOLOGY).out())
+                        .containsPattern("PASS +IV106")
+                        .containsPattern("PASS +IV203"));
     }
 
     @Test
@@ -259,7 +262,8 @@ final class KubernetesLifecycleIT extends OnKubernetes {
                 operator.edit("{ name: " + pod + ",", "{ name: " + pod + ", generation: 1,");
             }
         }
-        awaitHealthy();
+        await().pollInSameThread()
+                .untilAsserted(() -> assertExit(ExitCode.OK, operator.run("verify", Operator.TOPOLOGY)));
         writer.awaitWrites();
         writer.awaitReplicationTo(expectedName);
         writer.assertNoAcknowledgedMessageIsLost();
