@@ -43,6 +43,8 @@ record ReleaseSource(URI releases, String platform, Map<String, String> environm
                     case "aarch64" -> "arm64";
                     case "x86", "i386", "i486", "i586", "i686" -> "386";
                     case "arm", "armv7l" -> "arm7";
+                    case "armv6l" -> "arm6";
+                    case "loongarch64" -> "loong64";
                     default -> arch;
                 };
     }

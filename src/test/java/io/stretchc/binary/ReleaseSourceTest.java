@@ -275,6 +275,8 @@ class ReleaseSourceTest {
         assertThat(ReleaseSource.platformName("Linux", "amd64")).isEqualTo("linux-amd64");
         assertThat(ReleaseSource.platformName("Mac OS X", "aarch64")).isEqualTo("darwin-arm64");
         assertThat(ReleaseSource.platformName("FreeBSD", "i386")).isEqualTo("freebsd-386");
+        assertThat(ReleaseSource.platformName("Linux", "armv6l")).isEqualTo("linux-arm6");
+        assertThat(ReleaseSource.platformName("Linux", "loongarch64")).isEqualTo("linux-loong64");
         assertThat(ReleaseSource.platformName("Linux", "s390x")).isEqualTo("linux-s390x");
     }
 
