@@ -40,6 +40,7 @@ final class InitCommand extends AbstractCommand {
             *.stores/
             *.journal.jsonl*
             *.yaml.topology.yaml
+            *.yaml.[0-9]*-*
             # Plans, drill reports, and the stores of servers that run in this directory.
             /plan.yaml
             /drill-*/
