@@ -152,6 +152,11 @@ public final class Greetings {
         return results.stream().flatMap(Arrays::stream).toList();
     }
 
+    /** Returns the results so far, without waiting. */
+    public List<Greeting> received() {
+        return await(() -> 0);
+    }
+
     /** Waits for the result of every address. */
     public List<Greeting> awaitAll() {
         return await(TOTAL_TIMEOUT::toNanos);

@@ -49,10 +49,10 @@ public final class LiveSource implements AutoCloseable {
         try {
             Session open = session;
             if (open != null) {
+                Greetings others = open.search().probeOthers();
                 ClusterSnapshot snapshot = open.cluster().observe(LiveCluster.expected(topology));
                 if (snapshot.servers().stream().noneMatch(ServerState::isGreetingOnly)) {
-                    return open.search()
-                            .completeSurvey(snapshot, open.search()::probeGiven, open.search()::probeOthers);
+                    return open.search().completeSurvey(snapshot, open.search()::probeGiven, others);
                 }
                 close(); // the greetings are as old as the connection: a server that died since would look partitioned
             }
@@ -88,7 +88,7 @@ public final class LiveSource implements AutoCloseable {
         LiveCluster cluster = LiveCluster.connect(console.clock(), credentials);
         session = new Session(cluster, search);
         console.showActivity("Querying the cluster");
-        return search.completeSurvey(cluster.observe(LiveCluster.expected(topology)), cluster::greetings, () -> others);
+        return search.completeSurvey(cluster.observe(LiveCluster.expected(topology)), cluster::greetings, others);
     }
 
     @Override

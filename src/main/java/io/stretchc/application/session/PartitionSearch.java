@@ -67,20 +67,20 @@ final class PartitionSearch {
     }
 
     /**
-     * Completes an observation. The probes are used only if a server is missing in it.
+     * Completes an observation. The probes are awaited only if a server is missing in it.
      *
      * @param given the result of {@link #probeGiven}
      * @param others the result of {@link #probeOthers}
      */
-    Survey completeSurvey(ClusterSnapshot snapshot, Supplier<Greetings> given, Supplier<Greetings> others) {
+    Survey completeSurvey(ClusterSnapshot snapshot, Supplier<Greetings> given, Greetings others) {
         var first = new Partition(snapshot);
-        if (!snapshot.cluster().equals(topology.backbone().name()) || isComplete(first)) {
+        if (!snapshot.cluster().equals(topology.backbone().name()) || isComplete(first, others)) {
             return Survey.of(topology, snapshot);
         }
         LOG.debug("Not every declared server was observed; searching for other partitions");
         var partitions = new ArrayList<>(List.of(first));
         var unqueried = new ArrayList<Survey.Unqueried>();
-        for (Greeting greeting : findCandidates(first, given.get(), others.get())) {
+        for (Greeting greeting : findCandidates(first, given.get(), others)) {
             Optional<Doorkeeper> server = greeting.server();
             if (server.isPresent()
                     && partitions.stream().anyMatch(p -> p.contains(server.get().id()))) {
@@ -92,6 +92,10 @@ final class PartitionSearch {
                         && partitions.stream().noneMatch(found::overlaps)) {
                     LOG.debug("Found another partition at {}", greeting.displayUrl());
                     partitions.add(found);
+                } else if (server.isPresent()) {
+                    partitions.set(
+                            0,
+                            partitions.get(0).withDuplicate(found, server.get().id()));
                 }
             } catch (QueryFault e) {
                 server.ifPresent(s -> unqueried.add(
@@ -104,8 +108,12 @@ final class PartitionSearch {
     /**
      * Returns whether the partition has every declared server itself, not its stand-in, and no other process was seen.
      */
-    private boolean isComplete(Partition partition) {
-        return partition.servers().size()
+    private boolean isComplete(Partition partition, Greetings others) {
+        boolean hasOutsider = others.received().stream()
+                .flatMap(greeting -> greeting.server().stream())
+                .anyMatch(server -> !partition.contains(server.id()));
+        return !hasOutsider
+                && partition.servers().size()
                         == partition.snapshot().ownClusterServers().size()
                 && topology.backbone().servers().stream().allMatch(declared -> isPresentIn(partition, declared));
     }

@@ -22,8 +22,6 @@ public final class SplitBrainPreflight {
 
     /** Returns why nothing may be changed, with the remedy; empty unless the snapshot is one side of a split-brain. */
     public Optional<String> findRefusal(ClusterSnapshot snapshot) {
-        return search.completeSurvey(snapshot, () -> given, () -> others)
-                .splitBrain()
-                .map(SplitBrain::refusal);
+        return search.completeSurvey(snapshot, () -> given, others).splitBrain().map(SplitBrain::refusal);
     }
 }

@@ -8,6 +8,7 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.release.Quorum;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Servers of a cluster that reach each other. A cluster whose network is intact has one partition.
@@ -62,5 +63,24 @@ public record Partition(ClusterSnapshot snapshot) {
                 .map(ServerState::name)
                 .toList();
         return members.stream().filter(m -> m.isAnyOf(running)).count();
+    }
+
+    /**
+     * Adds a process of an overlapping partition as partitioned, if it has the name of another one here. Servers accept
+     * routes from only one process of a name, so each may see a different one.
+     */
+    public Partition withDuplicate(Partition other, String serverId) {
+        if (snapshot.servers().stream().anyMatch(known -> known.now().id().equals(serverId))) {
+            return this;
+        }
+        List<ServerState> duplicate = other.servers().stream()
+                .filter(server -> server.now().id().equals(serverId)
+                        && snapshot.server(server.name()).isPresent())
+                .map(Survey::asGreetingOnly)
+                .toList();
+        return new Partition(snapshot.with(
+                Stream.concat(snapshot.servers().stream(), duplicate.stream()).toList(),
+                snapshot.meta(),
+                snapshot.streams()));
     }
 }

@@ -85,7 +85,7 @@ public record Survey(
         return new PartitionComparison(new StandbyClassifier(topology.backbone()), partitions);
     }
 
-    private static ServerState asGreetingOnly(ServerState server) {
+    static ServerState asGreetingOnly(ServerState server) {
         var now = new ServerState.Now(server.now().id(), null, null, null, 0, 0);
         return server.with(ServerState.JetStream.UNKNOWN, now);
     }
