@@ -15,11 +15,14 @@ import io.stretchc.recovery.plan.diagnosis.ScenarioSelector;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.run.SeededRun.Property;
 import io.stretchc.recovery.simulate.PlanVerifier;
+import io.stretchc.recovery.simulate.StreamGroup;
+import io.stretchc.recovery.simulate.WorldChanges;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -95,7 +98,11 @@ final class SimulatedOperator {
                 cluster.log("$ plan: " + nothing.why());
                 return Optional.empty();
             }
-            follow(StopMessage.of((PlanResult.Refused) result));
+            StopMessage refusal = StopMessage.of((PlanResult.Refused) result);
+            follow(refusal);
+            if (refusal.advisesSalvage()) {
+                return Optional.empty();
+            }
         }
     }
 
@@ -153,8 +160,22 @@ final class SimulatedOperator {
                     .filter(stream -> message.names(stream.id().path()))
                     .forEach(run.applications::delete);
         }
+        if (message.advisesSalvage()) {
+            servers.world().streams().values().stream()
+                    .filter(stream -> message.names(stream.id().path()))
+                    .forEach(this::restoreFromFullestStore);
+        }
         startCrashedServers(message::pointsTo);
         run.letTimePass(MAX_REVIEW_SECONDS);
+    }
+
+    private void restoreFromFullestStore(StreamGroup stream) {
+        cluster.log("$ salvage and restore " + stream.id());
+        var fullest = new StreamGroup.Replica(
+                SimulatedServers.highestSequence(stream, stream.peers().keySet()));
+        var replicas = new TreeMap<>(stream.peers());
+        replicas.replaceAll((server, replica) -> fullest);
+        servers.set(WorldChanges.withReplicas(servers.world(), stream, replicas));
     }
 
     void startCrashedServers(Predicate<ServerName> selection) {

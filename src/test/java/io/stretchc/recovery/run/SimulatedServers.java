@@ -195,6 +195,9 @@ final class SimulatedServers {
     }
 
     Outcome start(StartServer action) {
+        if (!action.blank()) {
+            set(WorldChanges.settled(world)); // A leader without a quorum steps down long before its peers return.
+        }
         boolean wasDown = !runs(action.server());
         Outcome outcome = apply(action);
         if (outcome.cause().equals(Optional.of(ViolationCause.NAME_NOT_ADMITTED))) {

@@ -91,6 +91,10 @@ record StopMessage(String text) {
         return says("with `stretchc backup`, delete");
     }
 
+    boolean advisesSalvage() {
+        return says("with `stretchc salvage`. Then delete");
+    }
+
     boolean advisesResuming() {
         return says("run this command again");
     }

@@ -77,13 +77,28 @@ public final class RefillPlanner extends AbstractScenarioPlanner {
     private void checkMetaQuorumRemains() {
         int remainingVotes = context.countVotes(Lists.without(context.reachableMembers(), laggingServers));
         int groupSize = context.snapshot().meta().size();
-        if (remainingVotes < Quorum.of(groupSize) || !context.hasMetaLeader()) {
+        if (groupSize - laggingServers.size() < Quorum.of(groupSize)) {
+            refuseForTooFewPeers(groupSize);
+        } else if (remainingVotes < Quorum.of(groupSize) || !context.hasMetaLeader()) {
             findings.refuse(Reason.SURVIVORS_MISSING, """
                 The repair would cost the meta group its quorum. %s must be stopped, which leaves %s/%s peers
                 up.
 
                 Start the unreachable peers, then run this command again. If they are permanently lost, complete their
                     failover first with `--lost`.""", laggingServers, remainingVotes, groupSize);
+        }
+    }
+
+    /** No peer that comes back can help here, as after a failover that has left three servers. */
+    private void refuseForTooFewPeers(int groupSize) {
+        for (StreamAssessment stream : streams) {
+            findings.refuse(
+                    Reason.TOO_FEW_SERVERS, """
+                    Stream `%s` cannot be repaired in place: %s must be stopped together, and a meta group of %s peers
+                    has no quorum without them.
+
+                    Stop its publishers, and extract its messages from a copy of the store of `%s` with `stretchc salvage`.
+                    Then delete the stream, and run `stretchc restore-stream`. That needs no plan.""", stream.id(), laggingServers, groupSize, stream.serverAheadOfLeader());
         }
     }
 
