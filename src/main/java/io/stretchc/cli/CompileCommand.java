@@ -106,7 +106,7 @@ final class CompileCommand extends AbstractCommand {
             boolean usesDriver = cluster.equals(topology.backbone())
                     && topology.source().lifecycle().kind() == Lifecycle.Kind.KUBERNETES;
             HelmValues.Values values = usesDriver
-                    ? new HelmValues.Values(DriverHelmValues.of(cluster), List.of())
+                    ? new HelmValues.Values(DriverHelmValues.of(topology), List.of())
                     : HelmValues.of(cluster, compiler);
             files.addAll(values.files());
             impossible.addAll(values.obstacles());

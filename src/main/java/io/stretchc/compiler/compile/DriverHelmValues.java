@@ -4,8 +4,13 @@ import static io.stretchc.compiler.compile.PodLayout.object;
 
 import io.stretchc.compiler.conf.YamlText;
 import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.compiler.resolve.Workload;
+import io.stretchc.language.topology.AccountSpec;
+import io.stretchc.language.topology.KubernetesSettings;
+import io.stretchc.language.topology.Password;
+import io.stretchc.language.topology.UserSpec;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,19 +21,32 @@ import org.jspecify.annotations.Nullable;
 /**
  * Generates the values of the official NATS Helm chart (2.14) for the Kubernetes driver. They describe only the pods, and
  * leave the chart's own configuration file alone: the reloader of a running release would apply any change of it.
+ *
+ * <p>Helm replaces lists, so the values set none that a user may have too. They keep their items under {@code stretchc},
+ * and let the chart's {@code $tplYamlSpread} append them.
  */
 public final class DriverHelmValues {
     /** Lame duck mode takes two minutes by default. The rest is for the server's shutdown. */
     private static final int GRACE_PERIOD_SECONDS = 150;
 
+    /** A nats-box with contexts of its own has its own credentials, which variables would override. */
+    private static final String BOX_LOGIN_TEMPLATE = """
+            {{ $box := .Values.natsBox }}
+            {{ if and (eq (len $box.contexts) 1) (not (dig "default" "merge" true $box.contexts)) }}
+            env: {{ merge dict ($box.container.env | default dict) .Values.stretchc.boxLogin | toJson }}
+            {{ end }}
+            """;
+
     private final ClusterModel cluster;
+    private final KubernetesSettings kubernetes;
     private final String release;
     private final List<ServerModel> servers;
     private final ServerModel first;
     private final PodLayout layout;
 
-    private DriverHelmValues(ClusterModel cluster, String release, List<ServerModel> servers) {
-        this.cluster = cluster;
+    private DriverHelmValues(ResolvedTopology topology, String release, List<ServerModel> servers) {
+        this.cluster = topology.backbone();
+        this.kubernetes = topology.source().lifecycle().kubernetes();
         this.release = release;
         this.servers = servers;
         this.first = servers.get(0);
@@ -36,14 +54,15 @@ public final class DriverHelmValues {
     }
 
     /** Returns one file for each release. Validation has ensured that its servers have the same ports and store. */
-    public static List<ConfigFile> of(ClusterModel cluster) {
+    public static List<ConfigFile> of(ResolvedTopology topology) {
+        ClusterModel cluster = topology.backbone();
         Map<String, List<ServerModel>> releases = cluster.servers().stream()
                 .collect(Collectors.groupingBy(
                         server -> Workload.of(server).statefulSet(), LinkedHashMap::new, Collectors.toList()));
         return releases.entrySet().stream()
                 .map(release -> new ConfigFile(
                         cluster.directory() + "/helm/" + release.getKey() + ".yaml",
-                        new DriverHelmValues(cluster, release.getKey(), release.getValue()).toYaml()))
+                        new DriverHelmValues(topology, release.getKey(), release.getValue()).toYaml()))
                 .toList();
     }
 
@@ -56,9 +75,71 @@ public final class DriverHelmValues {
                 "podTemplate",
                         object(
                                 "merge", Map.of("spec", Map.of("terminationGracePeriodSeconds", GRACE_PERIOD_SECONDS)),
-                                "patch", append("/spec/volumes", layout.volume())),
+                                "appendVolume", append("podTemplate", "patch", "volume")),
                 "container", containerValues(),
-                "config", configValues()));
+                "config", configValues(),
+                "podDisruptionBudget",
+                        ownsBudget()
+                                ? Map.of("appendSelector", append("podDisruptionBudget", "patch", "budgetSelector"))
+                                : Map.of("enabled", false),
+                "natsBox", Map.of("container", Map.of("addLogin", spread(BOX_LOGIN_TEMPLATE))),
+                "stretchc",
+                        object(
+                                "volume", patch("add", "/spec/volumes/-", layout.volume()),
+                                "volumeMount", patch("add", "/volumeMounts/-", PodLayout.volumeMount()),
+                                "variables", layout.variablesSource(),
+                                "budgetSelector", patch("replace", "/spec/selector", budgetSelector()),
+                                "boxLogin", boxLogin())));
+    }
+
+    /** Kubernetes refuses to evict a pod that has two budgets, so the first release of a namespace has the only one. */
+    private boolean ownsBudget() {
+        return cluster.servers().stream()
+                .filter(this::sharesNamespace)
+                .findFirst()
+                .orElseThrow()
+                .equals(first);
+    }
+
+    private boolean sharesNamespace(ServerModel server) {
+        return kubernetes.targetOf(server.declaredSite()).equals(kubernetes.targetOf(layout.site()));
+    }
+
+    /** Selects the pods by a label that they all have, so that the budget needs no restart. */
+    private Map<String, Object> budgetSelector() {
+        List<String> pods = cluster.all()
+                .filter(this::sharesNamespace)
+                .map(server -> Workload.of(server).pod())
+                .distinct()
+                .toList();
+        return Map.of(
+                "matchExpressions",
+                List.of(object("key", "statefulset.kubernetes.io/pod-name", "operator", "In", "values", pods)));
+    }
+
+    /** Returns the variables with which nats-box, and so {@code helm test}, connects as an unrestricted application. */
+    private Map<String, Object> boxLogin() {
+        for (AccountSpec account : cluster.access().accounts()) {
+            for (UserSpec user : account.users()) {
+                boolean isUnrestricted = user.permissions() == null && account.defaultPermissions() == null;
+                if (!account.system()
+                        && isUnrestricted
+                        && user.user() != null
+                        && user.password() instanceof Password.Environment password) {
+                    return boxLogin(user.user(), password.variable());
+                }
+            }
+        }
+        return Map.of();
+    }
+
+    /** The chart's own URL has neither the port nor a name that the certificates must have. */
+    private Map<String, Object> boxLogin(String user, String passwordVariable) {
+        Map<String, Object> key = object("name", layout.variablesSecret(), "key", passwordVariable, "optional", true);
+        return object(
+                "NATS_URL", servers.stream().map(cluster::clientUrl).collect(Collectors.joining(",")),
+                "NATS_USER", user,
+                "NATS_PASSWORD", Map.of("valueFrom", Map.of("secretKeyRef", key)));
     }
 
     private String headerComment() {
@@ -78,8 +159,21 @@ public final class DriverHelmValues {
         return strategy;
     }
 
-    private static List<Object> append(String path, Object value) {
-        return List.of(object("op", "add", "path", path + "/-", "value", value));
+    private static Map<String, Object> patch(String operation, String path, Object value) {
+        return object("op", operation, "path", path, "value", value);
+    }
+
+    /**
+     * Returns the value that appends an item to a list beside it. Its key must sort before that of the list: the chart
+     * then expands the templates in the user's items afterwards.
+     */
+    private static Map<String, Object> append(String parent, String list, String item) {
+        return spread("%2$s: {{ append (.Values.%1$s.%2$s | default list) .Values.stretchc.%3$s | uniq | toJson }}"
+                .formatted(parent, list, item));
+    }
+
+    private static Map<String, Object> spread(String template) {
+        return Map.of("$tplYamlSpread", template);
     }
 
     private Map<String, Object> containerValues() {
@@ -95,8 +189,9 @@ public final class DriverHelmValues {
             fields.put("readinessProbe", probe(health + "?js-server-only=true"));
             fields.put("livenessProbe", probe(health + "?js-enabled-only=true"));
         }
+        fields.put("appendVariables", append("container.merge", "envFrom", "variables"));
         container.put("merge", fields);
-        container.put("patch", append("/volumeMounts", PodLayout.volumeMount()));
+        container.put("appendVolumeMount", append("container", "patch", "volumeMount"));
         return container;
     }
 

@@ -20,10 +20,14 @@ public record PodLayout(String cluster, SiteName site) {
     public static final String CONTAINER = "nats";
     public static final String VOLUME = "stretchc";
     public static final String DIRECTORY = "/etc/stretchc";
-    public static final String PID_FILE = "/var/run/nats/nats.pid";
+
+    /** The chart mounts an empty directory here, which lasts as long as the pod. */
+    static final String RUN_DIRECTORY = "/var/run/nats";
+
+    public static final String PID_FILE = RUN_DIRECTORY + "/nats.pid";
 
     /** If this file exists when a pod is deleted, its server stops at once instead of in lame duck mode. */
-    public static final String PLANNED_STOP_FILE = "/var/run/nats/planned-stop";
+    public static final String PLANNED_STOP_FILE = RUN_DIRECTORY + "/planned-stop";
 
     /** The key of the Secret with the site's record of lost servers, and the port on which each pod serves it. */
     public static final String LOSS_RECORD = "stretchc-losses";
@@ -85,8 +89,12 @@ public record PodLayout(String cluster, SiteName site) {
         return object(
                 "command", List.of("sh", "-c", START_SCRIPT),
                 "args", arguments(),
-                "envFrom", List.of(Map.of("secretRef", optionalSecret(variablesSecret()))),
                 "lifecycle", Map.of("preStop", Map.of("exec", Map.of("command", List.of("sh", "-c", STOP_SCRIPT)))));
+    }
+
+    /** Returns the container's item of {@code envFrom}. */
+    public Map<String, Object> variablesSource() {
+        return Map.of("secretRef", optionalSecret(variablesSecret()));
     }
 
     /** Returns the arguments of the container, by which the driver recognizes a pod that it can operate. */

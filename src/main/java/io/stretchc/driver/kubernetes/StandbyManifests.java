@@ -126,12 +126,10 @@ record StandbyManifests(ServerModel server, PodLayout layout, StatefulSet releas
     private ObjectNode container() {
         ObjectNode container = release.template().container().deepCopy();
         container.remove(List.of("startupProbe", "readinessProbe", "livenessProbe", "ports"));
-        ObjectNode fields = JSON.valueToTree(layout.containerFields());
-        if (container.path("envFrom") instanceof ArrayNode imported
-                && release.template().importsVariablesOf(layout.variablesSecret())) {
-            fields.set("envFrom", imported);
+        container.setAll(JSON.<ObjectNode>valueToTree(layout.containerFields()));
+        if (!release.template().importsVariablesOf(layout.variablesSecret())) {
+            container.withArrayProperty("envFrom").add(JSON.<JsonNode>valueToTree(layout.variablesSource()));
         }
-        container.setAll(fields);
         container.set("volumeMounts", replaceVolume(container.path("volumeMounts"), PodLayout.volumeMount()));
         return container.put("image", image);
     }

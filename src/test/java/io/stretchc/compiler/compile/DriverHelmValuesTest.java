@@ -2,12 +2,16 @@ package io.stretchc.compiler.compile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.stretchc.Topologies;
+import io.stretchc.platform.json.JsonText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.yaml.snakeyaml.Yaml;
 
 class DriverHelmValuesTest {
     private static String example() throws IOException {
@@ -15,7 +19,7 @@ class DriverHelmValuesTest {
     }
 
     private static List<ConfigFile> valuesOf(String topology) {
-        return DriverHelmValues.of(Topologies.resolve(topology).backbone());
+        return DriverHelmValues.of(Topologies.resolve(topology));
     }
 
     @Test
@@ -35,6 +39,47 @@ class DriverHelmValuesTest {
                 .replace("max_connections: 10000", "max_connections: 5, max_file_store: 2GB");
 
         assertThat(valuesOf(changed)).isEqualTo(valuesOf(example()));
+    }
+
+    @Test
+    void releasesOfOneNamespaceShareOneDisruptionBudget() throws IOException {
+        List<ConfigFile> apart = valuesOf(example());
+        List<ConfigFile> together = valuesOf(
+                example().replace("context: west, namespace: nats-west", "context: east, namespace: nats-east"));
+
+        assertThat(podsOfBudget(apart.get(1))).hasSize(6).contains("west-2", "east-0-stand-in-0");
+        assertThat(podsOfBudget(together.get(0))).hasSize(12).contains("east-0", "west-2");
+        assertThat(parse(together.get(1)).at("/podDisruptionBudget/enabled").asText())
+                .isEqualTo("false");
+    }
+
+    @Test
+    void valuesSetNoListThatUsersMayHaveToo() throws IOException {
+        JsonNode values = parse(valuesOf(example()).get(0));
+
+        assertThat(values.findValues("patch")).isEmpty();
+        assertThat(values.findValues("envFrom")).isEmpty();
+    }
+
+    @Test
+    void natsBoxNeverLogsInToTheSystemAccount() throws IOException {
+        String restricted =
+                example().replace("{ user: app,", "{ user: app, permissions: { publish: { allow: [orders.new] } },");
+
+        assertThat(parse(valuesOf(example()).get(0))
+                        .at("/stretchc/boxLogin/NATS_USER")
+                        .asText())
+                .isEqualTo("app");
+        assertThat(parse(valuesOf(restricted).get(0)).at("/stretchc/boxLogin")).isEmpty();
+    }
+
+    private static List<String> podsOfBudget(ConfigFile values) {
+        return JsonText.texts(parse(values).at("/stretchc/budgetSelector/value/matchExpressions/0/values"));
+    }
+
+    private static JsonNode parse(ConfigFile values) {
+        Object content = new Yaml().load(values.text());
+        return new ObjectMapper().valueToTree(content);
     }
 
     @Test

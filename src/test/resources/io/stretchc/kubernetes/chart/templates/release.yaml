@@ -1,5 +1,15 @@
 {{- $name := .Values.fullnameOverride }}
 {{- $config := .Values.config }}
+{{- $container := deepCopy .Values.container }}
+{{- $pod := deepCopy .Values.podTemplate }}
+{{- range $values := list $container $container.merge $pod }}
+{{- range $key := keys $values }}
+{{- if hasPrefix "append" $key }}
+{{- $_ := mergeOverwrite $values (tpl (index $values $key "$tplYamlSpread") $ | fromYaml) }}
+{{- $_ := unset $values $key }}
+{{- end }}
+{{- end }}
+{{- end }}
 apiVersion: v1
 kind: Service
 metadata: { name: {{ $name }}-headless }
@@ -26,18 +36,18 @@ spec:
       containers:
         - name: nats
           image: nats:{{ .Values.container.image.tag }}
-          {{- toYaml .Values.container.merge | nindent 10 }}
+          {{- toYaml $container.merge | nindent 10 }}
           env: [{ name: POD_NAME, valueFrom: { fieldRef: { fieldPath: metadata.name } } }]
           startupProbe: { httpGet: { path: /healthz, port: {{ $config.monitor.port }} }, failureThreshold: 90 }
           volumeMounts:
             - { name: pid, mountPath: /var/run/nats }
             - { name: store, mountPath: {{ $config.jetstream.fileStore.dir }} }
-            {{- range .Values.container.patch }}
+            {{- range $container.patch }}
             - {{ toJson .value }}
             {{- end }}
       volumes:
         - { name: pid, emptyDir: {} }
-        {{- range .Values.podTemplate.patch }}
+        {{- range $pod.patch }}
         - {{ toJson .value }}
         {{- end }}
   volumeClaimTemplates:
