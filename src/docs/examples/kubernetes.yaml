@@ -8,6 +8,9 @@ defaults:
   sync_interval: always
   limits: { max_connections: 10000 }
 
+tls: # Only a server with a certificate of this authority can join the cluster.
+  cluster: { cert_file: /etc/stretchc/tls.crt, key_file: /etc/stretchc/tls.key, ca_file: /etc/stretchc/ca.crt }
+
 sites:
   - name: east
     dc: "1"

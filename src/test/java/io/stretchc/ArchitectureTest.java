@@ -32,6 +32,8 @@ import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ClusterAction.RemovePeer;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.MetaCondition;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
@@ -279,6 +281,8 @@ class ArchitectureTest {
                                 .anyMatch(p -> (c.getPackageName() + ".").startsWith(p + "."))
                         && !c.isEquivalentTo(StringReader.class)
                         && !c.isEquivalentTo(StringWriter.class)
+                        && !c.isEquivalentTo(ByteArrayInputStream.class)
+                        && !c.isEquivalentTo(ByteArrayOutputStream.class)
                         // Packaged texts are read from an InputStream, which opens nothing itself.
                         && !c.isEquivalentTo(InputStream.class)
                         // URLDecoder only converts strings.

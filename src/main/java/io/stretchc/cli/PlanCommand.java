@@ -5,6 +5,7 @@ import io.stretchc.application.plan.PlanCreator;
 import io.stretchc.application.plan.RecommendationPresenter;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
+import io.stretchc.change.plan.ChangePlanner.Restarts;
 import io.stretchc.language.diag.NameSuggester;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.nats.CredentialsException;
@@ -127,6 +128,11 @@ final class PlanCommand extends AbstractCommand {
     @Option(names = "--restart", description = RESTART_HELP)
     private boolean restart;
 
+    @Option(
+            names = "--reboot",
+            description = "Reboot all hosts, or those of --target, one at a time. Needs the SSH driver.")
+    private boolean reboot;
+
     @Option(names = "--direct", description = "With --upgrade-to: " + DIRECT_HELP)
     private boolean direct;
 
@@ -164,12 +170,19 @@ final class PlanCommand extends AbstractCommand {
         if (upgradeVersion != null) {
             return making.createPlan(making.upgradeGoal(upgradeVersion, direct));
         }
-        var change = new ConfigChangeGoal(console, oldTopology, targets, restart);
-        if (lost.isEmpty() && (restart || !targets.isEmpty())) {
+        var change = new ConfigChangeGoal(console, oldTopology, targets, chooseRestarts());
+        if (lost.isEmpty() && (restart || reboot || !targets.isEmpty())) {
             return making.createPlan(change);
         }
         return making.createRecommendedPlan(
                 change, new RecommendationPresenter.Answers(lost, unavailable), technique, backupsDirectory);
+    }
+
+    private Restarts chooseRestarts() {
+        if (reboot) {
+            return Restarts.HOSTS;
+        }
+        return restart ? Restarts.ALL : Restarts.AS_NEEDED;
     }
 
     private void mergeFormerOptions() {
@@ -189,6 +202,9 @@ final class PlanCommand extends AbstractCommand {
             throw new UsageException("Expected one topology file, but got " + Messages.quoteAll(arguments) + "."
                     + NameSuggester.didYouMean(first, spec.subcommands().keySet()));
         }
+        if (restart && reboot) {
+            throw new UsageException("Use only one of --restart and --reboot.");
+        }
         if (direct && upgradeVersion == null) {
             throw new UsageException("--direct needs --upgrade-to.");
         }
@@ -197,12 +213,12 @@ final class PlanCommand extends AbstractCommand {
                         !unavailable.isEmpty(),
                         !toDrain.isEmpty(),
                         upgradeVersion != null,
-                        lost.isEmpty() && (restart || !targets.isEmpty()))
+                        lost.isEmpty() && (restart || reboot || !targets.isEmpty()))
                 .filter(isGiven -> isGiven)
                 .count();
         if (goals + overridingGoals > 1) {
             throw new UsageException("Use only one of --lost, --unavailable, --drain, --upgrade-to, --rebuild,"
-                    + " --rejoin, --remove-stale-peers, --rebalance, and --target or --restart.");
+                    + " --rejoin, --remove-stale-peers, --rebalance, and --target, --restart or --reboot.");
         }
     }
 }

@@ -3,6 +3,7 @@ package io.stretchc.cli;
 import io.stretchc.application.plan.ConfigChangeGoal;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
+import io.stretchc.change.plan.ChangePlanner.Restarts;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -43,6 +44,7 @@ final class PlanConvergeCommand extends AbstractCommand {
     @Override
     ExitCode run(Console console) {
         return options.planMaking(console, topology.file())
-                .createPlan(new ConfigChangeGoal(console, oldTopology, targets, restart));
+                .createPlan(new ConfigChangeGoal(
+                        console, oldTopology, targets, restart ? Restarts.ALL : Restarts.AS_NEEDED));
     }
 }

@@ -20,7 +20,10 @@ final class PlanOverrides {
             description = "Rebuild these sites or servers after a failover, with empty stores and new server names.")
     private List<String> toRebuild = List.of();
 
-    @Option(names = "--same-names", description = "With --rebuild: keep the original server names.")
+    @Option(
+            names = "--same-names",
+            description =
+                    "With --rebuild: keep the original server names. This also rebuilds a member that has lost its store.")
     private boolean sameNames;
 
     @Option(

@@ -11,6 +11,9 @@ public final class Deadlines {
     /** After this, nothing is known about a script that changes or awaits a server. */
     public static final Duration OPERATION = Duration.ofHours(1);
 
+    /** A machine with much memory can take a quarter of an hour to boot. */
+    public static final Duration REBOOT = Duration.ofMinutes(30);
+
     /** The shell function {@code await_start}, with its limit. */
     public static final String AWAIT_START_FUNCTION =
             "START_STALL_SECONDS=" + START_STALL.toSeconds() + "\n" + PackagedText.read("driver/start.sh");

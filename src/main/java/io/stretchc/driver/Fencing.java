@@ -66,7 +66,7 @@ public record Fencing(Target target) {
         if (!declaresLoss) {
             throw new HostException(description);
         }
-        return description + "\nThe reachable hosts have recorded the loss.";
+        return description + "\nThe loss is recorded with the surviving servers.";
     }
 
     private static String describe(List<ServerName> servers, Result result) {

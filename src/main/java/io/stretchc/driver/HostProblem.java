@@ -51,6 +51,6 @@ public record HostProblem(String host, Kind kind, String text) {
     }
 
     public String describe() {
-        return "Host " + Messages.quote(host) + ": " + text;
+        return Messages.quote(host) + ": " + text;
     }
 }

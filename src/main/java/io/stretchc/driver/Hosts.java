@@ -2,6 +2,7 @@ package io.stretchc.driver;
 
 import io.stretchc.cluster.host.HostInventory;
 import io.stretchc.cluster.host.ServerLocation;
+import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.conf.ConfReader;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
@@ -19,8 +20,8 @@ public interface Hosts extends AutoCloseable {
     /** The files of a server. */
     record ConfigurationSource(ServerName server, String path, ConfReader.IncludeSource files) {}
 
-    /** A secret of a running server that differs on this machine. */
-    record ChangedSecret(ServerName server, String settingName, boolean needsRestart) {}
+    /** A change of a running server that its configuration does not show, such as that of a secret. */
+    record InstalledChange(ServerName server, SettingChange change, boolean needsRestart) {}
 
     /** Excludes other runs of {@code apply} while the cluster itself cannot. */
     interface Lock extends AutoCloseable {
@@ -49,7 +50,12 @@ public interface Hosts extends AutoCloseable {
     /** Returns the configuration files of the running regular servers whose hosts were inspected. */
     List<ConfigurationSource> findConfigurations();
 
-    default List<ChangedSecret> findChangedSecrets() throws HostException {
+    default List<InstalledChange> findChanges() throws HostException {
+        return List.of();
+    }
+
+    /** Returns the values that a variable has in the running servers of the reachable hosts. */
+    default List<String> findInstalledValues(String variable) {
         return List.of();
     }
 

@@ -1,7 +1,5 @@
 package io.stretchc.driver;
 
-import java.util.Optional;
-
 /**
  * Returns a server to what it had before a plan changed it. That happens only on evidence that the change has failed,
  * and never undoes the change of another plan.
@@ -15,8 +13,8 @@ public record Rollback(String planId, Target server) {
         /** Restarts the server with what is installed now. */
         StartResult restart() throws HostException;
 
-        /** Returns the id of the plan whose change {@link #restorePrevious} would undo; empty if there is none. */
-        Optional<String> findLastChange() throws HostException;
+        /** Returns whether {@link #restorePrevious} would undo a change of this plan. */
+        boolean canUndo(String planId) throws HostException;
 
         /** Installs what the server had before its last change, without restarting it. */
         void restorePrevious() throws HostException;
@@ -29,7 +27,8 @@ public record Rollback(String planId, Target server) {
         }
     }
 
-    private String rollBack() {
+    /** Rolls back a server whose change has failed, restarts it, and describes the result. */
+    public String rollBack() {
         try {
             if (!revert()) {
                 return "This plan has not changed it, so there is nothing to roll back.";
@@ -44,7 +43,7 @@ public record Rollback(String planId, Target server) {
 
     /** Undoes the last change of the server if this plan has made it, and returns whether it has. */
     public boolean revert() throws HostException {
-        boolean isOwnChange = server.findLastChange().filter(planId::equals).isPresent();
+        boolean isOwnChange = server.canUndo(planId);
         if (isOwnChange) {
             server.restorePrevious();
         }

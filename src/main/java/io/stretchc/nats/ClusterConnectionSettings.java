@@ -3,6 +3,7 @@ package io.stretchc.nats;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /**
  * The connection settings for the accounts of one cluster.
@@ -23,8 +24,13 @@ public record ClusterConnectionSettings(
 
     /** Returns these settings with tunnels for all accounts. */
     public ClusterConnectionSettings with(Tunnels tunnels) {
-        var tunnelled = new TreeMap<>(accounts);
-        tunnelled.replaceAll((account, settings) -> settings.with(tunnels));
-        return new ClusterConnectionSettings(system.with(tunnels), tunnelled, missingCredentialHints, origin);
+        return map(settings -> settings.with(tunnels));
+    }
+
+    /** Returns these settings with the same change for all accounts. */
+    public ClusterConnectionSettings map(UnaryOperator<ConnectionSettings> change) {
+        var changed = new TreeMap<>(accounts);
+        changed.replaceAll((account, settings) -> change.apply(settings));
+        return new ClusterConnectionSettings(change.apply(system), changed, missingCredentialHints, origin);
     }
 }

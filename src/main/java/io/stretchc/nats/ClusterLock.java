@@ -2,7 +2,6 @@ package io.stretchc.nats;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.nats.client.Connection;
 import io.stretchc.cluster.observe.ClusterQuery.Reply;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ServerState;
@@ -158,7 +157,7 @@ public final class ClusterLock implements AutoCloseable {
 
     /** Returns whether the connection has ended and will not reconnect, as after a change of its password. */
     public boolean isClosed() {
-        return query.connection().getStatus() == Connection.Status.CLOSED;
+        return query.isClosed();
     }
 
     private boolean isLaterContender(State state) {
@@ -167,8 +166,7 @@ public final class ClusterLock implements AutoCloseable {
 
     /** A server reports a permission violation as an error of the connection, which is used only for the lock. */
     private boolean hasServerError() {
-        String error = query.connection().getLastError();
-        return error != null && !error.isEmpty();
+        return query.hasServerError();
     }
 
     private State permissionFailure() {

@@ -56,6 +56,37 @@ public final class Connector {
     static Connection connect(
             ConnectionSettings settings, Greetings greetings, UnaryOperator<Options.Builder> customizer)
             throws QueryFault {
+        try {
+            return connectOnce(settings, greetings, customizer);
+        } catch (QueryFault rejection) {
+            if (rejection.reason() != QueryFault.Reason.LOGIN
+                    || !(settings.credentials() instanceof Credentials.UserPassword login)
+                    || login.rotation() == null) {
+                throw rejection;
+            }
+            var passwords = new ArrayList<>(login.rotation().findFormerPasswords());
+            passwords.remove(login.password());
+            if (!passwords.isEmpty()) {
+                passwords.add(login.password()); // The server may have restarted with it since.
+            }
+            for (String password : passwords) {
+                try {
+                    return connectOnce(
+                            settings.with(new Credentials.UserPassword(login.user(), password)), greetings, customizer);
+                } catch (QueryFault e) {
+                    if (e.reason() != QueryFault.Reason.LOGIN) {
+                        throw e;
+                    }
+                }
+            }
+            throw QueryFault.login(
+                    rejection.getMessage() + "\n\n" + login.rotation().describeProcedure());
+        }
+    }
+
+    private static Connection connectOnce(
+            ConnectionSettings settings, Greetings greetings, UnaryOperator<Options.Builder> customizer)
+            throws QueryFault {
         List<Greeting> candidates = findCandidates(settings, greetings);
         if (candidates.isEmpty()) {
             throw unreachableFailure(settings, greetings.awaitAll());

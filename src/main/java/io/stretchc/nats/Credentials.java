@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +24,22 @@ public sealed interface Credentials {
         }
     }
 
-    record UserPassword(String user, String password) implements Credentials {
+    /** The passwords that servers may still have while a user's password is rotated. */
+    interface Rotation {
+        /** Looks them up. It is called only after a server has rejected the new password. */
+        List<String> findFormerPasswords();
+
+        /** Says how to provide them, in sentences. */
+        String describeProcedure();
+    }
+
+    /** A user and its password; without a rotation, no other password is tried. */
+    record UserPassword(
+            String user, String password, @Nullable Rotation rotation) implements Credentials {
+        public UserPassword(String user, String password) {
+            this(user, password, null);
+        }
+
         @Override
         public String toString() {
             return "user " + user;

@@ -324,4 +324,18 @@ public record JnatsQuery(Connection connection, ConnectionMonitor monitor, Strin
         }
         return new String(data, StandardCharsets.UTF_8);
     }
+
+    /**
+     * Returns whether the connection has ended, or is down and was turned away by a server. After a change of its
+     * password, the library keeps trying until one server has rejected it twice.
+     */
+    public boolean isClosed() {
+        Connection.Status status = connection().getStatus();
+        return status == Connection.Status.CLOSED || (status != Connection.Status.CONNECTED && hasServerError());
+    }
+
+    boolean hasServerError() {
+        String error = connection().getLastError();
+        return error != null && !error.isEmpty();
+    }
 }

@@ -34,6 +34,7 @@ import io.stretchc.recovery.steps.HostAction.PrepareServers;
 import io.stretchc.recovery.steps.MoveConsumerLeaders;
 import io.stretchc.recovery.steps.MoveReplica;
 import io.stretchc.recovery.steps.NameLists;
+import io.stretchc.recovery.steps.RebootHost;
 import io.stretchc.recovery.steps.RestartServer;
 import io.stretchc.recovery.steps.RetagServer;
 import io.stretchc.recovery.steps.StartServer;
@@ -95,7 +96,7 @@ record PlanStepChanges(Plan plan, Step step) implements Action.Visitor<List<Plan
                 .map(server -> new PlanChange(
                         Kind.CHANGE,
                         subject(server.role(), server.server()),
-                        List.of("fence on host " + server.host() + condition)))
+                        List.of("fence at " + server.host() + condition)))
                 .toList();
     }
 
@@ -119,6 +120,14 @@ record PlanStepChanges(Plan plan, Step step) implements Action.Visitor<List<Plan
     @Override
     public List<PlanChange> restartServer(RestartServer action) {
         return change(Kind.RESTART, subject(action.role(), action.server()), "restart");
+    }
+
+    @Override
+    public List<PlanChange> rebootHost(RebootHost action) {
+        return action.rebootedServers().stream()
+                .map(server -> new PlanChange(
+                        Kind.RESTART, subject(server.role(), server.server()), List.of("reboot host " + server.host())))
+                .toList();
     }
 
     @Override
@@ -328,11 +337,11 @@ record PlanStepChanges(Plan plan, Step step) implements Action.Visitor<List<Plan
 
     private static String describePreparation(ServerLocation server, PrepareServers action) {
         if (action.isFirstDeployment()) {
-            return "install on host " + server.host() + " with nats-server " + action.version();
+            return "prepare at " + server.host() + " for nats-server " + action.version();
         }
         return server.role().votesOnly()
-                ? "update on host " + server.host() + " to the current topology and nats-server " + action.version()
-                : "install its systemd units and boot check on host " + server.host() + " (no restart)";
+                ? "update at " + server.host() + " to the current topology and nats-server " + action.version()
+                : "update how it is started at " + server.host() + " (no restart)";
     }
 
     private static String describe(ReportedChange change) {

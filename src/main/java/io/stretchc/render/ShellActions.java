@@ -28,6 +28,7 @@ import io.stretchc.recovery.steps.MoveConsumerLeaders;
 import io.stretchc.recovery.steps.MoveReplica;
 import io.stretchc.recovery.steps.NameLists;
 import io.stretchc.recovery.steps.NatsCommand;
+import io.stretchc.recovery.steps.RebootHost;
 import io.stretchc.recovery.steps.RestartServer;
 import io.stretchc.recovery.steps.RetagServer;
 import io.stretchc.recovery.steps.ShellWord;
@@ -96,6 +97,11 @@ record ShellActions(Step step) implements Action.Visitor<List<String>> {
 
     @Override
     public List<String> restartServer(RestartServer action) {
+        return commandsOrOperator();
+    }
+
+    @Override
+    public List<String> rebootHost(RebootHost action) {
         return commandsOrOperator();
     }
 

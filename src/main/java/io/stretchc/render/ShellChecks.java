@@ -6,6 +6,7 @@ import static io.stretchc.render.ShellCheck.partial;
 import static io.stretchc.render.ShellText.quoteName;
 import static io.stretchc.render.ShellText.quoteNames;
 
+import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.Condition;
@@ -122,9 +123,9 @@ record ShellChecks(Plan plan, ShellContexts contexts) implements Condition.Visit
 
     @Override
     public ShellCheck quorumWithout(MetaCondition.QuorumWithout condition) {
-        return manual(
-                "Run `stretchc ok-to-stop " + ShellWord.quote(condition.server().text()) + " TOPOLOGY`, or see "
-                        + metaReport() + " and `nats stream report` in each account.");
+        return manual("Run `stretchc ok-to-stop "
+                + ShellWord.quote(FailureScope.encode(condition.servers()).text()) + " TOPOLOGY`, or see "
+                + metaReport() + " and `nats stream report` in each account.");
     }
 
     @Override

@@ -34,6 +34,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Backs up real files with each kind of {@link StoreFiles}. {@code StoreBackupIT} uses real servers. */
 @EnabledOnOs(OS.LINUX)
@@ -268,6 +270,34 @@ class StoreBackupsTest {
         @Override
         StoreFiles files() {
             return new ShellStoreFiles((script, timeout) -> runShell(System.getenv(), script), "h1", store.toString());
+        }
+
+        /** The transports remove noise before it gets here. */
+        @ParameterizedTest
+        @EnumSource(names = "NOISE", mode = EnumSource.Mode.EXCLUDE)
+        void aFailedCallIsReportedAndTheNextRunMakesAnIndependentBackup(CallFaults.Fault fault) {
+            var faults = new CallFaults(1);
+            ShellStoreFiles.Shell shell = (script, timeout) -> faults.call(() -> runShell(System.getenv(), script));
+            var backups = new StoreBackups(SERVER, new ShellStoreFiles(shell, "h1", store.toString()));
+            for (int call = 0; ; call++) {
+                String run = "run" + call;
+                faults.failCall(call, fault);
+                Outcome taking = backups.takeAll(run, CopyProgress.IGNORED);
+                Outcome outcome = taking instanceof Outcome.Acted ? backups.complete(CopyProgress.IGNORED) : taking;
+                if (!faults.end()) {
+                    assertThat(call).as("calls of a backup").isGreaterThan(3);
+                    return;
+                }
+                assertThat(outcome).as("call %s", call).isInstanceOf(Outcome.Failed.class);
+
+                if (taking instanceof Outcome.Failed) {
+                    acted(backups.takeAll(run, CopyProgress.IGNORED));
+                }
+                acted(backups.complete(CopyProgress.IGNORED));
+                write(store.resolve(INNER_BLOCK), "rewritten");
+                assertThat(store.resolve("copy." + run).resolve(INNER_BLOCK)).hasContent("original");
+                write(store.resolve(INNER_BLOCK), "original");
+            }
         }
 
         @Test

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
 /** A real Kubernetes of one node, as its administrator sees it. */
@@ -48,9 +49,13 @@ final class KubernetesCluster implements AutoCloseable {
         this.directory = directory;
     }
 
+    static KubernetesCluster create(Path directory) throws IOException {
+        return create(directory, 1);
+    }
+
     /** Boots the node. Where that is impossible, the test is skipped and says why; with REQUIRE_HOSTS set, it fails. */
     @SuppressWarnings("SystemOut") // Maven does not print why a test is skipped
-    static KubernetesCluster create(Path directory) throws IOException {
+    static KubernetesCluster create(Path directory, int number) throws IOException {
         String probe = "[ $(id -u) = 0 ] && command -v micromamba && command -v nft && command -v jq"
                 + " && command -v apt-get && findmnt -t cgroup2 && unshare --net true";
         boolean isPossible = ProcessRunner.run(TIMEOUT, "sh", "-c", probe).isSuccess();
@@ -67,7 +72,7 @@ final class KubernetesCluster implements AutoCloseable {
                 .orElse("Using a minimal Helm chart. For the official one, set NATS_HELM_CHART to its path."));
         var cluster = new KubernetesCluster(Files.createDirectories(directory));
         try {
-            cluster.control(List.of("create"), "");
+            cluster.control(List.of("create", String.valueOf(number)), "");
         } catch (AssertionError e) {
             cluster.close();
             throw e;
@@ -77,6 +82,71 @@ final class KubernetesCluster implements AutoCloseable {
 
     Path kubeconfig() {
         return directory.resolve("kubeconfig");
+    }
+
+    void cutPower() {
+        control(List.of("cut"), "");
+    }
+
+    /** Boots the cluster again. It reaches no other until it is connected. */
+    void start() {
+        control(List.of("start"), "");
+    }
+
+    /** Connects the cluster to a network, which the first one creates as a network namespace. */
+    void connect(String network) {
+        control(List.of("connect", network), "");
+    }
+
+    /** Wraps a command so that it runs on a machine of that network. */
+    List<String> wrap(String network, List<String> command) {
+        return script(concat(List.of("network", network), command));
+    }
+
+    /** Creates the namespace of a site with the Secret of its passwords. */
+    void createSite(String namespace) {
+        kubectl("create", "namespace", namespace);
+        setPasswords(namespace, Operator.ADMIN_PASSWORD, Operator.APP_PASSWORD);
+    }
+
+    void setPasswords(String namespace, String admin, String app) {
+        saveSecret(
+                namespace,
+                "prod-variables",
+                List.of("--from-literal=NATS_ADMIN_PASSWORD=" + admin, "--from-literal=NATS_APP_PASSWORD=" + app));
+    }
+
+    /** Gives a site the certificate {@code tls} of an authority. */
+    void setCertificate(String namespace, Certificates authority) {
+        saveSecret(
+                namespace,
+                "prod-files",
+                Stream.of("tls.crt", "tls.key", "ca.crt")
+                        .map(name -> "--from-file=" + authority.directory().resolve(name))
+                        .toList());
+    }
+
+    private void saveSecret(String namespace, String name, List<String> sources) {
+        List<String> create =
+                List.of("kubectl", "create", "secret", "generic", name, "--dry-run=client", "--output=json");
+        apply(namespace, run(concat(create, sources), ""));
+    }
+
+    /** Imports an image in place of nats-box, with the nats CLI of this machine. */
+    void addBoxImage(String name) throws IOException {
+        Path root = Files.createDirectories(directory.resolve("image-box"));
+        String script = """
+                install -D "$(command -v nats)" "$0/usr/local/bin/nats"
+                printf '#!/bin/sh\\nexec "$@"\\n' | install /dev/stdin "$0/entrypoint.sh"
+                """;
+        run(List.of("sh", "-ec", script, root.toString()), "");
+        control(List.of("image", name, root.toString()), "");
+    }
+
+    /** Returns the logs of all servers. */
+    String readServerLogs() {
+        return ProcessRunner.run(TIMEOUT, "sh", "-c", "tail -n +1 \"$0\"/logs/pods/*/nats/*.log", directory.toString())
+                .out();
     }
 
     /** Imports an image with the name and the layout of the official one. */

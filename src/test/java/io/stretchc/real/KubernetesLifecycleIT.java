@@ -102,6 +102,30 @@ final class KubernetesLifecycleIT extends OnKubernetes {
         assertOldStoreIsKept();
     }
 
+    /** Each survivor accepts routes from only one process of a name, and which one changes. */
+    @Test
+    @Tag("long")
+    void withoutFencingStatusNamesEveryServerThatReturnsBesideItsStandIn() throws Exception {
+        boot("2.12.15");
+        operator.edit("name: PROD,", "name: PROD, fencing: false,");
+        deploy();
+        loseEast();
+        operator.cutOffApi("east");
+        failOver(Technique.STAND_INS);
+        operator.reconnectApi("east");
+        operator.syncReleases(List.of("east"));
+        cluster.awaitRunningPods(namespaceOf("east"), EAST_PODS.size());
+        await().until(() -> EAST_PODS.stream().allMatch(pod -> runsServer("east", pod)));
+        cluster.kubectl("--namespace=" + namespaceOf("west"), "delete", "pod", "east-0-stand-in-0");
+        cluster.awaitRunningPods(namespaceOf("west"), 6);
+        await().until(() -> runsServer("west", "east-0-stand-in-0"));
+
+        assertThat(operator.run("status", Operator.TOPOLOGY).out().replaceAll("\\s+", " "))
+                .contains("duplicate server name (east-0, east-1, east-2)", "stretchc plan prod.yaml");
+        operator.planAndApply();
+        assertThat(EAST_PODS).noneMatch(pod -> runsServer("east", pod));
+    }
+
     private void awaitEastWaitingBecause(String reason) {
         cluster.awaitRunningPods(namespaceOf("east"), EAST_PODS.size());
         for (String pod : EAST_PODS) {

@@ -24,8 +24,8 @@ final class KubernetesOperator extends Operator {
 
     private final KubernetesCluster cluster;
 
-    /** Creates the topology, the namespaces, their contexts and the Secrets with the passwords. */
-    KubernetesOperator(KubernetesCluster cluster, Path home, String version) throws IOException {
+    /** Creates the topology, the namespaces, their contexts and the Secrets with the passwords and the certificate. */
+    KubernetesOperator(KubernetesCluster cluster, Path home, String version) throws IOException, InterruptedException {
         super(home);
         this.cluster = cluster;
         cluster.addImage(version);
@@ -35,16 +35,11 @@ final class KubernetesOperator extends Operator {
         environment.put("KUBECONFIG", file("kubeconfig").toString());
         for (String site : SITES) {
             configure("set-context", site, "--cluster=local", "--user=admin");
-            cluster.kubectl("create", "namespace", namespaceOf(site));
-            cluster.kubectl(
-                    "--namespace=" + namespaceOf(site),
-                    "create",
-                    "secret",
-                    "generic",
-                    "prod-variables",
-                    "--from-literal=NATS_ADMIN_PASSWORD=" + ADMIN_PASSWORD,
-                    "--from-literal=NATS_APP_PASSWORD=" + APP_PASSWORD);
+            cluster.createSite(namespaceOf(site));
         }
+        issueCertificate(
+                Certificates.createAuthority(file("route-authority")),
+                SITES.stream().map(site -> "*." + namespaceOf(site) + ".svc").toList());
     }
 
     static String namespaceOf(String site) {
@@ -65,38 +60,31 @@ final class KubernetesOperator extends Operator {
         edit("stand_ins: [{ for: east-0 }, { for: east-1 }, { for: east-2 }]", "arbiters: [{ name: west-vote }]");
     }
 
-    /** Encrypts clients and routes. The certificate has the names of the releases' pods, and the given ones. */
+    /** Encrypts clients too. The certificate has the names of the releases' pods, and the given ones. */
     void enableTls(List<String> otherHosts) throws IOException, InterruptedException {
         if (!Files.exists(file("authority"))) {
             var unused = Certificates.createAuthority(file("authority"));
-            edit("\naccounts:\n", """
-
-                    tls:
+            edit("  cluster: { cert_file:", """
                       client: { cert_file: /etc/stretchc/tls.crt, key_file: /etc/stretchc/tls.key }
-                      cluster: { cert_file: /etc/stretchc/tls.crt, key_file: /etc/stretchc/tls.key, ca_file: /etc/stretchc/ca.crt }
-
-                    accounts:
+                      cluster: { cert_file:\
                     """);
             environment.put("NATS_CA", "authority/ca.crt");
         }
+        issueCertificate(new Certificates(file("authority")), otherHosts);
+    }
+
+    /** Replaces the certificate for routes by one that has the names of the releases' pods, and the given ones. */
+    void issueRouteCertificate(List<String> otherHosts) throws IOException, InterruptedException {
+        issueCertificate(new Certificates(file("route-authority")), otherHosts);
+    }
+
+    private void issueCertificate(Certificates authority, List<String> otherHosts)
+            throws IOException, InterruptedException {
         String names = Stream.concat(SITES.stream().map(site -> hostOf("*", site)), otherHosts.stream())
                 .map(host -> "DNS:" + host)
                 .collect(Collectors.joining(","));
-        new Certificates(file("authority")).issue("tls", names, 90);
-        for (String site : SITES) {
-            cluster.apply(
-                    namespaceOf(site),
-                    cluster.kubectl(
-                            "create",
-                            "secret",
-                            "generic",
-                            "prod-files",
-                            "--dry-run=client",
-                            "--output=json",
-                            "--from-file=" + file("authority/tls.crt"),
-                            "--from-file=" + file("authority/tls.key"),
-                            "--from-file=" + file("authority/ca.crt")));
-        }
+        authority.issue("tls", names, 90);
+        SITES.forEach(site -> cluster.setCertificate(namespaceOf(site), authority));
     }
 
     /** Gives each context a service account that has the shipped role in its namespace, and nothing else. */

@@ -24,7 +24,7 @@ abstract class OnKubernetes {
     KubernetesOperator operator;
     OrdersWriter writer;
 
-    void boot(String version) throws IOException {
+    void boot(String version) throws IOException, InterruptedException {
         cluster = KubernetesCluster.create(home.resolve("kubernetes"));
         operator = new KubernetesOperator(cluster, home.resolve("operator"), version);
     }
@@ -69,9 +69,7 @@ abstract class OnKubernetes {
             try (KubernetesCluster destroyed = cluster) {
                 Files.writeString(
                         Files.createDirectories(Operator.TRANSCRIPTS).resolve(home.getFileName() + ".log"),
-                        destroyed.run(
-                                List.of("sh", "-c", "kubectl get pods -A; tail -n +1 /var/log/pods/*/nats/*.log; true"),
-                                ""));
+                        destroyed.kubectl("get", "pods", "--all-namespaces") + "\n" + destroyed.readServerLogs());
             }
         }
     }

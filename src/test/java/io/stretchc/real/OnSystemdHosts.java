@@ -27,7 +27,12 @@ abstract class OnSystemdHosts {
     /** Returns an operator whose topology has the sites paris, on the first half of the hosts, and madrid. */
     SshOperator createOperator(SystemdHosts hosts, int serversPerSite, String version)
             throws IOException, InterruptedException {
-        return new SshOperator(hosts, home.resolve("operator"), List.of("paris", "madrid"), serversPerSite, version);
+        return createOperator(hosts, List.of("paris", "madrid"), serversPerSite, version);
+    }
+
+    SshOperator createOperator(SystemdHosts hosts, List<String> sites, int serversPerSite, String version)
+            throws IOException, InterruptedException {
+        return new SshOperator(hosts, home.resolve("operator"), sites, serversPerSite, version);
     }
 
     static void assertExit(ExitCode expected, CommandRun run) {

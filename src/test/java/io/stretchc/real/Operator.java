@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.cli.Main;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.platform.process.ProcessResult;
 import io.stretchc.platform.process.ProcessRunner;
 import io.stretchc.recovery.plan.Plan;
@@ -30,6 +31,8 @@ abstract class Operator {
     static final String ADMIN_PASSWORD = "admin-Secret-4711";
     static final String APP_PASSWORD = "app-Secret-0815";
 
+    static final String NEW_ADMIN_PASSWORD = "admin-Secret-4712";
+    static final String NEW_APP_PASSWORD = "app-Secret-0816";
     static final Path TRANSCRIPTS = Path.of("target/driver-transcripts");
     private static final Duration TIMEOUT = Duration.ofMinutes(12);
 
@@ -45,6 +48,11 @@ abstract class Operator {
 
     /** Wraps a command so that it runs where the driver's targets are reachable. */
     abstract List<String> onOperatorMachine(List<String> command);
+
+    void useNewPasswords() {
+        environment.put("NATS_ADMIN_PASSWORD", NEW_ADMIN_PASSWORD);
+        environment.put("NATS_APP_PASSWORD", NEW_APP_PASSWORD);
+    }
 
     Path file(String name) {
         return home.resolve(name);
@@ -70,7 +78,7 @@ abstract class Operator {
         ProcessResult result = new ProcessRunner(environment).run(command, home, TIMEOUT);
         var run = new CommandRun(result.exitCode(), result.out(), result.err());
         appendToTranscript(command, run);
-        assertThat(run.toString()).doesNotContain(ADMIN_PASSWORD, APP_PASSWORD, "PRIVATE KEY");
+        assertThat(run.toString()).doesNotContain("admin-Secret", "app-Secret", "PRIVATE KEY");
         return run;
     }
 
@@ -116,6 +124,13 @@ abstract class Operator {
                         System.getProperty("java.class.path"),
                         program.getName()),
                 arguments);
+    }
+
+    /** A snapshot with many accounts is longer than the output that is kept of a command. */
+    ClusterSnapshot observe() throws IOException {
+        CommandRun run = run("observe", TOPOLOGY, "-o", "snapshot.json");
+        assertThat(run.code()).as("%s", run).isZero();
+        return new CommandRun(0, Files.readString(file("snapshot.json")), "").snapshot();
     }
 
     CommandRun tryPlan(String... options) {
@@ -169,7 +184,7 @@ abstract class Operator {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 assertThat(Files.readString(file))
                         .as("%s", file)
-                        .doesNotContain(ADMIN_PASSWORD, APP_PASSWORD, "PRIVATE KEY");
+                        .doesNotContain("admin-Secret", "app-Secret", "PRIVATE KEY");
             }
         }
     }

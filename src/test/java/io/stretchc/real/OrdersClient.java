@@ -25,12 +25,26 @@ final class OrdersClient {
     /** Starts a line with the time between two acknowledgements, if that was more than a second. */
     static final String PAUSE = "pause ";
 
+    /** The variable with the password to which a writer switches once the servers reject its first one. */
+    static final String NEXT_PASSWORD = "NATS_APP_NEXT_PASSWORD";
+
     private static final Duration WRITE_INTERVAL = Duration.ofMillis(200);
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private OrdersClient() {}
 
     public static void main(String[] arguments) throws Exception {
+        Connection connection = connect(arguments, "NATS_APP_PASSWORD");
+        if (arguments[0].equals("write")) {
+            write(connection, 0);
+            write(connect(arguments, NEXT_PASSWORD), 1);
+        } else {
+            read(connection.jetStreamManagement());
+        }
+        connection.close();
+    }
+
+    private static Connection connect(String[] arguments, String passwordVariable) throws Exception {
         Path authority = Path.of("authority");
         boolean usesTls = Files.exists(authority);
         Options options = new Options.Builder()
@@ -38,7 +52,7 @@ final class OrdersClient {
                         .skip(1)
                         .map(host -> (usesTls ? "tls://" : "nats://") + host + ":4222")
                         .toArray(String[]::new))
-                .userInfo("app", System.getenv("NATS_APP_PASSWORD"))
+                .userInfo("app", System.getenv(passwordVariable))
                 .sslContext(usesTls ? new Certificates(authority).trustingContext() : null)
                 .ignoreDiscoveredServers()
                 .maxReconnects(-1)
@@ -46,20 +60,16 @@ final class OrdersClient {
                 .pingInterval(Duration.ofSeconds(1))
                 .errorListener(new ErrorListener() {})
                 .build();
-        Connection connection = Nats.connectReconnectOnConnect(options);
-        if (arguments[0].equals("write")) {
-            write(connection.jetStream(
-                    JetStreamOptions.builder().requestTimeout(TIMEOUT).build()));
-        } else {
-            read(connection.jetStreamManagement());
-        }
-        connection.close();
+        return Nats.connectReconnectOnConnect(options);
     }
 
-    private static void write(JetStream stream) {
-        String writer = String.valueOf(ProcessHandle.current().pid());
+    /** Writes until the connection is closed. */
+    private static void write(Connection connection, int round) throws IOException {
+        JetStream stream = connection.jetStream(
+                JetStreamOptions.builder().requestTimeout(TIMEOUT).build());
+        String writer = String.valueOf(ProcessHandle.current().pid()) + round;
         long lastAcknowledged = System.nanoTime();
-        for (int number = 0; ; number++) {
+        for (int number = 0; connection.getStatus() != Connection.Status.CLOSED; number++) {
             String id = writer + "-" + number;
             try {
                 System.out.println(stream.publish("orders.new", id.getBytes(StandardCharsets.UTF_8))

@@ -12,6 +12,7 @@ import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.hosts.HostWording;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
 import java.nio.file.Path;
@@ -54,15 +55,15 @@ final class ApplyHosts implements AutoCloseable {
         Hosts hosts = requireHosts().hosts();
         try {
             lock = hosts.lock().orElseThrow(() -> ApplyFailure.refused(Reason.LOCK_HELD, """
-                    another apply is working on the hosts
+                    another apply is working on the %s
 
-                    No changes were made. Wait until it has finished, then run this command again."""));
+                    No changes were made. Wait until it has finished, then run this command again.""", places()));
         } catch (HostException e) {
             requireHosts().warnOfUnreachableHosts("the lock cannot be taken");
             throw new ApplyFailure(
                     ApplyFailure.Kind.UNREACHABLE,
                     Reason.LOCK_UNKNOWN,
-                    "cannot lock the hosts\n\nNo changes were made. " + e.getMessage());
+                    "cannot lock the " + places() + "\n\nNo changes were made. " + e.getMessage());
         }
         hosts.refreshAll(); // The previous holder may have changed them until now.
         return lock;
@@ -76,9 +77,10 @@ final class ApplyHosts implements AutoCloseable {
                 throw ApplyFailure.refused(
                         Reason.PLAN_NO_LONGER_POSSIBLE,
                         """
-                        the state of the hosts does not allow this plan
+                        the state of the %s does not allow this plan
 
                         No changes were made. %s %s""",
+                        places(),
                         obstacle.get().problem(),
                         obstacle.get().remedy());
             }
@@ -87,7 +89,7 @@ final class ApplyHosts implements AutoCloseable {
 
     /** Checks every host that the remaining steps touch. A dry run is refused like any other. */
     void runPreflight(ServerRuntime driver, Progress progress) throws ApplyFailure {
-        console.showActivity("Checking the hosts");
+        console.showActivity("Checking the " + places());
         List<HostProblem> problems = driver.preflight(plan.steps().stream()
                 .filter(step -> !progress.isDone(step.id()))
                 .toList());
@@ -98,11 +100,11 @@ final class ApplyHosts implements AutoCloseable {
                 problems.stream().filter(HostProblem::blocksApply).toList();
         if (!obstacles.isEmpty()) {
             throw ApplyFailure.refused(Reason.HOST_NOT_READY, """
-                    the hosts are not ready for this plan
+                    the %s are not ready for this plan
 
                     This run made no changes. Problems:%s
 
-                    Fix them, then run this command again.""", listProblems(obstacles));
+                    Fix them, then run this command again.""", places(), listProblems(obstacles));
         }
     }
 
@@ -117,9 +119,13 @@ final class ApplyHosts implements AutoCloseable {
                 .collect(Collectors.joining());
     }
 
+    private String places() {
+        return HostWording.of(topology.topology().source()).places();
+    }
+
     private LiveHosts requireHosts() throws ApplyFailure {
         return topology.hosts().orElseThrow(() -> ApplyFailure.refused(Reason.DRIVER_UNAVAILABLE, """
-                the plan is for hosts, but a lab runs this topology
+                the plan is for a driver, but a lab runs this topology
 
                 Stop the lab with `stretchc lab down`, then run this command again."""));
     }

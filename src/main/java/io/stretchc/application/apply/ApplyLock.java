@@ -63,18 +63,29 @@ final class ApplyLock implements AutoCloseable {
         if (lock == null) {
             return Optional.empty();
         }
-        State state;
-        if (lock.isClosed()) {
-            lock = connector.connect();
-            held = lock;
-            state = lock.acquire(servers);
-        } else {
-            state = lock.check();
-        }
+        State state = lock.isClosed() ? acquireAgain(lock, servers) : check(lock, servers);
         if (state instanceof State.Unknown unknown) {
             throw QueryFault.unreachable("cannot check the cluster lock\n\n" + unknown.cause());
         }
         return state instanceof State.HeldBy other ? Optional.of(other.holder().description()) : Optional.empty();
+    }
+
+    private State check(ClusterLock lock, List<ServerState> servers) throws QueryFault {
+        try {
+            return lock.check();
+        } catch (QueryFault e) {
+            if (!lock.isClosed()) {
+                throw e;
+            }
+            return acquireAgain(lock, servers);
+        }
+    }
+
+    private State acquireAgain(ClusterLock closed, List<ServerState> servers) throws QueryFault {
+        closed.close();
+        ClusterLock lock = connector.connect();
+        held = lock;
+        return lock.acquire(servers);
     }
 
     @Override

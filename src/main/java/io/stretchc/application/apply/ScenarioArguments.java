@@ -78,6 +78,9 @@ final class ScenarioArguments implements Scenario.Visitor<List<String>> {
     @Override
     public List<String> converge(Scenario.Converge scenario) {
         var arguments = new ArrayList<>(scenario.options());
+        if (!scenario.reboot().isEmpty()) {
+            arguments.add("--reboot");
+        }
         if (!scenario.lostServers().isEmpty()) {
             arguments.addAll(List.of(
                     "--lost", FailureScope.encode(scenario.lostServers()).text()));

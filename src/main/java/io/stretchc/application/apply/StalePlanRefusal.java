@@ -86,8 +86,8 @@ record StalePlanRefusal(Plan plan, ClusterSnapshot snapshot, String commandArgum
     private boolean mayHaveStopped(List<ServerName> servers) {
         return plan.steps().stream()
                 .map(Step::action)
-                .flatMap(action -> Stream.concat(
-                        Stream.ofNullable(action.restartedServer()), Stream.ofNullable(action.stoppedServer())))
+                .flatMap(action ->
+                        Stream.concat(action.restartedServers().stream(), Stream.ofNullable(action.stoppedServer())))
                 .anyMatch(servers::contains);
     }
 

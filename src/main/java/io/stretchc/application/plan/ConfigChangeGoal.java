@@ -36,13 +36,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param from the file with the topology that the servers run now, or their configuration files; null if not given
  * @param targets the servers, sites and streams ({@code ACCOUNT/STREAM}) to change; empty for all
- * @param restarts whether servers restart even if they would only reload, or not change at all
+ * @param restarts which servers restart even if they would only reload, or not change at all
  */
-public record ConfigChangeGoal(Console console, @Nullable String from, List<String> targets, boolean restarts)
+public record ConfigChangeGoal(Console console, @Nullable String from, List<String> targets, Restarts restarts)
         implements PlanCreator.Goal {
     /** Returns the goal without options: change the whole cluster, starting from what its servers report. */
     public static ConfigChangeGoal withDefaults(Console console) {
-        return new ConfigChangeGoal(console, null, List.of(), /* restarts= */ false);
+        return new ConfigChangeGoal(console, null, List.of(), Restarts.AS_NEEDED);
     }
 
     /**
@@ -86,12 +86,7 @@ public record ConfigChangeGoal(Console console, @Nullable String from, List<Stri
         PreviousConfiguration previous = readPreviousConfiguration(topology, input.snapshot(), target);
         ChangePlanner planner = plannerFor(console, topology, input, target);
         return printNotices(
-                console,
-                planner.planChange(
-                        previous,
-                        scope,
-                        restarts ? Restarts.ALL : Restarts.AS_NEEDED,
-                        lostServers.apply(planner, previous)));
+                console, planner.planChange(previous, scope, restarts, lostServers.apply(planner, previous)));
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.resolve.FailureScope;
+import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.driver.HostException;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
@@ -41,6 +42,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>Servers that were declared lost are running: fence them.
  *   <li>No server runs, or the first deployment is unfinished: deploy or start the cluster.
  *   <li>Servers are stopped although they are still members: start them.
+ *   <li>The hosts of members were wiped: rebuild those under their names.
  *   <li>The plan for the cluster, with the steps that its hosts need.
  * </ol>
  *
@@ -76,7 +78,10 @@ record HostPlanning(Console console, PlanVerifier verifier, ClusterPlanning clus
         PlanInput input = cluster.observe();
         Optional<Result> urgent = fenceRunningLostServers();
         if (urgent.isEmpty() && answers.equals(Answers.NONE)) {
-            urgent = resumeDeployment().or(this::fenceIfStillPartitioned).or(() -> startStoppedServers(input));
+            urgent = resumeDeployment()
+                    .or(this::fenceIfStillPartitioned)
+                    .or(() -> startStoppedServers(input))
+                    .or(() -> rebuildWipedServers(input));
         }
         if (urgent.isPresent()) {
             return urgent.get();
@@ -131,7 +136,7 @@ record HostPlanning(Console console, PlanVerifier verifier, ClusterPlanning clus
         if (stopped.isEmpty() || stopped.stream().anyMatch(server -> !diagnosis.mayRejoin(server, snapshot))) {
             return Optional.empty();
         }
-        console.say(Messages.format("%s [is|are] stopped on [its host|their hosts].", stopped));
+        console.say(Messages.format("%s [is|are] stopped.", stopped));
         SiteName scope = FailureScope.encode(stopped);
         PlanResult rejoin =
                 verifier.verify(input, Planner.plan(input.withFailureScope(scope), new Scenario.Return(scope)));
@@ -143,6 +148,26 @@ record HostPlanning(Console console, PlanVerifier verifier, ClusterPlanning clus
         return decision instanceof StartDecision.Possible && !isQuorumLowered
                 ? Optional.of(start(decision))
                 : Optional.empty();
+    }
+
+    private Optional<Result> rebuildWipedServers(PlanInput input) {
+        List<ServerName> declared =
+                ServerModel.names(hosts.topology().backbone().voters());
+        List<ServerName> wiped =
+                hosts.diagnose().findWipedServers(input.snapshot().withMemberNames(declared));
+        if (wiped.isEmpty()) {
+            return Optional.empty();
+        }
+        SiteName scope = FailureScope.encode(wiped);
+        PlanResult rebuild = verifier.verify(
+                input, Planner.plan(input.withFailureScope(scope), new Scenario.Restore(scope, /* sameNames= */ true)));
+        if (!(rebuild instanceof PlanResult.Planned)) {
+            return Optional.empty();
+        }
+        console.say(Messages.format("""
+                %s [is|are] neither installed nor [has a store|have stores]. If a disk is only unmounted, mount it instead
+                of applying this plan.""", wiped));
+        return Optional.of(withHostSteps(new Result(input, rebuild)));
     }
 
     private Optional<Result> fenceRunningLostServers() {

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param localClusters the labs of this machine
  * @param waitIndicator shows what the command is waiting for
  * @param podAccess keeps the command's port forwarding to pods
+ * @param passwordRotations finds the passwords that servers still have during a rotation
  */
 public record Console(
         PrintWriter out,
@@ -38,7 +39,8 @@ public record Console(
         LocalClusters localClusters,
         Clock clock,
         WaitIndicator waitIndicator,
-        PodAccess podAccess)
+        PodAccess podAccess,
+        PasswordRotations passwordRotations)
         implements ProgressListener {
     private static final int MAX_ANSWER_BYTES = 256;
     private static final int DEFAULT_COLUMNS = 80;
@@ -62,7 +64,8 @@ public record Console(
                 localClusters,
                 clock,
                 new WaitIndicator(out, err, terminal, clock),
-                new PodAccess(environment));
+                new PodAccess(environment),
+                new PasswordRotations(environment));
     }
 
     /** Starts a thread that keeps the wait indicator up to date, and returns this console. */
@@ -209,6 +212,16 @@ public record Console(
 
     public Console withoutColour() {
         return new Console(
-                out, err, in, environment, terminal, Terminal.NONE, localClusters, clock, waitIndicator, podAccess);
+                out,
+                err,
+                in,
+                environment,
+                terminal,
+                Terminal.NONE,
+                localClusters,
+                clock,
+                waitIndicator,
+                podAccess,
+                passwordRotations);
     }
 }

@@ -1,10 +1,12 @@
 package io.stretchc.application.session;
 
+import io.stretchc.change.diff.LiveMatch;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.compile.ConfigCompiler;
 import io.stretchc.compiler.compile.ConfigDigest;
 import io.stretchc.compiler.compile.ConfigFile;
 import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.driver.process.LocalServer;
 import io.stretchc.importer.PodDigests;
@@ -28,18 +30,26 @@ public final class ExpectedDigests {
             LiveTopology topology, ClusterSnapshot snapshot, Console console, Predicate<ServerModel> servers) {
         return topology.localCluster()
                 .map(ExpectedDigests::ofLab)
-                .orElseGet(() -> ofCompiled(topology.topology().backbone(), snapshot, console, servers));
+                .orElseGet(() -> ofCompiled(topology.topology(), snapshot, console, servers));
     }
 
     private static SortedMap<String, String> ofCompiled(
-            ClusterModel cluster, ClusterSnapshot snapshot, Console console, Predicate<ServerModel> servers) {
+            ResolvedTopology topology, ClusterSnapshot snapshot, Console console, Predicate<ServerModel> servers) {
+        ClusterModel cluster = topology.backbone();
         var compiler = new ConfigCompiler(Resources.templates());
         String accounts = compiler.accounts(cluster).text();
+        List<ServerModel> models = cluster.all().filter(servers).toList();
+        List<ConfigFile> files = compiler.servers(cluster, servers);
         var digests = new TreeMap<String, String>();
-        for (ConfigFile file : compiler.servers(cluster, servers)) {
-            ConfigDigest.of(file.text(), accounts, console.environment()::get)
-                    .ifPresent(d -> digests.put(
-                            file.path().substring(cluster.directory().length() + 1), d));
+        for (int index = 0; index < models.size(); index++) {
+            ServerModel model = models.get(index);
+            String text = files.get(index).text();
+            snapshot.server(model.name())
+                    .filter(state -> LiveMatch.matchesWithClaimLimit(
+                            topology, state, text, accounts, console.environment()::get))
+                    .map(state -> state.now().configDigest())
+                    .or(() -> ConfigDigest.of(text, accounts, console.environment()::get))
+                    .ifPresent(digest -> digests.put(model.configPath(), digest));
         }
         // A server that runs as a pod of the Helm chart has a different but equivalent configuration.
         List<ServerModel> mismatched = cluster.servers().stream()

@@ -25,7 +25,7 @@ public final class LiveAccounts implements Accounts, AutoCloseable {
     private static final int MAX_CONCURRENT_CONNECTS = 8;
 
     private final ClusterConnectionSettings credentials;
-    private final TreeMap<String, CompletableFuture<ClusterQuery>> queries = new TreeMap<>();
+    private final TreeMap<String, CompletableFuture<JnatsQuery>> queries = new TreeMap<>();
     private final TreeMap<String, Transfer> transfers = new TreeMap<>();
     private final Map<List<String>, Greetings> greetingsByUrls = new HashMap<>();
 
@@ -51,7 +51,7 @@ public final class LiveAccounts implements Accounts, AutoCloseable {
         for (String account : accounts) {
             ConnectionSettings settings = credentials.accounts().get(account);
             if (settings != null && !queries.containsKey(account)) {
-                var query = new CompletableFuture<ClusterQuery>();
+                var query = new CompletableFuture<JnatsQuery>();
                 queries.put(account, query);
                 Greetings greetings = greetings(settings);
                 threads.execute(() -> connect(settings, greetings, query));
@@ -60,10 +60,9 @@ public final class LiveAccounts implements Accounts, AutoCloseable {
         threads.shutdown(); // submitted tasks still run
     }
 
-    private static void connect(
-            ConnectionSettings settings, Greetings greetings, CompletableFuture<ClusterQuery> query) {
+    private static void connect(ConnectionSettings settings, Greetings greetings, CompletableFuture<JnatsQuery> query) {
         try {
-            ClusterQuery connection = JnatsQuery.connect(settings, greetings);
+            JnatsQuery connection = JnatsQuery.connect(settings, greetings);
             if (!query.complete(connection)) {
                 connection.close();
             }
@@ -91,8 +90,9 @@ public final class LiveAccounts implements Accounts, AutoCloseable {
     @Override
     public ClusterQuery query(String account) throws QueryFault {
         requireCredentials(account);
-        CompletableFuture<ClusterQuery> query;
+        CompletableFuture<JnatsQuery> query;
         synchronized (this) {
+            forgetIfClosed(account);
             open(List.of(account));
             query = Objects.requireNonNull(queries.get(account));
         }
@@ -105,6 +105,19 @@ public final class LiveAccounts implements Accounts, AutoCloseable {
                     greetingsByUrls.clear(); // the servers that greeted may be gone
                 }
             }
+        }
+    }
+
+    /** A connection does not reconnect once every server rejects its password. */
+    private void forgetIfClosed(String account) {
+        CompletableFuture<JnatsQuery> query = queries.get(account);
+        if (query != null
+                && query.isDone()
+                && !query.isCompletedExceptionally()
+                && query.join().isClosed()) {
+            query.join().close();
+            queries.remove(account);
+            greetingsByUrls.clear();
         }
     }
 
@@ -129,7 +142,7 @@ public final class LiveAccounts implements Accounts, AutoCloseable {
 
     @Override
     public synchronized void close() {
-        for (CompletableFuture<ClusterQuery> query : queries.values()) {
+        for (CompletableFuture<JnatsQuery> query : queries.values()) {
             query.cancel(false); // connect() closes a connection that completes later
             if (!query.isCompletedExceptionally()) {
                 query.join().close();

@@ -9,6 +9,7 @@ import io.stretchc.cluster.host.StoreDirectory;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.check.DerivedStandbys;
+import io.stretchc.compiler.compile.ClaimLimit;
 import io.stretchc.compiler.compile.ConfigCompiler;
 import io.stretchc.compiler.compile.ConfigDigest;
 import io.stretchc.compiler.conf.ConfBlock;
@@ -27,6 +28,7 @@ import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.hosts.HostDiagnosis;
+import io.stretchc.recovery.plan.hosts.HostWording;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -74,6 +76,7 @@ public final class LiveHosts implements AutoCloseable {
         Hosts hosts = topology.source().lifecycle().kind() == Lifecycle.Kind.KUBERNETES
                 ? new KubernetesHosts(topology, compiler, console.environment(), console.clock())
                 : inspectOverSsh(console, topology, compiler, file);
+        console.passwordRotations().useHosts(hosts);
         return new LiveHosts(console, topology, hosts);
     }
 
@@ -108,7 +111,8 @@ public final class LiveHosts implements AutoCloseable {
     }
 
     public HostInventory inventory() {
-        console.showActivity("Inspecting the hosts");
+        console.showActivity(
+                "Inspecting the " + HostWording.of(topology.source()).places());
         return hosts.inventory();
     }
 
@@ -139,9 +143,9 @@ public final class LiveHosts implements AutoCloseable {
                 files.add(read(source));
             }
             var secrets = new TreeMap<ServerName, List<ServerChange.ClassifiedChange>>();
-            for (Hosts.ChangedSecret secret : hosts.findChangedSecrets()) {
-                secrets.computeIfAbsent(secret.server(), key -> new ArrayList<>())
-                        .add(ServerChange.ClassifiedChange.ofSecret(secret.settingName(), secret.needsRestart()));
+            for (Hosts.InstalledChange found : hosts.findChanges()) {
+                secrets.computeIfAbsent(found.server(), key -> new ArrayList<>())
+                        .add(ServerChange.ClassifiedChange.ofInstalled(found.change(), found.needsRestart()));
             }
             for (ServerName server : hosts.findOutdatedPods()) {
                 secrets.computeIfAbsent(server, key -> new ArrayList<>())
@@ -153,12 +157,15 @@ public final class LiveHosts implements AutoCloseable {
         }
     }
 
+    /** The digest covers the limit that the Kubernetes driver adds, but the topology has no such setting. */
     private ServerConf read(Hosts.ConfigurationSource source) throws ConfException {
         var reader = new ConfReader(source.files(), console.environment()::get);
-        ConfBlock settings = reader.read(
-                source.path(), Objects.requireNonNullElse(source.files().text(source.path()), ""));
-        return ServerConf.of(source.path(), source.server().text(), settings)
-                .withDigest(ConfigDigest.of(settings, reader).orElse(null));
+        String text = Objects.requireNonNullElse(source.files().text(source.path()), "");
+        ConfBlock installed = reader.read(source.path(), text);
+        ConfBlock declared =
+                ClaimLimit.find(text).isPresent() ? reader.read(source.path(), ClaimLimit.removeFrom(text)) : installed;
+        return ServerConf.of(source.path(), source.server().text(), declared)
+                .withDigest(ConfigDigest.of(installed, reader).orElse(null));
     }
 
     /** Finds the running servers that the topology no longer has, also on hosts that it no longer has. */
@@ -203,6 +210,7 @@ public final class LiveHosts implements AutoCloseable {
 
     @Override
     public void close() {
+        console.passwordRotations().useHosts(null);
         hosts.close();
     }
 }

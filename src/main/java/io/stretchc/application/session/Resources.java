@@ -19,7 +19,7 @@ public final class Resources {
     }
 
     public static Templates templates() {
-        return new Templates(name -> PackagedText.read("compiler/compile/" + name + ".j2"));
+        return Templates.packaged();
     }
 
     /** The table of which settings a server can reload without a restart. */

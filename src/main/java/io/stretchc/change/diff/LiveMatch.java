@@ -3,13 +3,19 @@ package io.stretchc.change.diff;
 import io.stretchc.change.diff.ServerChange.ClassifiedChange;
 import io.stretchc.change.diff.ServerChange.Effect;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.status.RunningStandbys;
+import io.stretchc.compiler.compile.ClaimLimit;
+import io.stretchc.compiler.compile.ConfigDigest;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.language.topology.ServerName;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Whether a running server has the configuration that a topology compiles to. Versions are not compared.
@@ -63,5 +69,19 @@ public record LiveMatch(Verdict verdict, ServerChange difference) {
             return difference;
         }
         return declared.withSettings(difference.settings());
+    }
+
+    /** Returns whether a server runs a compiled configuration, with the {@link ClaimLimit} of the Kubernetes driver. */
+    public static boolean matchesWithClaimLimit(
+            ResolvedTopology topology,
+            ServerState server,
+            String compiled,
+            String accounts,
+            UnaryOperator<@Nullable String> environment) {
+        return topology.source().lifecycle().kind() == Lifecycle.Kind.KUBERNETES
+                && ConfigDigest.of(
+                                ClaimLimit.addTo(compiled, server.now().usage().storageLimit()), accounts, environment)
+                        .filter(digest -> digest.equals(server.now().configDigest()))
+                        .isPresent();
     }
 }

@@ -85,13 +85,10 @@ public record ServerChange(
                     new ReloadTable.Verdict(/* isReloadable= */ false, "only a new pod gets a new template"));
         }
 
-        /** Returns the change of a variable or a file whose content must not be shown. */
-        public static ClassifiedChange ofSecret(String name, boolean needsRestart) {
-            String basis =
-                    needsRestart ? "environment variables are only read at startup" : "a reload reads the file again";
-            return new ClassifiedChange(
-                    SettingChange.changed(name, "(on the host)", "(on this machine)"),
-                    new ReloadTable.Verdict(!needsRestart, basis));
+        /** Classifies a change that only a driver can find, such as that of a variable or a file. */
+        public static ClassifiedChange ofInstalled(SettingChange change, boolean needsRestart) {
+            String basis = needsRestart ? "a server reads it only at startup" : "a reload reads the file again";
+            return new ClassifiedChange(change, new ReloadTable.Verdict(!needsRestart, basis));
         }
 
         static List<ClassifiedChange> classifyAll(

@@ -79,10 +79,11 @@ final class SnapshotComparison {
             String text = Objects.requireNonNull(texts.get(server.name()));
             ConfBlock compiled = ConfComparison.parseCompiled(reader, cluster, server, text);
             String runningDigest = state.now().configDigest();
-            List<ClassifiedChange> settings =
-                    runningDigest != null && runningDigest.equals(podDigests.get(server.name()))
-                            ? findVersionChange(state).stream().toList()
-                            : compareSettings(server, state, compiled, text, accounts);
+            List<ClassifiedChange> settings = (runningDigest != null
+                                    && runningDigest.equals(podDigests.get(server.name())))
+                            || LiveMatch.matchesWithClaimLimit(after, state, text, accounts, comparison.environment())
+                    ? findVersionChange(state).stream().toList()
+                    : compareSettings(server, state, compiled, text, accounts);
             changes.add(ServerChange.ofSettings(server.name(), cluster.name(), settings, List.of()));
         }
         variableWarnings.addAll(ConfComparison.variableWarnings(reader));

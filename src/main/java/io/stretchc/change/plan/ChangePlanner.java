@@ -56,7 +56,9 @@ public final class ChangePlanner {
         /** Those whose new configuration needs it. */
         AS_NEEDED,
         /** All running servers in the scope, even if they would only reload or not change at all. */
-        ALL
+        ALL,
+        /** As needed, and then the hosts of all running servers in the scope reboot. */
+        HOSTS
     }
 
     /** Who provides the configuration files of the servers. */
@@ -149,6 +151,12 @@ public final class ChangePlanner {
         List<ServerChange> changes = allChanges.stream()
                 .filter(change -> scope.includes(change.name()))
                 .toList();
+        if (restarts == Restarts.HOSTS && !canRebootHosts()) {
+            return resultOf(new PlanResult.Refused(List.of(Refusal.of(Refusal.Reason.UNSUPPORTED_CHANGE, """
+                    Cannot reboot hosts: only the SSH driver can, and not in a lab.
+
+                    To restart only the servers, run `stretchc plan --restart TOPOLOGY`."""))));
+        }
         List<Refusal> refusals = findRefusals(changes);
         if (!refusals.isEmpty()) {
             return resultOf(new PlanResult.Refused(refusals));
@@ -213,6 +221,10 @@ public final class ChangePlanner {
                         .isEmpty())
                 .filter(name -> snapshot.meta().mayHaveMember(name) || previousVoters.contains(name))
                 .toList();
+    }
+
+    private boolean canRebootHosts() {
+        return hosting == Hosting.EXTERNAL && target.source().lifecycle().kind() == Lifecycle.Kind.SSH;
     }
 
     private Result resultOf(PlanResult plan) {
@@ -445,7 +457,13 @@ public final class ChangePlanner {
                         .filter(former -> scope.includes(former.server()))
                         .toList(),
                 changedSettingNames(changes));
-        return scenario.dropping(differences.dropped());
+        List<ServerName> rebooted = restarts == Restarts.HOSTS
+                ? filterRunning(
+                        scope.filter(ServerModel.names(target.backbone().all().toList()).stream()
+                                .distinct()
+                                .toList()))
+                : List.of();
+        return scenario.dropping(differences.dropped()).rebooting(rebooted);
     }
 
     /** Servers do not report their users and permissions, so only a previous topology has the old values of those. */

@@ -39,7 +39,7 @@ public enum Invariant {
     IV405(Category.ENVIRONMENT, "Streams are below their limits"),
     IV406(Category.ENVIRONMENT, "No messages were removed before delivery"),
     IV407(Category.ENVIRONMENT, "Streams and consumers are within their monitoring thresholds"),
-    IV408(Category.ENVIRONMENT, "The hosts are ready for a failover"),
+    IV408(Category.ENVIRONMENT, "The hosts or pods are ready for a failover"),
     IV409(Category.ENVIRONMENT, "Accounts that have streams are usable");
 
     private enum Category {

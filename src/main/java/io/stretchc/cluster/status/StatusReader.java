@@ -190,9 +190,8 @@ public final class StatusReader {
                 Optional<ServerModel> declaration = context.membership().declarationOf(newest);
                 boolean isHostKnown = declaration.isPresent()
                         && !declaration.equals(context.membership().declarationOf(processes.get(0)));
-                String host = isHostKnown
-                        ? " on host " + Messages.quote(declaration.get().host())
-                        : "";
+                String host =
+                        isHostKnown ? " at " + Messages.quote(declaration.get().host()) : "";
                 String started = String.valueOf(newest.now().started()).replaceFirst("[.][0-9]+", "");
                 descriptions.add(Messages.quote(name) + host + " (started " + started + ")");
             }

@@ -1,11 +1,13 @@
 package io.stretchc.compiler.check;
 
+import io.stretchc.compiler.compile.AccountsArchive;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.compiler.resolve.Workload;
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Path;
+import io.stretchc.language.diag.Severity;
 import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.language.topology.SiteName;
@@ -14,9 +16,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Checks that the servers of a topology with the Kubernetes driver can be pods of StatefulSets. */
 final class KubernetesRules implements Rule {
+    private static final int FEW_PODS = 20;
+    private static final int FEW_USERS = 50;
+
     @Override
     public void check(ResolvedTopology topology, Diagnostics diagnostics) {
         if (topology.source().lifecycle().kind() != Lifecycle.Kind.KUBERNETES) {
@@ -32,6 +38,32 @@ final class KubernetesRules implements Rule {
         checkMonitoring(topology.backbone().servers(), diagnostics);
         checkHostsDiffer(servers, diagnostics);
         checkReleases(servers.stream().filter(Workload::canRun).toList(), diagnostics);
+        checkSecretSize(topology, servers, diagnostics);
+    }
+
+    /** Compiling the accounts takes time, and needs a valid topology. */
+    private static void checkSecretSize(ResolvedTopology topology, List<ServerModel> servers, Diagnostics diagnostics) {
+        long pods = servers.stream()
+                .collect(Collectors.groupingBy(server -> String.valueOf(server.declaredSite()), Collectors.counting()))
+                .values()
+                .stream()
+                .reduce(0L, Math::max);
+        int users = topology.backbone().access().accounts().stream()
+                .mapToInt(account -> 1 + account.users().size())
+                .sum();
+        boolean isSmall = pods <= FEW_PODS && users <= FEW_USERS;
+        if (isSmall
+                || !topology.doubts().isEmpty()
+                || diagnostics.sorted().stream().anyMatch(finding -> finding.severity() == Severity.ERROR)) {
+            return;
+        }
+        long bytes = AccountsArchive.estimateSecretBytes(topology.backbone(), pods);
+        if (bytes > AccountsArchive.MAX_SECRET_BYTES) {
+            diagnostics.add(Code.TP119, Path.ROOT.child("lifecycle"), """
+                    A failover or a change may stop: the Secret of a site would need about %s KiB, and Kubernetes allows 1024.
+
+                    Use fewer accounts or users, or move password hashes into included files.""", bytes / 1024);
+        }
     }
 
     private static void checkSites(Topology topology, Diagnostics diagnostics) {

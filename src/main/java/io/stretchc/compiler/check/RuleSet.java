@@ -41,9 +41,9 @@ public final class RuleSet {
             new StorageRules(),
             new LimitRules(),
             new LameDuckRules(),
-            new KubernetesRules(),
             MappingRules::check,
-            new DurabilityRules());
+            new DurabilityRules(),
+            new KubernetesRules());
 
     private RuleSet() {}
 

@@ -1,5 +1,6 @@
 package io.stretchc.compiler.compile;
 
+import io.stretchc.platform.template.PackagedText;
 import io.stretchc.platform.template.Template;
 import java.util.function.UnaryOperator;
 
@@ -9,6 +10,11 @@ import java.util.function.UnaryOperator;
  * @param texts gives the text of a template by its name, such as {@code server.conf}
  */
 public record Templates(UnaryOperator<String> texts) {
+    /** Returns the templates that come with the program. */
+    public static Templates packaged() {
+        return new Templates(name -> PackagedText.read("compiler/compile/" + name + ".j2"));
+    }
+
     Template server() {
         return Template.plain(texts.apply("server.conf"));
     }

@@ -1,6 +1,7 @@
 package io.stretchc.driver.kubernetes;
 
 import io.stretchc.cluster.host.ServerLocation;
+import io.stretchc.compiler.compile.AccountsArchive;
 import io.stretchc.compiler.compile.PodLayout;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -24,6 +25,8 @@ import java.util.stream.Collectors;
  *   <li>One of its {@link Witnesses} is running.
  *   <li>Every other site serves a record of lost servers that does not have it.
  * </ul>
+ *
+ * <p>The same script extracts the {@link AccountsArchive} first.
  */
 record BootChecks(ClusterModel cluster, boolean isFencingEnabled) {
     /** In memory, so that it does not outlast a power failure. */
@@ -40,10 +43,16 @@ record BootChecks(ClusterModel cluster, boolean isFencingEnabled) {
         secret.losses().forEach((instance, epoch) -> record.append(instance + " " + epoch + "\n"));
         secret.setLossRecord(record + RECORD_FOOTER + "\n");
         secret.entries().forEach((pod, entry) -> {
-            if (secret.file(pod).isEmpty() || !isFencingEnabled) {
+            String extraction = secret.file(pod)
+                    .filter(AccountsArchive::isMarked)
+                    .map(file -> AccountsArchive.EXTRACT_SCRIPT)
+                    .orElse("");
+            if (secret.file(pod).isPresent() && isFencingEnabled && !needsNoWitness(entry)) {
+                findScript(entry).ifPresent(script -> secret.setBootCheck(pod, extraction + script));
+            } else if (extraction.isEmpty()) {
                 secret.removeBootCheck(pod);
             } else {
-                findScript(entry).ifPresent(script -> secret.setBootCheck(pod, script));
+                secret.setBootCheck(pod, extraction);
             }
         });
     }
@@ -52,12 +61,22 @@ record BootChecks(ClusterModel cluster, boolean isFencingEnabled) {
         return "(lost servers of " + ServerLocation.toIdentifier(cluster.name()) + ")";
     }
 
+    private boolean needsNoWitness(Entry entry) {
+        return findServer(entry)
+                .filter(server -> Witnesses.of(server, cluster).isEmpty())
+                .isPresent();
+    }
+
     /** A server that the topology no longer has keeps the check that it had. */
     private Optional<String> findScript(Entry entry) {
+        return findServer(entry)
+                .flatMap(server -> Witnesses.of(server, cluster).map(witnesses -> toScript(server, entry, witnesses)));
+    }
+
+    private Optional<ServerModel> findServer(Entry entry) {
         return cluster.all()
                 .filter(server -> server.isDeclared() && entry.is(ServerLocation.of(server)))
-                .findFirst()
-                .flatMap(server -> Witnesses.of(server, cluster).map(witnesses -> toScript(server, entry, witnesses)));
+                .findFirst();
     }
 
     private String toScript(ServerModel server, Entry entry, Witnesses witnesses) {

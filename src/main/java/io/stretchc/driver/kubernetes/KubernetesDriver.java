@@ -86,7 +86,7 @@ final class KubernetesDriver implements ServerRuntime {
     private String prepare(ServerPod server, KubernetesSite.Objects objects, PrepareServers action)
             throws HostException {
         if (objects.secret().entry(server.pod()).isEmpty()) {
-            String configuration = server.configuration();
+            String configuration = server.configuration(objects);
             Status status = action.isFirstDeployment() ? Status.AWAITING_FIRST_START : Status.STARTED;
             server.site().update(secret -> {
                 secret.setEntry(server.pod(), Entry.of(server.location(), status, 0));
@@ -152,7 +152,9 @@ final class KubernetesDriver implements ServerRuntime {
         }
         Optional<String> kept = before.previousFile(server.pod())
                 .filter(text -> store == Store.KEPT && server.findEntry(before).isPresent());
-        String configuration = kept.isPresent() ? kept.get() : server.configuration();
+        String configuration = kept.isPresent()
+                ? kept.get()
+                : server.configuration(server.site().read());
         server.site().update(secret -> {
             secret.setFile(server.pod(), configuration);
             secret.setEntry(server.pod(), Entry.of(server.location(), Status.STARTED, epoch));
@@ -236,7 +238,7 @@ final class KubernetesDriver implements ServerRuntime {
     public Outcome configure(ConfigureServer action, boolean isReachable) {
         return attempt(action, (server, objects) -> {
             var unused = requireFile(server, objects);
-            install(server, objects, server.configurationWith(action.tags()));
+            install(server, objects, server.configurationWith(action.tags(), objects));
             if (!action.restart()) {
                 return "Installed the new configuration of " + server.describe() + ".";
             }
@@ -268,8 +270,10 @@ final class KubernetesDriver implements ServerRuntime {
         }
 
         @Override
-        public Optional<String> findLastChange() throws HostException {
-            return server.findEntry(server.site().read().secret()).map(Entry::changedBy);
+        public boolean canUndo(String id) throws HostException {
+            return server.findEntry(server.site().read().secret())
+                    .filter(entry -> id.equals(entry.changedBy()))
+                    .isPresent();
         }
 
         /** A container that keeps ending cannot show its file. The next pod reads the Secret anew. */

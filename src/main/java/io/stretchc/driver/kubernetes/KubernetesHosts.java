@@ -5,8 +5,10 @@ import static io.stretchc.driver.kubernetes.SiteInspection.workloadOf;
 import io.stretchc.cluster.host.HostInventory;
 import io.stretchc.cluster.host.HostState;
 import io.stretchc.cluster.host.ServerLocation;
+import io.stretchc.compiler.compile.ClaimLimit;
 import io.stretchc.compiler.compile.ConfigCompiler;
 import io.stretchc.compiler.compile.PodLayout;
+import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
@@ -176,6 +178,28 @@ public final class KubernetesHosts implements Hosts {
             }
         }
         return sources;
+    }
+
+    /** Finds the servers whose claims have grown beyond their storage limits. */
+    @Override
+    public List<InstalledChange> findChanges() throws HostException {
+        var changes = new ArrayList<InstalledChange>();
+        for (SiteInspection site : reachableSites()) {
+            for (ServerLocation location : findRunningServers(site)) {
+                var server = new ServerPod(site.site(), location);
+                Optional<Long> installed =
+                        site.objects().secret().file(server.pod()).flatMap(ClaimLimit::find);
+                Optional<Long> wanted = ClaimLimit.find(server.configuration(site.objects()));
+                if (installed.isPresent() && wanted.isPresent() && !installed.equals(wanted)) {
+                    SettingChange change = SettingChange.changed(
+                            ClaimLimit.SETTING,
+                            installed.get().toString(),
+                            wanted.get().toString());
+                    changes.add(new InstalledChange(location.server(), change, /* needsRestart= */ true));
+                }
+            }
+        }
+        return changes;
     }
 
     /** A template with another image is left to an upgrade, which restarts the servers in another order. */

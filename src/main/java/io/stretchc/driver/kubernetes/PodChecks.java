@@ -68,7 +68,7 @@ final class PodChecks {
             }
             if (actions.stream()
                     .anyMatch(action -> action.startedServer() != null || action.is(Trait.CONFIGURES_SERVER))) {
-                checkConfiguration(server);
+                checkConfiguration(server, objects);
                 checkBootCheck(server);
             }
             return List.of();
@@ -174,7 +174,7 @@ final class PodChecks {
         return version;
     }
 
-    private void checkConfiguration(ServerPod server) throws HostException {
+    private void checkConfiguration(ServerPod server, KubernetesSite.Objects objects) throws HostException {
         KubernetesSite site = server.site();
         Release release = Release.findNear(server, hosts);
         CompiledServer compiled = server.compiled();
@@ -184,13 +184,15 @@ final class PodChecks {
                 .filter(name -> !variables.containsKey(name)
                         && !release.statefulSet().template().variables().contains(name))
                 .toList();
-        if (!missing.isEmpty() && !compiled.definesVariables()) {
+        boolean mayHaveOthers =
+                compiled.definesVariables() || release.statefulSet().template().importsSeveralSources();
+        if (!missing.isEmpty() && !mayHaveOthers) {
             throw new ProblemException(
                     Kind.VARIABLE, """
                     The configuration needs %s. Add [it|them] to the Secret `%s` of site `%s`.""", missing, site.layout().variablesSecret(), site.name());
         }
         Map<String, String> files = site.readSecret(site.layout().filesSecret());
-        ProcessResult test = release.shell().test(server.configuration(), variables, files);
+        ProcessResult test = release.shell().test(server.configuration(objects), variables, files);
         if (!test.isSuccess()) {
             throw new ProblemException(
                     Kind.CONFIGURATION,

@@ -1,6 +1,7 @@
 package io.stretchc.driver.kubernetes;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.stretchc.compiler.compile.AccountsArchive;
 import io.stretchc.compiler.compile.PodLayout;
 import io.stretchc.driver.Deadlines;
 import io.stretchc.driver.HostException;
@@ -60,13 +61,16 @@ record PodShell(Kubectl kubectl, String pod) {
         kubectl.annotate(List.of("pod/" + pod), "stretchc.io/configuration=" + Sha256.hex(text));
     }
 
-    /** Waits until the container sees a configuration. */
+    /** Waits until the container sees a configuration, with its accounts. */
     void awaitFile(String text) throws HostException {
-        String digest = Sha256.hex(text);
+        String digest = Sha256.hex(new AccountsArchive().pack(text));
         syncFile(text);
         run(
-                "until sha256sum %s 2>/dev/null | grep -q ^%s; do sleep 0.2; done"
-                        .formatted(PodLayout.DIRECTORY + "/" + PodLayout.fileOf(pod), digest),
+                "until sha256sum %s 2>/dev/null | grep -q ^%s; do sleep 0.2; done\n%s"
+                        .formatted(
+                                PodLayout.DIRECTORY + "/" + PodLayout.fileOf(pod),
+                                digest,
+                                AccountsArchive.EXTRACT_SCRIPT),
                 FILE_TIMEOUT);
     }
 

@@ -55,6 +55,11 @@ record PodTemplate(JsonNode spec) {
         return container().path("envFrom").findValuesAsText("name").contains(secret);
     }
 
+    /** Returns whether the container also imports all variables of the user's own Secrets or ConfigMaps. */
+    boolean importsSeveralSources() {
+        return container().path("envFrom").size() > 1;
+    }
+
     static JsonNode findNamed(JsonNode list, String name) {
         return list.valueStream()
                 .filter(item -> item.path("name").asText().equals(name))

@@ -1,6 +1,8 @@
 package io.stretchc.driver.kubernetes;
 
 import io.stretchc.cluster.host.ServerLocation;
+import io.stretchc.compiler.compile.AccountsArchive;
+import io.stretchc.compiler.compile.ClaimLimit;
 import io.stretchc.compiler.compile.PodLayout;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.Workload;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** A server with the site and the pod in which it runs. */
 record ServerPod(KubernetesSite site, ServerLocation location) {
@@ -79,12 +82,38 @@ record ServerPod(KubernetesSite site, ServerLocation location) {
     }
 
     /** Returns the compiled file of the server. */
-    String configuration() throws HostException {
-        return configurationWith(compiled().model().tags());
+    String configuration(KubernetesSite.Objects objects) throws HostException {
+        return configurationWith(compiled().model().tags(), objects);
     }
 
-    String configurationWith(List<String> tags) throws HostException {
-        return PodLayout.flatten(compiled().configurationWith(tags), compiled().accounts());
+    String configurationWith(List<String> tags, KubernetesSite.Objects objects) throws HostException {
+        CompiledServer server = compiled();
+        String own = server.configurationWith(tags);
+        String flat = PodLayout.flatten(
+                findStorageLimit(objects)
+                        .map(bytes -> ClaimLimit.addTo(own, bytes))
+                        .orElse(own),
+                server.accounts());
+        // An included file does not see the variables of the including one.
+        return canExtractAccounts(objects) && !server.definesVariables() ? AccountsArchive.markIfLarge(flat) : flat;
+    }
+
+    /** The streams of a running server may need more than its claim, so its limit is never introduced or lowered. */
+    Optional<Long> findStorageLimit(KubernetesSite.Objects objects) throws HostException {
+        String store = compiled().model().storeDir();
+        Optional<Long> claim = objects.statefulSet(workload()).flatMap(set -> set.findClaimBytes(store));
+        return objects.secret()
+                .file(pod())
+                .map(file -> ClaimLimit.find(file).map(installed -> Math.max(installed, claim.orElse(0L))))
+                .orElse(claim);
+    }
+
+    /** The script of the boot check does that, which templates of earlier versions do not run. */
+    private boolean canExtractAccounts(KubernetesSite.Objects objects) {
+        return Stream.concat(
+                        objects.statefulSet(workload()).map(StatefulSet::template).stream(),
+                        objects.pod(workload()).map(Pod::template).filter(PodTemplate::isManaged).stream())
+                .allMatch(PodTemplate::hasBootCheck);
     }
 
     /** Names the server and its pod for a message. */

@@ -7,11 +7,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.cluster.host.ServerLocation;
+import io.stretchc.compiler.compile.AccountsArchive;
 import io.stretchc.compiler.compile.PodLayout;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.driver.HostException;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;
@@ -99,7 +101,7 @@ final class ServersSecret {
     /** Reads a Secret, or returns an empty one if it does not exist yet. */
     static ServersSecret read(String name, Optional<JsonNode> stored) throws HostException {
         ObjectNode manifest = stored.isPresent() ? stored.get().deepCopy() : newManifest(name);
-        SortedMap<String, String> files = decode(manifest);
+        SortedMap<String, String> files = unpack(name, manifest);
         String text = files.remove(STATE_KEY);
         try {
             State state = text == null
@@ -113,6 +115,27 @@ final class ServersSecret {
         }
         throw new HostException(Messages.format("""
                 Cannot read `%s` in the Secret `%s`: it is damaged, or a newer stretchc wrote it.""", STATE_KEY, name));
+    }
+
+    private static SortedMap<String, String> unpack(String name, JsonNode manifest) throws HostException {
+        var archive = new AccountsArchive();
+        var files = new TreeMap<String, String>();
+        try {
+            for (Map.Entry<String, JsonNode> item : manifest.path("data").properties()) {
+                if (AccountsArchive.isKey(item.getKey())) {
+                    archive.read(item.getKey(), item.getValue().binaryValue());
+                }
+            }
+            for (Map.Entry<String, String> file : decode(manifest).entrySet()) {
+                if (!AccountsArchive.isKey(file.getKey())) {
+                    files.put(file.getKey(), archive.unpack(file.getValue()));
+                }
+            }
+        } catch (IOException e) {
+            throw new HostException(
+                    Messages.format("Cannot read the accounts in the Secret `%s`: they are missing or damaged.", name));
+        }
+        return files;
     }
 
     private static ObjectNode newManifest(String name) {
@@ -131,10 +154,18 @@ final class ServersSecret {
     }
 
     /** Returns the Secret with the edits. It keeps its resource version, so that it replaces no newer one. */
-    JsonNode toManifest() {
-        ObjectNode data = manifest.putObject("data");
-        files.forEach((key, text) -> data.put(key, text.getBytes(StandardCharsets.UTF_8)));
-        data.put(STATE_KEY, JSON.valueToTree(state).toPrettyString().getBytes(StandardCharsets.UTF_8));
+    JsonNode toManifest() throws HostException {
+        var archive = new AccountsArchive();
+        var contents = new TreeMap<String, byte[]>();
+        files.forEach((key, text) -> contents.put(key, archive.pack(text).getBytes(StandardCharsets.UTF_8)));
+        archive.forEach(contents::put);
+        contents.put(STATE_KEY, JSON.valueToTree(state).toPrettyString().getBytes(StandardCharsets.UTF_8));
+        if (contents.values().stream().mapToLong(content -> content.length).sum() > AccountsArchive.MAX_SECRET_BYTES) {
+            throw new HostException(
+                    Messages.format("""
+                    The Secret `%s` would exceed 1 MiB, and was not changed. For the limits, run `stretchc explain TP119`.""", manifest.at("/metadata/name").asText()));
+        }
+        contents.forEach(manifest.putObject("data")::put);
         return manifest;
     }
 

@@ -2,6 +2,7 @@ package io.stretchc.driver.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** A StatefulSet as the API reports it. */
 record StatefulSet(JsonNode json) {
@@ -24,14 +25,26 @@ record StatefulSet(JsonNode json) {
 
     /** Returns whether a directory of the container is on a volume that outlasts the pod. */
     boolean persists(String directory) {
+        return findClaim(directory).isPresent();
+    }
+
+    /** Returns the size that the claim of a directory requests. */
+    Optional<Long> findClaimBytes(String directory) {
+        return findClaim(directory)
+                .flatMap(claim -> Quantity.parseBytes(
+                        claim.at("/spec/resources/requests/storage").asText()));
+    }
+
+    private Optional<JsonNode> findClaim(String directory) {
         return template()
                 .container()
                 .path("volumeMounts")
                 .valueStream()
                 .filter(mount ->
                         Path.of(directory).startsWith(mount.path("mountPath").asText()))
-                .anyMatch(mount -> json.at("/spec/volumeClaimTemplates")
+                .flatMap(mount -> json.at("/spec/volumeClaimTemplates")
                         .valueStream()
-                        .anyMatch(claim -> claim.at("/metadata/name").equals(mount.path("name"))));
+                        .filter(claim -> claim.at("/metadata/name").equals(mount.path("name"))))
+                .findFirst();
     }
 }

@@ -10,7 +10,6 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.process.ProcessResult;
 import io.stretchc.recovery.plan.Plan;
-import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.Trait;
@@ -72,13 +71,17 @@ public final class HostPreflight {
     /** Lost hosts are no targets: a failover must not depend on them. */
     private List<Target> findTargets(Action action) throws HostException {
         var locations = new ArrayList<>(action.preparedServers());
+        locations.addAll(action.rebootedServers());
         for (ServerName server : action.serversToCopy()) {
             locations.add(locator.locateRunning(server));
         }
         if (action.is(Trait.NEEDS_DRIVER) && action.server() != null) {
             locations.add(locator.locate(action));
         }
-        return locations.stream().map(location -> new Target(action, location)).toList();
+        return locations.stream()
+                .distinct()
+                .map(location -> new Target(action, location))
+                .toList();
     }
 
     private List<HostProblem> checkHost(String name, List<Target> allTargets) {
@@ -207,10 +210,9 @@ public final class HostPreflight {
         CompiledServer server = locator.compiled(target.location());
         Revision revision = Revision.forChange(
                 hosts, server, host, target.action().configuredTags().orElseThrow());
-        List<String> planned = plan.scenario() instanceof Scenario.Converge change ? change.settings() : List.of();
         var problems = new ArrayList<>(checkPorts(host, server, onHost));
         for (SecretTransfer transfer : revision.transfers()) {
-            if (transfer.replaces() && !planned.contains(transfer.settingName())) {
+            if (transfer.replaces() && !transfer.isShownBy(plan, server.model().name(), host)) {
                 problems.add(HostProblem.of(host.host(), Kind.UNPLANNED_CHANGE, """
                         `%s` differs on this machine, and the plan does not list that change. Create the plan with the \
                         same secrets as `apply` has.""", transfer.name()));

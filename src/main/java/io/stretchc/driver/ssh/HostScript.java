@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  */
 final class HostScript {
     private static final String FUNCTIONS = Deadlines.AWAIT_START_FUNCTION
-            + Stream.of("server", "greeting", "inspect", "install", "control")
+            + Stream.of("server", "greeting", "inspect", "install", "control", "reboot")
                     .map(name -> PackagedText.read("driver/ssh/" + name + ".sh"))
                     .collect(Collectors.joining("\n"));
 

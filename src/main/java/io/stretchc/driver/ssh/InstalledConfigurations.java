@@ -6,10 +6,11 @@ import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.driver.CompiledServer;
 import io.stretchc.driver.HostException;
-import io.stretchc.driver.Hosts.ChangedSecret;
 import io.stretchc.driver.Hosts.ConfigurationSource;
+import io.stretchc.driver.Hosts.InstalledChange;
 import io.stretchc.language.topology.ServerVersion;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -51,15 +52,40 @@ record InstalledConfigurations(SshHosts hosts) {
         }
     }
 
-    List<ChangedSecret> findChangedSecrets() throws HostException {
-        var changes = new ArrayList<ChangedSecret>();
+    List<InstalledChange> findChangedSecrets() throws HostException {
+        var changes = new ArrayList<InstalledChange>();
         for (CompiledServer server : findRunningServers()) {
-            SecretTransfer.findAll(server, hosts.report(server.host()), hosts.secrets()).stream()
-                    .filter(SecretTransfer::replaces)
-                    .forEach(transfer -> changes.add(
-                            new ChangedSecret(server.model().name(), transfer.settingName(), transfer.needsRestart())));
+            HostReport host = hosts.report(server.host());
+            SecretTransfer.findAll(server, host, hosts.secrets()).stream()
+                    .filter(transfer -> transfer.replaces() || transfer.hasCertificates())
+                    .forEach(transfer -> changes.add(new InstalledChange(
+                            server.model().name(), transfer.describe(host), transfer.needsRestart())));
         }
         return changes;
+    }
+
+    /** Asks every running server: its process can still have the old value after its revision was replaced. */
+    List<String> findValues(String variable) {
+        var values = new LinkedHashSet<String>();
+        for (CompiledServer server : findRunningServers()) {
+            try {
+                if (server.variables().contains(variable)) {
+                    readValue(server, hosts.report(server.host()), variable).ifPresent(values::add);
+                }
+            } catch (HostException e) {
+                // Another server may have the same value.
+            }
+        }
+        return List.copyOf(values);
+    }
+
+    private Optional<String> readValue(CompiledServer server, HostReport host, String variable) throws HostException {
+        HostScript script =
+                hosts.selectServer(hosts.newScript(), server.location(), host).call("read_variable", variable);
+        String value = ReportSection.parse(hosts.query(server.host(), script))
+                .getOrDefault("variable", ReportSection.EMPTY)
+                .text("value");
+        return value.isEmpty() ? Optional.empty() : Optional.of(value);
     }
 
     private List<CompiledServer> findRunningServers() {

@@ -3,13 +3,21 @@ package io.stretchc.driver.ssh;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.driver.CompiledServer;
 import io.stretchc.driver.HostException;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.tls.CertificateSummary;
+import io.stretchc.recovery.plan.ConfigurationChange;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.Scenario;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A secret that this machine has, and that a host lacks or has with other content. */
 record SecretTransfer(Kind kind, String name, SecretContent secret, boolean replaces) {
+    private static final String UNDISCLOSED = "(on this machine)";
+
     enum Kind {
         VARIABLE,
         /** A file that is part of a revision. */
@@ -66,7 +74,49 @@ record SecretTransfer(Kind kind, String name, SecretContent secret, boolean repl
 
     /** Returns the name under which a plan lists the replacement. */
     String settingName() {
-        return kind == Kind.VARIABLE ? SettingChange.nameOfVariable(name) : "file " + name;
+        return kind == Kind.VARIABLE ? SettingChange.nameOfVariable(name) : nameOfFile(name);
+    }
+
+    static String nameOfFile(String path) {
+        return "file " + path;
+    }
+
+    static boolean isListedIn(Plan plan, String settingName) {
+        return plan.scenario() instanceof Scenario.Converge change
+                && change.settings().contains(settingName);
+    }
+
+    boolean hasCertificates() {
+        return kind == Kind.FILE && !CertificateSummary.findAll(secret.text()).isEmpty();
+    }
+
+    /** Returns the change as a plan shows it: the certificates that go and come, and nothing of any other content. */
+    SettingChange describe(HostReport host) {
+        List<CertificateSummary> before = CertificateSummary.findAll(host.certificates(name));
+        List<CertificateSummary> after = hasCertificates() ? CertificateSummary.findAll(secret.text()) : List.of();
+        String removed = describeOnlyIn(before, after);
+        String added = describeOnlyIn(after, before);
+        return removed.isEmpty() && added.isEmpty()
+                ? SettingChange.changed(settingName(), "(on the host)", UNDISCLOSED)
+                : SettingChange.changed(settingName(), removed, added);
+    }
+
+    private static String describeOnlyIn(List<CertificateSummary> certificates, List<CertificateSummary> others) {
+        return certificates.stream()
+                .filter(certificate -> !others.contains(certificate))
+                .map(CertificateSummary::describe)
+                .collect(Collectors.joining("; "));
+    }
+
+    /** Returns whether a plan lists this replacement, and shows no other certificate for it. */
+    boolean isShownBy(Plan plan, ServerName server, HostReport host) {
+        String added = ConfigurationChange.of(List.of(server), describe(host)).after();
+        return isListedIn(plan, settingName())
+                && plan.scenario().configurationChanges().stream()
+                        .filter(shown -> shown.setting().equals(settingName())
+                                && shown.servers().contains(server))
+                        .allMatch(shown ->
+                                shown.after().equals(added) || shown.after().equals(UNDISCLOSED));
     }
 
     /** A server reads files again at a reload, but its environment only when it starts. */

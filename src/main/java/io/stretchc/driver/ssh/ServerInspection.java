@@ -61,9 +61,9 @@ record ServerInspection(ReportSection section) {
         return new SiteName(section.text("site"));
     }
 
-    /** Returns the id of the plan that replaced the previous revision; empty if there is no such revision. */
-    Optional<String> findLastChange() {
-        return section.all("changed-by").stream().findFirst();
+    /** Returns whether the previous revision, or the previous certificates, are those from before a plan. */
+    boolean canUndo(String planId) {
+        return section.all("changed-by").contains(planId);
     }
 
     long epoch() {

@@ -27,6 +27,7 @@ import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ConfigureServer;
 import io.stretchc.recovery.steps.HostAction.FenceServers;
 import io.stretchc.recovery.steps.HostAction.PrepareServers;
+import io.stretchc.recovery.steps.RebootHost;
 import io.stretchc.recovery.steps.RestartServer;
 import io.stretchc.recovery.steps.RetagServer;
 import io.stretchc.recovery.steps.StartServer;
@@ -200,6 +201,11 @@ public final class SshDriver implements ServerRuntime {
     }
 
     @Override
+    public Outcome reboot(RebootHost action) {
+        return attempt(new HostReboot(hosts, planId, action)::run);
+    }
+
+    @Override
     public Outcome upgrade(UpgradeServer action, boolean isReachable) {
         return attempt(() -> {
             ServerLocation location = locator.locate(action);
@@ -256,6 +262,45 @@ public final class SshDriver implements ServerRuntime {
     }
 
     @Override
+    public Outcome confirm(ConfigureServer action) {
+        return attempt(() -> {
+            ServerLocation location = locator.locate(action);
+            var certificates = new PresentedCertificates(hosts, locator.compiled(location));
+            List<PresentedCertificates.Listener> listeners = certificates.findListeners().stream()
+                    .filter(listener -> SecretTransfer.isListedIn(plan, SecretTransfer.nameOfFile(listener.file())))
+                    .toList();
+            if (listeners.isEmpty()) {
+                return "";
+            }
+            HostReport report = hosts.refresh(location.host());
+            for (PresentedCertificates.Listener listener : listeners) {
+                Optional<String> mismatch = certificates.findMismatch(listener, report);
+                if (mismatch.isPresent()) {
+                    throw new HostException("The " + describePlace(location) + " has not taken its new certificate. "
+                            + mismatch.get() + " " + undoChange(action, location));
+                }
+            }
+            return Messages.format(
+                    "It presents the new certificate on %s.",
+                    listeners.stream()
+                            .map(listener -> "port " + listener.port())
+                            .collect(Collectors.joining(", ")));
+        });
+    }
+
+    /** A step that only reloads has not checked that the server may restart. */
+    private String undoChange(ConfigureServer action, ServerLocation location) throws HostException {
+        if (action.restart()) {
+            return rollbackOf(location).rollBack();
+        }
+        if (!rollbackOf(location).revert()) {
+            return "This plan has not changed its files.";
+        }
+        run(location, newScript(location, hosts.report(location.host())).call("reload_server"));
+        return "Its previous files were restored and reloaded.";
+    }
+
+    @Override
     public Outcome reload(ServerName server) {
         return attempt(() -> {
             ServerLocation location = locator.locateRunning(server);
@@ -297,8 +342,8 @@ public final class SshDriver implements ServerRuntime {
         }
 
         @Override
-        public Optional<String> findLastChange() throws HostException {
-            return inspectManaged(location).server(location).findLastChange();
+        public boolean canUndo(String id) throws HostException {
+            return inspectManaged(location).server(location).canUndo(id);
         }
 
         @Override

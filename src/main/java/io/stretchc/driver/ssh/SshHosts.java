@@ -17,6 +17,7 @@ import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SshSettings;
 import io.stretchc.language.topology.Topology;
 import io.stretchc.platform.process.ProcessResult;
+import io.stretchc.platform.process.ProcessRunner;
 import io.stretchc.platform.system.Threads;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.run.Clock;
@@ -75,6 +76,11 @@ public final class SshHosts implements Hosts {
 
     /** Begins to inspect the hosts of the servers and standby servers of a topology. */
     public SshHosts(ResolvedTopology topology, ConfigCompiler compiler, Workstation workstation) throws IOException {
+        this(topology, compiler, workstation, new ProcessRunner(workstation.environment())::exchange);
+    }
+
+    SshHosts(ResolvedTopology topology, ConfigCompiler compiler, Workstation workstation, SshProcess ssh)
+            throws IOException {
         SshSettings settings = topology.source().lifecycle().ssh();
         this.topology = topology;
         layout = new HostLayout(topology.backbone().name());
@@ -82,7 +88,7 @@ public final class SshHosts implements Hosts {
         secrets = new LocalSecrets(
                 workstation.environment(),
                 workstation.directory().resolve(settings.secrets()).normalize());
-        transport = new SshTransport(settings, workstation.environment(), workstation.clock());
+        transport = new SshTransport(settings, workstation.environment(), ssh, workstation.clock());
         binaries = new BinaryUploads(transport, layout, workstation.binaries());
         transcript = new CommandTranscript(
                 workstation.environment(),
@@ -209,7 +215,11 @@ public final class SshHosts implements Hosts {
 
     /** Begins a script that changes a server. It works on the server's own unit if that is not adopted yet. */
     HostScript newScript(ServerLocation location, HostReport host) {
-        HostScript script = newScript().call("lock_host").call("select_server", location.instance());
+        return selectServer(newScript().call("lock_host"), location, host);
+    }
+
+    HostScript selectServer(HostScript script, ServerLocation location, HostReport host) {
+        script.call("select_server", location.instance());
         if (host.server(location).isUnmanaged()) {
             findCompiled(location)
                     .flatMap(server -> setupOf(server).findUnmanagedUnit())
@@ -221,6 +231,14 @@ public final class SshHosts implements Hosts {
     /** Returns the end of a script's output, indented and without secrets. */
     String describeOutput(ProcessResult result) {
         return transcript.tail(result).stripTrailing();
+    }
+
+    Clock clock() {
+        return clock;
+    }
+
+    void pause(Duration duration) throws HostException {
+        transport.pause(duration);
     }
 
     ClusterModel cluster() {
@@ -273,8 +291,13 @@ public final class SshHosts implements Hosts {
     }
 
     @Override
-    public List<ChangedSecret> findChangedSecrets() throws HostException {
+    public List<InstalledChange> findChanges() throws HostException {
         return new InstalledConfigurations(this).findChangedSecrets();
+    }
+
+    @Override
+    public List<String> findInstalledValues(String variable) {
+        return new InstalledConfigurations(this).findValues(variable);
     }
 
     @Override

@@ -54,6 +54,7 @@ final class SshTransport implements AutoCloseable {
 
     private final SshSettings settings;
     private final Map<String, String> environment;
+    private final SshProcess process;
     private final Clock clock;
     private final String program;
     private final Path socketDirectory;
@@ -64,6 +65,12 @@ final class SshTransport implements AutoCloseable {
     private final Map<String, SshClientSettings> clientSettings = new ConcurrentHashMap<>();
 
     SshTransport(SshSettings settings, Map<String, String> environment, Clock clock) throws IOException {
+        this(settings, environment, new ProcessRunner(environment)::exchange, clock);
+    }
+
+    SshTransport(SshSettings settings, Map<String, String> environment, SshProcess process, Clock clock)
+            throws IOException {
+        this.process = process;
         this.clock = clock;
         this.settings = settings;
         this.environment = environment;
@@ -83,7 +90,7 @@ final class SshTransport implements AutoCloseable {
     ProcessResult run(String host, List<String> command, InputStream input, Duration timeout) throws HostException {
         connectThroughProxy(host);
         Duration limit = timeout.plus(clientSettings(host).connectTimeout());
-        ProcessResult result = new ProcessRunner(environment).exchange(asRoot(host, command), input, limit);
+        ProcessResult result = process.exchange(asRoot(host, command), input, limit);
         LOG.debug("Host {}: {} with code {}", host, result.ending(), result.exitCode());
         if (result.ending() == ProcessResult.Ending.NOT_STARTED) {
             throw new HostException("Cannot run `ssh` on this machine. Install the OpenSSH client.");
@@ -111,8 +118,8 @@ final class SshTransport implements AutoCloseable {
         Duration timeout = clientSettings(host).connectTimeout();
         for (int attempt = 1; ; attempt++) {
             long startNanos = clock.nanos();
-            ProcessResult result = new ProcessRunner(environment)
-                    .exchange(asRoot(host, List.of("true")), InputStream.nullInputStream(), timeout.multipliedBy(2));
+            ProcessResult result = process.exchange(
+                    asRoot(host, List.of("true")), InputStream.nullInputStream(), timeout.multipliedBy(2));
             if (result.ending() != ProcessResult.Ending.TIMED_OUT && result.exitCode() != CONNECTION_FAILED) {
                 return;
             }
@@ -124,7 +131,7 @@ final class SshTransport implements AutoCloseable {
         }
     }
 
-    private void pause(Duration duration) throws HostException {
+    void pause(Duration duration) throws HostException {
         try {
             clock.pause(duration);
         } catch (InterruptedException e) {
@@ -136,8 +143,7 @@ final class SshTransport implements AutoCloseable {
         return clientSettings.computeIfAbsent(host, key -> {
             var command = new ArrayList<>(List.of(program, "-G"));
             command.addAll(destination(host));
-            return SshClientSettings.parse(new ProcessRunner(environment)
-                    .exchange(command, InputStream.nullInputStream(), LOCAL_TIMEOUT)
+            return SshClientSettings.parse(process.exchange(command, InputStream.nullInputStream(), LOCAL_TIMEOUT)
                     .out());
         });
     }

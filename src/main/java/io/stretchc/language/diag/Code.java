@@ -45,6 +45,7 @@ public enum Code {
     TP116(ERROR, "Server cannot run as a pod"),
     TP117(WARNING, "`max_connections` rejects every client"),
     TP118(WARNING, "nats-server version has no patch number"),
+    TP119(WARNING, "Secret of a site may overflow"),
     AC101(WARNING, "No system account user"),
     AC102(ERROR, "More than one system account"),
     AC103(ERROR, "Account settings in operator mode"),

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan;
 
+import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
@@ -55,7 +56,13 @@ final class PlanTitle {
     private Optional<String> listChanges() {
         addServers("add", Action::startedServer);
         addServers("remove", PlanTitle::removedServer);
-        addServers("restart", Action::restartedServer);
+        addServers("restart", action -> action.rebootedServers().isEmpty() ? action.restartedServer() : null);
+        add(
+                "reboot",
+                "host",
+                actions.stream()
+                        .flatMap(action -> action.rebootedServers().stream())
+                        .map(ServerLocation::host));
         addServers("reload", PlanTitle::reloadedServer);
         addStreams("create", action -> action.is(Trait.CREATES_STREAM) && action.backup() == null);
         addStreams("restore", action -> action.backup() != null);

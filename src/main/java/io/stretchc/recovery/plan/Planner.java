@@ -180,7 +180,9 @@ public final class Planner implements Scenario.Visitor<PlanResult> {
                         current.withoutStreams(
                                 deleted.stream().map(StreamAssessment::id).toList()),
                         null);
-        Purpose purpose = scenario.restart().isEmpty() ? Purpose.CONVERGE : Purpose.CONVERGE_WITH_RESTARTS;
+        Purpose purpose = scenario.restart().isEmpty() && scenario.reboot().isEmpty()
+                ? Purpose.CONVERGE
+                : Purpose.CONVERGE_WITH_RESTARTS;
         return planIfAllowed(purpose, context, () -> new ConvergePlanner(context, scenario, deleted));
     }
 

@@ -477,6 +477,7 @@ public sealed interface Scenario {
      * @param droppedSettings the settings of streams that only the previous topology declared
      * @param configurationChanges the values of the changed settings that are not in {@code observed}
      * @param lostServers the declared servers that a failover has removed, or replaced with stand-ins; they stay away
+     * @param reboot the servers whose hosts reboot
      */
     @JsonTypeName("converge")
     record Converge(
@@ -510,7 +511,9 @@ public sealed interface Scenario {
             List<ConfigurationChange> configurationChanges,
 
             @JsonProperty("lost_servers") @Stored(optional = true)
-            List<ServerName> lostServers)
+            List<ServerName> lostServers,
+
+            @JsonProperty("reboot") @Stored(optional = true) List<ServerName> reboot)
             implements Scenario {
         /** Stands in {@link #settings} for all settings of accounts, which all servers share. */
         public static final String ACCOUNTS = "accounts";
@@ -538,6 +541,7 @@ public sealed interface Scenario {
                     observed,
                     droppedSettings,
                     configurationChanges,
+                    List.of(),
                     List.of());
         }
 
@@ -590,7 +594,8 @@ public sealed interface Scenario {
                     configurations,
                     droppedSettings,
                     configurationChanges,
-                    lostServers);
+                    lostServers,
+                    reboot);
         }
 
         /** Returns this change extended by resetting these stream settings to their defaults. */
@@ -606,7 +611,8 @@ public sealed interface Scenario {
                     observed,
                     dropped,
                     configurationChanges,
-                    lostServers);
+                    lostServers,
+                    reboot);
         }
 
         /** Returns this change with the old and new values of its settings. */
@@ -622,7 +628,8 @@ public sealed interface Scenario {
                     observed,
                     droppedSettings,
                     changes,
-                    lostServers);
+                    lostServers,
+                    reboot);
         }
 
         /** Returns this change for a cluster that has failed over from these servers. */
@@ -638,7 +645,25 @@ public sealed interface Scenario {
                     observed,
                     droppedSettings,
                     configurationChanges,
-                    lost);
+                    lost,
+                    reboot);
+        }
+
+        /** Returns this change followed by a reboot of the hosts of these servers. */
+        public Converge rebooting(List<ServerName> servers) {
+            return new Converge(
+                    reload,
+                    restart,
+                    reroute,
+                    onlyServers,
+                    onlyStreams,
+                    former,
+                    settings,
+                    observed,
+                    droppedSettings,
+                    configurationChanges,
+                    lostServers,
+                    servers);
         }
 
         /** The servers that get a new configuration. */
@@ -729,7 +754,7 @@ public sealed interface Scenario {
         @Override
         public String title() {
             return isFirstDeployment
-                    ? "Deploy the cluster on empty hosts"
+                    ? "Deploy a new cluster"
                     : "Start " + Messages.formatCount(locations.size(), "stopped server");
         }
 
@@ -749,7 +774,7 @@ public sealed interface Scenario {
 
         @Override
         public String title() {
-            return "Update the hosts";
+            return "Prepare or fence servers";
         }
 
         @Override

@@ -130,6 +130,8 @@ public enum WarningKind {
     SEPARATE_ADDRESSES_NEEDED,
     /** The hosts need a new value of the variable with the routes. */
     ROUTES_VARIABLE_CHANGES,
+    /** Clients need new passwords. */
+    PASSWORDS_CHANGE,
     /** Returning servers must start with their stores. */
     OLD_STORES_REQUIRED,
     /** What a stream acknowledges during the plan is discarded. */

@@ -44,6 +44,7 @@ import io.stretchc.recovery.steps.HostAction.FenceServers;
 import io.stretchc.recovery.steps.HostAction.PrepareServers;
 import io.stretchc.recovery.steps.MoveConsumerLeaders;
 import io.stretchc.recovery.steps.MoveReplica;
+import io.stretchc.recovery.steps.RebootHost;
 import io.stretchc.recovery.steps.RestartServer;
 import io.stretchc.recovery.steps.RetagServer;
 import io.stretchc.recovery.steps.StartServer;
@@ -188,6 +189,14 @@ record ActionCalls(
     @Override
     public Optional<Call> restartServer(RestartServer action) {
         return afterLeaderTransfers(action.server(), driverCalls().restart(action));
+    }
+
+    @Override
+    public Optional<Call> rebootHost(RebootHost action) {
+        return action.restartedServers().stream()
+                .flatMap(server -> leaderCalls().transferLeadersOff(server).stream())
+                .findFirst()
+                .or(() -> Optional.of(driverCalls().reboot(action)));
     }
 
     @Override

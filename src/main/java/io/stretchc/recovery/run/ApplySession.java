@@ -133,7 +133,7 @@ final class ApplySession {
                 Stream.ofNullable(action.stoppedServer()).forEach(reachable::remove);
             }
             if (progress.wasCalled(step.id()) && !progress.isDone(step.id())) {
-                Stream.ofNullable(action.restartedServer()).forEach(reachable::remove);
+                action.restartedServers().forEach(reachable::remove);
             }
         }
         return List.of(new Unreachable(List.copyOf(down)), new JetStreamEnabled(List.copyOf(reachable)));

@@ -7,6 +7,7 @@ import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ConfigureServer;
 import io.stretchc.recovery.steps.HostAction.FenceServers;
 import io.stretchc.recovery.steps.HostAction.PrepareServers;
+import io.stretchc.recovery.steps.RebootHost;
 import io.stretchc.recovery.steps.RestartServer;
 import io.stretchc.recovery.steps.RetagServer;
 import io.stretchc.recovery.steps.StartServer;
@@ -103,6 +104,19 @@ public interface Driver {
     /** Stops servers and keeps them from starting. Only plans for a driver with hosts have this step. */
     default Outcome fence(FenceServers action) {
         return new Outcome.Failed("This driver cannot fence servers.");
+    }
+
+    /** Reboots a host once for each plan, and starts its servers. Only plans for the SSH driver have this step. */
+    default Outcome reboot(RebootHost action) {
+        return new Outcome.Failed("This driver cannot reboot hosts.");
+    }
+
+    /**
+     * Checks what a server does not report about the configuration that it has just loaded, such as the certificates
+     * that it presents. The text of the outcome is empty if there is nothing to check.
+     */
+    default Outcome confirm(ConfigureServer action) {
+        return new Outcome.Acted("");
     }
 
     /** Copies the store of a running server. */

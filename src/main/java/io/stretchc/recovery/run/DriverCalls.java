@@ -14,6 +14,7 @@ import io.stretchc.recovery.run.Driver.Outcome;
 import io.stretchc.recovery.steps.ConfigureServer;
 import io.stretchc.recovery.steps.HostAction.FenceServers;
 import io.stretchc.recovery.steps.HostAction.PrepareServers;
+import io.stretchc.recovery.steps.RebootHost;
 import io.stretchc.recovery.steps.RestartServer;
 import io.stretchc.recovery.steps.RetagServer;
 import io.stretchc.recovery.steps.StartServer;
@@ -85,6 +86,12 @@ record DriverCalls(Driver driver, Cluster cluster, ServerVersion version, Cluste
                 () -> invoke("restart", server, () -> driver.restart(action, isReachable(server))));
     }
 
+    Call reboot(RebootHost action) {
+        return driverCall(
+                "reboot host " + Messages.quote(action.host()),
+                () -> invoke("reboot", action.server(), () -> driver.reboot(action)));
+    }
+
     Call upgrade(UpgradeServer action) {
         ServerName server = action.server();
         return driverCall(
@@ -113,8 +120,10 @@ record DriverCalls(Driver driver, Cluster cluster, ServerVersion version, Cluste
 
     Call configureByRestart(ConfigureServer action) {
         ServerName server = action.server();
-        return driverCall(
-                "new configuration for " + Messages.quote(server) + ", by a restart", () -> configure(action));
+        return new Call(
+                "new configuration for " + Messages.quote(server) + ", by a restart",
+                NO_RETRY,
+                () -> confirm(action, toReply(configure(action))));
     }
 
     /**
@@ -130,7 +139,7 @@ record DriverCalls(Driver driver, Cluster cluster, ServerVersion version, Cluste
                     boolean isUnwritten = written instanceof Outcome.Failed;
                     // A command of the operator's may have failed because it reloaded the server itself.
                     if (!isFatal(reply) || (isUnwritten && driver.mayRollBack())) {
-                        return reply;
+                        return confirm(action, reply);
                     }
                     LOG.debug("Driver: revert {}", server.name());
                     String remedy = driver.revert(server.name())
@@ -139,6 +148,17 @@ record DriverCalls(Driver driver, Cluster cluster, ServerVersion version, Cluste
                     return Reply.permanentFailure("Server " + name + " did not load its new configuration: "
                             + reply.text().replaceFirst("[.]$", "") + ".\n" + remedy);
                 }));
+    }
+
+    /** Lets the driver check a server that has loaded its new configuration. */
+    private Reply confirm(ConfigureServer action, Reply loaded) {
+        if (!loaded.mayHaveSucceeded()) {
+            return loaded;
+        }
+        Reply confirmed = toReply(driver.confirm(action));
+        return confirmed.mayHaveSucceeded()
+                ? Reply.success((loaded.text() + " " + confirmed.text()).strip())
+                : confirmed;
     }
 
     private Outcome configure(ConfigureServer action) {

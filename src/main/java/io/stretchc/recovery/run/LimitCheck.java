@@ -109,7 +109,10 @@ final class LimitCheck {
     }
 
     private static boolean isPlainRestart(Action action) {
-        return action.restartedServer() != null && action.installs() == null && !action.is(Trait.CONFIGURES_SERVER);
+        return action.restartedServer() != null
+                && action.installs() == null
+                && !action.is(Trait.CONFIGURES_SERVER)
+                && action.rebootedServers().isEmpty();
     }
 
     private boolean isApproved(Step step) {

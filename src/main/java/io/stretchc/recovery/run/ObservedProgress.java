@@ -229,7 +229,19 @@ public final class ObservedProgress {
     private boolean isRepeated(Step step, Map<Subject, StepEffect> lastEffects) {
         StepEffect effect = effects.get(step.id());
         boolean isLastEffect = effect != null && effect.equals(lastEffects.get(effect.subject()));
-        return step.action().changesOnlyHosts() || (isReload(step.action()) && isLastEffect);
+        return step.action().changesOnlyHosts()
+                || mayNotHaveRebooted(step)
+                || (isReload(step.action()) && isLastEffect);
+    }
+
+    /**
+     * A restart looks like a reboot, so the host is asked. That would wait for ever while the plan has left the servers
+     * of a later host down, which shows that it has come that far.
+     */
+    private boolean mayNotHaveRebooted(Step step) {
+        return !step.action().rebootedServers().isEmpty()
+                && votersBefore.stream()
+                        .allMatch(server -> snapshot.server(server).isPresent());
     }
 
     private List<Entry> toEntries(Position position, Instant now) {

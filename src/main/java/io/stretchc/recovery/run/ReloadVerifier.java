@@ -101,10 +101,14 @@ final class ReloadVerifier {
 
     /** Returns the note for a completed reload after which settings still differ, or nothing has changed. */
     Optional<String> describeRemainingDifference() {
-        return last == null || action.restartedServer() != null
-                ? Optional.empty()
-                : last.difference.or(() -> describeIneffectiveReload().map(unused -> Messages.format("""
-                    Server `%s` reports the same configuration as before the reload. That is expected if it was
-                        already up to date. Otherwise, check that the new file was deployed to the path that it reads.""", serverName)));
+        if (last == null || action.restartedServer() != null) {
+            return Optional.empty();
+        }
+        if (last.difference.isPresent() || session.setup.driver().mayRollBack()) {
+            return last.difference; // Such a driver has deployed the file itself.
+        }
+        return describeIneffectiveReload().map(unused -> Messages.format("""
+                Server `%s` reports the same configuration as before the reload. That is expected if it was
+                already up to date. Otherwise, check that the new file was deployed to the path that it reads.""", serverName));
     }
 }

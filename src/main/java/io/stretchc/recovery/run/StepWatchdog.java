@@ -217,7 +217,7 @@ final class StepWatchdog {
         List<ServerName> unreachable = step.before().stream()
                 .flatMap(condition -> condition.reachableServers().stream())
                 .filter(server -> snapshot.server(server).isEmpty()
-                        && !server.equals(step.action().restartedServer()))
+                        && !step.action().restartedServers().contains(server))
                 .distinct()
                 .toList();
         if (symptoms.hasLasted(Symptom.UNREACHABLE_SERVER, !unreachable.isEmpty(), UNREACHABLE_SERVER_TIMEOUT)) {

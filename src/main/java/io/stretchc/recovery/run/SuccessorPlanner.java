@@ -1,5 +1,6 @@
 package io.stretchc.recovery.run;
 
+import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;
@@ -80,7 +81,7 @@ public final class SuccessorPlanner {
             return new Result.BeyondApproval(excesses);
         }
 
-        Scenario scenario = findRemainingScenario(current, progress);
+        Scenario scenario = findRemainingScenario(current, progress, snapshot);
         Plan rest = planAndSimulate(input, scenario, current).orElse(null);
         if (rest == null
                 || dropsUnobservableWork(rest, pending, snapshot)
@@ -111,7 +112,7 @@ public final class SuccessorPlanner {
     }
 
     /** No snapshot shows that a server was reloaded or restarted for this plan, so the scenario lists those servers. */
-    private static Scenario findRemainingScenario(Plan current, Progress progress) {
+    private static Scenario findRemainingScenario(Plan current, Progress progress, ClusterSnapshot snapshot) {
         if (!(current.scenario() instanceof Scenario.Converge change)) {
             return current.scenario();
         }
@@ -123,6 +124,7 @@ public final class SuccessorPlanner {
                 (progress.isDone(step.id()) ? configured : unfinished).add(server);
             }
         }
+        List<ServerName> rebooted = findRebootedServers(current, progress, snapshot);
         return new Scenario.Converge(
                 change.reload().stream()
                         .filter(server -> !configured.contains(server))
@@ -140,7 +142,22 @@ public final class SuccessorPlanner {
                         .toList(),
                 change.droppedSettings(),
                 change.configurationChanges(),
-                change.lostServers());
+                change.lostServers(),
+                change.reboot().stream()
+                        .filter(server -> !rebooted.contains(server))
+                        .toList());
+    }
+
+    /** A host reboots only once for a plan, so a step that only waits for its servers to catch up is not repeated. */
+    private static List<ServerName> findRebootedServers(Plan current, Progress progress, ClusterSnapshot snapshot) {
+        return current.steps().stream()
+                .filter(step -> progress.wasCalled(step.id()))
+                .filter(step -> progress.isDone(step.id())
+                        || step.after().stream()
+                                .allMatch(condition -> condition.isAboutHealth() || condition.holds(snapshot)))
+                .flatMap(step -> step.action().rebootedServers().stream())
+                .map(ServerLocation::server)
+                .toList();
     }
 
     /** If nothing is left to change, the successor only verifies that. */

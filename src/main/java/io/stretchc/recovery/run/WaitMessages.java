@@ -102,9 +102,9 @@ record WaitMessages(ApplySession session, Step step, StepConditions conditions) 
                 .toList();
     }
 
-    private static String describe(List<Condition> unmet, ClusterSnapshot snapshot) {
+    private String describe(List<Condition> unmet, ClusterSnapshot snapshot) {
         if (unmet.isEmpty()) {
-            return "a successful response to the request";
+            return step.action().changesOnlyHosts() ? "the driver to finish" : "a successful response to the request";
         }
         return unmet.stream()
                 .limit(MAX_LISTED)

@@ -34,6 +34,7 @@ import io.stretchc.recovery.steps.HostAction.FenceServers;
 import io.stretchc.recovery.steps.HostAction.PrepareServers;
 import io.stretchc.recovery.steps.MoveConsumerLeaders;
 import io.stretchc.recovery.steps.MoveReplica;
+import io.stretchc.recovery.steps.RebootHost;
 import io.stretchc.recovery.steps.RestartServer;
 import io.stretchc.recovery.steps.RetagServer;
 import io.stretchc.recovery.steps.StartServer;
@@ -53,6 +54,7 @@ import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.Trait;
 import io.stretchc.recovery.steps.UpgradeServer;
 import io.stretchc.release.ServerFact;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
@@ -434,6 +436,25 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
                 && node.state() == State.UP
                 && world.meta().leader() != null
                 && !world.meta().peers().contains(node.name());
+    }
+
+    @Override
+    public Outcome rebootHost(RebootHost action) {
+        var nodes = new ArrayList<Node>();
+        World next = world;
+        for (ServerName server : action.restartedServers()) {
+            Node node = findRunningServer(server);
+            if (node == null) {
+                return refused(ViolationCause.SERVER_UNAVAILABLE, server + " is not running");
+            }
+            nodes.add(node);
+            next = next.with(node.withState(State.DOWN));
+        }
+        next = next.settled().afterElection();
+        for (Node node : nodes) {
+            next = next.with(node.afterStart()).withRestartedPeer(node.name());
+        }
+        return new Done(next.settled().afterElection());
     }
 
     /** An upgrade is a restart with another version, which keeps the configuration and the store. */

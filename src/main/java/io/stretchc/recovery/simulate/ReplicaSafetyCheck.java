@@ -12,6 +12,7 @@ import io.stretchc.recovery.steps.Trait;
 import io.stretchc.release.Quorum;
 import io.stretchc.release.Upgrades;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -55,7 +56,7 @@ final class ReplicaSafetyCheck extends SafetyCheck {
         }
         ServerName restarted = action.restartedServer();
         if (restarted != null) {
-            checkQuorumDuringRestart(restarted, world);
+            checkQuorumDuringRestart(action.restartedServers(), world);
             if (!action.is(COMPATIBLE_WITH_OLDER_SERVERS)) {
                 checkVersionCompatibility(restarted);
             }
@@ -76,9 +77,10 @@ final class ReplicaSafetyCheck extends SafetyCheck {
     }
 
     /** Streams with fewer than three peers are exempt, because they pause during any restart. */
-    private void checkQuorumDuringRestart(ServerName server, World world) {
+    private void checkQuorumDuringRestart(List<ServerName> servers, World world) {
+        ServerName server = servers.get(0);
         SortedSet<ServerName> others = new TreeSet<>(world.reachableServers());
-        others.remove(server);
+        servers.forEach(others::remove);
         boolean isOnlyPeer = world.meta().size() == 1; // a single server pauses during any restart
         if (!isOnlyPeer && world.meta().leader() != null && !world.canElectMetaLeader(others)) {
             report(
@@ -86,8 +88,8 @@ final class ReplicaSafetyCheck extends SafetyCheck {
                     "the meta group has no quorum while " + server + " restarts");
         }
         for (StreamGroup stream : world.streams().values()) {
-            boolean needsOtherPeers =
-                    stream.peers().containsKey(server) && stream.peers().size() > 2;
+            boolean needsOtherPeers = servers.stream().anyMatch(stream.peers()::containsKey)
+                    && stream.peers().size() > 2;
             if (needsOtherPeers && stream.leader() != null && !stream.canElectLeader(others)) {
                 report(
                         ViolationCause.RESTART_COSTS_STREAM_QUORUM,

@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -198,6 +199,16 @@ public sealed interface Action permits ClusterAction, HostAction, Action.OnServe
         return is(Trait.RESTARTS_SERVER) ? server() : null;
     }
 
+    /** Returns all servers that are down at the same time as the {@link #restartedServer}, and that one. */
+    default List<ServerName> restartedServers() {
+        return Stream.ofNullable(restartedServer()).toList();
+    }
+
+    /** Returns the servers whose host the action reboots. */
+    default List<ServerLocation> rebootedServers() {
+        return List.of();
+    }
+
     /** Returns the nats-server version that the restarted server runs afterwards, if the action changes it. */
     default @Nullable ServerVersion installs() {
         return null;
@@ -286,7 +297,7 @@ public sealed interface Action permits ClusterAction, HostAction, Action.OnServe
 
     /** An action on one server. It is performed on the server's host, so no {@code nats} command can do it. */
     sealed interface OnServer extends Action
-            permits StartServer, StopServer, RestartServer, UpgradeServer, RetagServer, ConfigureServer {
+            permits StartServer, StopServer, RestartServer, UpgradeServer, RetagServer, ConfigureServer, RebootHost {
         @Override
         ServerName server();
 
@@ -313,6 +324,8 @@ public sealed interface Action permits ClusterAction, HostAction, Action.OnServe
         R stopServer(StopServer action);
 
         R restartServer(RestartServer action);
+
+        R rebootHost(RebootHost action);
 
         R upgradeServer(UpgradeServer action);
 

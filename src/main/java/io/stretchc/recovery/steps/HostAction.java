@@ -5,6 +5,8 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.json.Stored;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.steps.Action.CompletionEvidence;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +45,7 @@ public sealed interface HostAction extends Action {
             implements HostAction {
         @Override
         public String title() {
-            return "Prepare " + describeHosts(preparedServers);
+            return "Prepare " + Messages.formatCount(preparedServers.size(), "server");
         }
 
         @Override
@@ -77,18 +79,15 @@ public sealed interface HostAction extends Action {
 
         @Override
         public String title() {
-            return "Fence " + NameLists.joinAll(ServerLocation.names(fencedServers));
+            String servers = NameLists.joinAll(ServerLocation.names(fencedServers));
+            return cause == Cause.FAILOVER
+                    ? "Record the loss of " + servers + ", and fence where reachable"
+                    : "Fence " + servers;
         }
 
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.fenceServers(this);
         }
-    }
-
-    private static String describeHosts(List<ServerLocation> servers) {
-        List<String> hosts =
-                servers.stream().map(ServerLocation::host).distinct().toList();
-        return hosts.size() == 1 ? "host " + hosts.get(0) : hosts.size() + " hosts";
     }
 }

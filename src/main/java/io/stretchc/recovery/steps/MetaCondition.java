@@ -11,6 +11,7 @@ import io.stretchc.platform.json.Stored;
 import io.stretchc.platform.text.Messages;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A condition on the meta group. */
 public sealed interface MetaCondition extends Condition {
@@ -330,17 +331,34 @@ public sealed interface MetaCondition extends Condition {
     /**
      * The server can restart without costing the meta group, a stream or a durable consumer its quorum; see {@link
      * RestartSafety#allowsRestart}.
+     *
+     * @param others the servers that restart at the same time, because they share its host
      */
     @JsonTypeName("majority_without")
-    record QuorumWithout(@JsonProperty("server") ServerName server) implements MetaCondition {
+    record QuorumWithout(
+            @JsonProperty("server") ServerName server,
+            @JsonProperty("others") @Stored(optional = true) List<ServerName> others)
+            implements MetaCondition {
+        public QuorumWithout(ServerName server) {
+            this(server, List.of());
+        }
+
+        public static QuorumWithout all(List<ServerName> servers) {
+            return new QuorumWithout(servers.get(0), servers.subList(1, servers.size()));
+        }
+
+        public List<ServerName> servers() {
+            return Stream.concat(Stream.of(server), others.stream()).toList();
+        }
+
         @Override
         public boolean holds(ClusterSnapshot snapshot) {
-            return RestartSafety.of(snapshot, server).allowsRestart();
+            return new RestartSafety(snapshot, servers()).allowsRestart();
         }
 
         @Override
         public String describeUnmet(ClusterSnapshot snapshot) {
-            List<String> consumers = RestartSafety.of(snapshot, server).findBlockingConsumers();
+            List<String> consumers = new RestartSafety(snapshot, servers()).findBlockingConsumers();
             return consumers.isEmpty()
                     ? describe()
                     : describe() + ", and so does consumer " + Messages.quote(consumers.get(0));
@@ -351,14 +369,14 @@ public sealed interface MetaCondition extends Condition {
          * all its other replicas must be reachable and current.
          */
         public boolean hasEnoughCurrentReplicas(ClusterSnapshot snapshot, StreamState stream) {
-            return RestartSafety.of(snapshot, server).hasEnoughCurrentReplicas(stream);
+            return new RestartSafety(snapshot, servers()).hasEnoughCurrentReplicas(stream);
         }
 
         @Override
         public String describe() {
             return Messages.format(
-                    "the meta group and every stream with three or more replicas keep their quorum without `%s`",
-                    server);
+                    "the meta group and every stream with three or more replicas keep their quorum without %s",
+                    servers());
         }
 
         @Override

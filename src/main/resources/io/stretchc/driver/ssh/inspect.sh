@@ -69,6 +69,7 @@ inspect_managed_server() {
         report "$setting" "$(read_setting "$setting")"
     done
     [ ! -e "$directory/previous" ] || report changed-by "$(read_setting changed-by)"
+    [ ! -e "$directory/replaced/plan" ] || report changed-by "$(read_setting replaced/plan)"
     report_if enabled systemctl is-enabled "$boot_unit"
     report_if first-start test -e "$directory/first-start"
     report_if adopted test -e "$directory/adopted"
@@ -120,4 +121,17 @@ inspect_file() {
 read_file() {
     echo '[file]'
     [ ! -f "$1" ] || report_text content <"$1"
+}
+
+# Reports what a port of this host responds until it closes: exchange_bytes ADDRESS PORT SKIPS_GREETING BASE64.
+exchange_bytes() {
+    echo '[exchange]'
+    timeout 10 bash -c 'exec 3<>"/dev/tcp/$1/$2" && { [ "$3" = false ] || read -r _ <&3; } &&
+        printf %s "$4" | base64 -d >&3 && cat <&3' bash "$@" | report_text response
+}
+
+# Reports the value that a variable has in the running server. Only a rotation of passwords needs that.
+read_variable() {
+    echo '[variable]'
+    ! is_running || tr '\0' '\n' <"/proc/$pid/environ" | sed -n "s/^$1=//p" | tr -d '\n' | report_text value
 }

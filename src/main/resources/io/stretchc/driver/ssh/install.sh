@@ -101,9 +101,38 @@ stage_binary_of_process() {
     stage_binary "$1" "$2"
 }
 
-# Installs a certificate or key, whose path the topology gives: install_file PATH BASE64.
+# Installs a certificate or key, whose path the topology gives: install_file PATH BASE64. If the script ends before the
+# revision is committed, the old files return.
 install_file() {
+    trap restore_replaced_files EXIT
+    [ ! -f "$1" ] || keep_replaced_file "$1"
     write_file "$1" 640 "$group" "$2"
+}
+
+# Keeps what a file had before this plan, until another plan replaces files of this server.
+keep_replaced_file() {
+    if [ "$(read_setting replaced/plan)" != "$plan" ]; then
+        rm -rf "$directory/replaced"
+        install -d -m 700 "$directory/replaced"
+        write_setting replaced/plan "$plan"
+    fi
+    [ -e "$directory/replaced/files$1" ] || copy_file "$1" "$directory/replaced/files$1"
+}
+
+restore_replaced_files() {
+    [ "$(read_setting replaced/plan)" = "$plan" ] || return 0
+    find "$directory/replaced" -path '*/replaced/files/*' -type f ! -name '*.stretchc-new' | while IFS= read -r copy; do
+        copy_file "$copy" "${copy#"$directory/replaced/files"}"
+    done
+    rm -rf "$directory/replaced"
+}
+
+# Copies a file atomically, with its owner and mode: copy_file FROM TO.
+copy_file() {
+    mkdir -p "$(dirname "$2")"
+    cp -p "$1" "$2.stretchc-new"
+    sync "$2.stretchc-new"
+    mv -f "$2.stretchc-new" "$2"
 }
 
 # Tests with the user and the groups of the unit.
@@ -154,6 +183,7 @@ switch_link() {
 
 # Makes the stage the current revision. Repeating that with the same content keeps the previous revision.
 commit_revision() {
+    trap - EXIT
     content=$(revision_digest "$stage")
     revision=revisions/$(printf %.12s "$content")
     replaced=$(readlink "$directory/current" || true)
@@ -178,11 +208,14 @@ commit_revision() {
     done
 }
 
+# Undoes what this plan has changed.
 restore_previous_revision() {
-    [ -e "$directory/previous" ] || return 0
     write_setting rolled-back "$plan"
-    switch_link current "$(readlink "$directory/previous")"
-    rm -f "$directory/previous"
+    restore_replaced_files
+    if [ -e "$directory/previous" ] && [ "$(read_setting changed-by)" = "$plan" ]; then
+        switch_link current "$(readlink "$directory/previous")"
+        rm -f "$directory/previous"
+    fi
 }
 
 # Refuses to adopt a server if that would lose its configuration: check_redirection PATH KEPT BASE64. An interrupted
@@ -197,11 +230,7 @@ check_redirection() {
 # Makes the file that an adopted server reads include its current revision: redirect_configuration PATH KEPT BASE64.
 redirect_configuration() {
     check_redirection "$@"
-    if [ ! -e "$2" ]; then
-        cp -p "$1" "$2.stretchc-new"
-        sync "$2.stretchc-new"
-        mv "$2.stretchc-new" "$2"
-    fi
+    [ -e "$2" ] || copy_file "$1" "$2"
     write_file "$1" 644 0 "$3"
 }
 

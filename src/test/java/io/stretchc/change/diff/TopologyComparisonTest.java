@@ -535,8 +535,8 @@ class TopologyComparisonTest {
                         "  domain: hub\n",
                         "  domain: hub\n  routes: { authorization: { user: r, password: { env: P } } }\n"))
                 .backbone();
-        var secret =
-                ServerChange.ClassifiedChange.ofSecret(SettingChange.nameOfVariable("P"), /* needsRestart= */ true);
+        var secret = ServerChange.ClassifiedChange.ofInstalled(
+                SettingChange.changed(SettingChange.nameOfVariable("P"), "old", "new"), /* needsRestart= */ true);
         List<ServerChange> changes = cluster.servers().stream()
                 .limit(servers)
                 .map(server -> ServerChange.ofSettings(server.name(), cluster.name(), List.of(secret), List.of()))

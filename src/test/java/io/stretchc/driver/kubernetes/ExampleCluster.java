@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stretchc.Topologies;
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.compile.ConfigCompiler;
+import io.stretchc.compiler.compile.PodLayout;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.driver.CallFaults;
 import io.stretchc.driver.ServerRuntime;
+import io.stretchc.driver.SimulatedServers;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.run.Driver.Outcome;
@@ -17,15 +20,15 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The manual's example, deployed on a simulated Kubernetes with the limit {@value #FIRST_LIMIT}. */
-final class ExampleCluster {
-    static final int FIRST_LIMIT = 111;
-
+final class ExampleCluster implements SimulatedServers {
     private static final Map<String, ResolvedTopology> TOPOLOGIES = new ConcurrentHashMap<>();
     /** No operation that is tested here depends on the steps. */
     private static final Plan PLAN = LostSite.recover("2.12.15");
@@ -44,11 +47,40 @@ final class ExampleCluster {
         assertThat(outcome).isInstanceOf(Outcome.Acted.class);
     }
 
-    /** Performs one operation in a new run of a plan. */
-    <T> T apply(String planId, int limit, Function<ServerRuntime, T> operation) {
+    @Override
+    public <T> T apply(String planId, int limit, Function<ServerRuntime, T> operation) {
         try (KubernetesHosts hosts = inspect(limit)) {
             return operation.apply(hosts.createDriver(PLAN, planId, "run"));
         }
+    }
+
+    @Override
+    public CallFaults faults() {
+        return kubernetes.faults;
+    }
+
+    @Override
+    public List<ServerLocation> serversOfEast() {
+        return failoverFromEast().fencedServers();
+    }
+
+    @Override
+    public int runningLimit(String server) {
+        return kubernetes.runningLimit(server);
+    }
+
+    @Override
+    public int installedLimit(String server) {
+        return kubernetes.installedLimit(server);
+    }
+
+    @Override
+    public boolean isLossRecorded(String server) {
+        return Stream.of("east", "west")
+                .allMatch(site -> kubernetes
+                        .secretOf(site)
+                        .getOrDefault(PodLayout.LOSS_RECORD, "")
+                        .contains(server + " "));
     }
 
     KubernetesHosts inspect(int limit) {

@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.stretchc.compiler.compile.AccountsArchive;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.driver.HostException;
 import io.stretchc.driver.kubernetes.ServersSecret.Entry;
 import io.stretchc.driver.kubernetes.ServersSecret.Status;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -52,6 +54,34 @@ class ServersSecretTest {
         secret.restorePreviousFile("east-0");
 
         assertThat(secret.file("east-0")).contains("old");
+    }
+
+    @Test
+    void largeAccountsAreStoredOnceForAllPodsAndDeletedWithTheirLastFile() throws HostException {
+        ServersSecret secret = read(FORMAT_1);
+        for (String version : List.of("A", "B", "C")) {
+            String accounts = "\naccounts {\n" + ("  " + version + " {}\n").repeat(100_000) + "}\n";
+            for (int pod = 0; pod < 6; pod++) {
+                secret.setFile("east-" + pod, AccountsArchive.markIfLarge("port: " + pod + accounts));
+            }
+            secret = ServersSecret.read("servers", Optional.of(secret.toManifest()));
+        }
+
+        assertThat(ServersSecret.decode(secret.toManifest()).keySet())
+                .filteredOn(AccountsArchive::isKey)
+                .hasSize(2);
+        assertThat(secret.previousFile("east-5").orElseThrow())
+                .startsWith("port: 5")
+                .hasSizeGreaterThan(700_000)
+                .contains("B {}");
+    }
+
+    @Test
+    void aSecretThatWouldOverflowIsNotWritten() throws HostException {
+        ServersSecret secret = read(FORMAT_1);
+        secret.setFile("east-0", "#".repeat(AccountsArchive.MAX_SECRET_BYTES));
+
+        assertThatThrownBy(secret::toManifest).isInstanceOf(HostException.class).hasMessageContaining("TP119");
     }
 
     private static ServersSecret read(String state) throws HostException {

@@ -1,10 +1,14 @@
 package io.stretchc.driver.kubernetes;
 
+import static io.stretchc.driver.SimulatedServers.FATAL_LIMIT;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.compiler.compile.PodLayout;
+import io.stretchc.driver.CallFaults;
+import io.stretchc.driver.SimulatedServers;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.process.ProcessResult;
@@ -19,24 +23,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** The API and the kubelets of the manual's example, behind a {@code kubectl} that can fail at a chosen call. */
 final class SimulatedKubernetes implements KubectlProcess, Clock {
-    /** A server ends at once with this limit. */
-    static final int FATAL_LIMIT = 666;
-
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Pattern LIMIT = Pattern.compile("max_connections: (\\d+)");
-
-    enum Fault {
-        FAILURE,
-        TIMEOUT,
-        LOST_REPLY,
-        NOISE
-    }
 
     /** A pod, with the limit that its server has started with; 0 while it waits for a file. */
     private record Container(int uid, int limit) {}
@@ -47,8 +38,9 @@ final class SimulatedKubernetes implements KubectlProcess, Clock {
     private final Thread testThread = Thread.currentThread();
     private int version;
     private long nanos;
-    private int callsUntilFault = -1;
-    private Fault fault = Fault.FAILURE;
+
+    /** Only for the calls of the test's thread. Inspections in the background would change their count from run to run. */
+    final CallFaults faults = new CallFaults(1);
 
     /** Runs whenever somebody waits. */
     Runnable onPause = () -> {};
@@ -57,19 +49,6 @@ final class SimulatedKubernetes implements KubectlProcess, Clock {
         for (String site : List.of("east", "west")) {
             IntStream.range(0, 3).forEach(number -> containers.put(site + "-" + number, new Container(++version, 0)));
         }
-    }
-
-    /** Counts only the calls of the test's thread. Inspections in the background would change the count from run to run. */
-    synchronized void failCall(int number, Fault kind) {
-        callsUntilFault = number;
-        fault = kind;
-    }
-
-    /** Cancels the fault, and returns whether it has occurred. */
-    synchronized boolean endFault() {
-        boolean hasOccurred = callsUntilFault < 0;
-        callsUntilFault = -1;
-        return hasOccurred;
     }
 
     synchronized void cutOff(String site) {
@@ -82,9 +61,8 @@ final class SimulatedKubernetes implements KubectlProcess, Clock {
 
     /** Returns the limit in the file of a pod; 0 if it has none. */
     synchronized int installedLimit(String pod) {
-        Matcher limit =
-                LIMIT.matcher(secretOf(pod.substring(0, pod.indexOf('-'))).getOrDefault(pod + ".conf", ""));
-        return limit.find() ? Integer.parseInt(limit.group(1)) : 0;
+        return SimulatedServers.limitIn(
+                secretOf(pod.substring(0, pod.indexOf('-'))).getOrDefault(pod + ".conf", ""));
     }
 
     synchronized Map<String, String> secretOf(String site) {
@@ -103,25 +81,9 @@ final class SimulatedKubernetes implements KubectlProcess, Clock {
         }
         List<String> words =
                 command.stream().skip(1).filter(word -> !word.startsWith("--")).toList();
-        if (!Thread.currentThread().equals(testThread) || callsUntilFault-- != 0) {
-            return execute(words, input);
-        }
-        return switch (fault) {
-            case FAILURE -> failure("connection reset by peer");
-            case TIMEOUT -> new ProcessResult(Ending.TIMED_OUT, -1, "", "");
-            case LOST_REPLY -> {
-                var unused = execute(words, input);
-                yield failure("unexpected EOF");
-            }
-            case NOISE -> {
-                ProcessResult result = execute(words, input);
-                yield new ProcessResult(
-                        result.ending(),
-                        result.exitCode(),
-                        "Token refreshed" + result.out(),
-                        "Warning\n" + result.err());
-            }
-        };
+        return Thread.currentThread().equals(testThread)
+                ? faults.call(() -> execute(words, input))
+                : execute(words, input);
     }
 
     private ProcessResult execute(List<String> words, String input) {

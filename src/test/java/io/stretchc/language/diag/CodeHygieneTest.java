@@ -31,8 +31,9 @@ class CodeHygieneTest {
     private static final Path SOURCES = Path.of("src/main/java");
     private static final Pattern REPORTED = Pattern.compile("\\bCode\\.(\\w+)");
 
-    /** Codes about files rather than their contents: their examples are commands. */
-    private static final Set<Code> FILE_CODES = EnumSet.of(Code.FS101, Code.FS102, Code.FS103, Code.FS104, Code.YM106);
+    /** Codes about files or their sizes rather than their contents: their examples are commands. */
+    private static final Set<Code> FILE_CODES =
+            EnumSet.of(Code.FS101, Code.FS102, Code.FS103, Code.FS104, Code.YM106, Code.TP119);
 
     @Test
     void everyCodeHasAPageAndEveryPageACode() throws IOException {

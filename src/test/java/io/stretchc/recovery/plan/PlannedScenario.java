@@ -41,7 +41,9 @@ public record PlannedScenario(String word, World start, ResolvedTopology topolog
             "converge",
             "evacuate",
             "recover-tenants",
-            "rebalance");
+            "rebalance",
+            "reboot",
+            "rebuild");
 
     /** The scenario on servers of this version; fails where it is refused. */
     public static PlannedScenario of(String word, String version) {
@@ -125,6 +127,8 @@ public record PlannedScenario(String word, World start, ResolvedTopology topolog
                 Plan plan = LostSite.planned(LostSite.result(seen, LostSite.RICH, scenario, null));
                 yield new PlannedScenario(word, World.of(seen.snapshot(), LostSite.RICH), LostSite.RICH, plan);
             }
+            case "reboot" -> UnreachableServerFixtures.reboot(version);
+            case "rebuild" -> UnreachableServerFixtures.rebuild(version);
             default -> throw new IllegalArgumentException(word);
         };
     }

@@ -1,8 +1,10 @@
 package io.stretchc.recovery.plan;
 
 import io.stretchc.Topologies;
+import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.simulate.Node;
 import io.stretchc.recovery.simulate.StreamGroup;
 import io.stretchc.recovery.simulate.World;
@@ -13,11 +15,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Fixtures for a cluster with one unreachable server, whose streams can fall back and move home again. */
 public final class UnreachableServerFixtures {
     /** "Two of three available, the third from the region": its own site first, then the other one. */
     public static final ResolvedTopology TOPOLOGY = Topologies.resolve(text("[us, emea]"));
+
+    /** The same cluster with a host for each server, which is named like it. */
+    public static final String ON_OWN_HOSTS =
+            text("[us, emea]").replaceAll("\\{ name: (us|emea)_(\\d),", "$0 host: $1-$2,");
 
     private static final Plan.Source SOURCE = Topologies.source(text("[us, emea]"));
 
@@ -100,6 +107,28 @@ public final class UnreachableServerFixtures {
     /** To the newest release, from a cluster in which no server is silent. */
     public static Plan upgrade(String version) {
         return LostSite.planned(result(world(version), new Scenario.Upgrade(KnownVersions.newest(), false)));
+    }
+
+    static PlannedScenario reboot(String version) {
+        ResolvedTopology topology = Topologies.resolve(ON_OWN_HOSTS.replace("2.10.27", version));
+        World world = World.of(AfterRecovery.observe(world(version)), topology);
+        return new PlannedScenario(
+                "reboot", world, topology, LostSite.planned(result(world, topology, rebootOf("us_1", "emea_1"))));
+    }
+
+    public static Scenario rebootOf(String... servers) {
+        List<ServerName> targets = Stream.of(servers).map(ServerName::new).toList();
+        return new Scenario.Converge(List.of(), List.of(), List.of(), targets, List.of(), List.of(), List.of())
+                .rebooting(targets);
+    }
+
+    /** A member that has lost its store starts empty under its name. */
+    static PlannedScenario rebuild(String version) {
+        var scope = new SiteName("us_2");
+        ResolvedTopology topology = FailureScope.regroupIfKnown(TOPOLOGY, scope);
+        World world = World.of(AfterRecovery.observe(world(version, "us_2")), topology);
+        var scenario = new Scenario.Restore(scope, /* sameNames= */ true);
+        return new PlannedScenario("rebuild", world, topology, LostSite.planned(result(world, topology, scenario)));
     }
 
     private static final long KEPT = 7;

@@ -29,6 +29,8 @@ class WeakenedConditionsTest {
             "await_stream: stream_off of [new_peers_filled, stream_off]",
             // the model moves a replica at once, so the step before the wait shows it
             "await_stream: replicas_leaving of [stream_whole, replicas_leaving]",
+            "reboot_host: meta_current of [restarted, meta_current, majority_without]",
+            "reboot_host: majority_without of [restarted, meta_current, majority_without]",
             "recreate_stream: stream_tagged of [stream_tagged, stream_whole]",
             "restart_server: meta_current of [restarted, meta_current, majority_without]",
             "restart_server: majority_without of [restarted, meta_current, majority_without]",

@@ -182,7 +182,7 @@ record GoalOracle(PlannedScenario operation, SimulatedServers servers, Simulated
     private void checkAsDeclared(List<String> unmet) {
         checkNoReplicaOn(node -> node.role().votesOnly(), unmet);
         List<String> declaredSites = operation.topology().backbone().servers().stream()
-                .map(server -> String.valueOf(server.site()))
+                .map(server -> String.valueOf(server.declaredSite()))
                 .sorted()
                 .toList();
         List<String> memberSites = world().meta().peers().stream()

@@ -49,7 +49,9 @@ class ScenarioFilesTest {
                 Arguments.of("converge", "2.12.15", "converge"),
                 Arguments.of("evacuate", "2.12.15", "evacuate"),
                 Arguments.of("recover-tenants", "2.10.27", "recover-tenants"),
-                Arguments.of("rebalance", "2.12.15", "rebalance"));
+                Arguments.of("rebalance", "2.12.15", "rebalance"),
+                Arguments.of("reboot", "2.12.15", "reboot"),
+                Arguments.of("rebuild", "2.12.15", "rebuild"));
     }
 
     @ParameterizedTest

@@ -19,6 +19,7 @@ import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -94,6 +95,8 @@ public final class SimulatedCluster implements Cluster, Clock {
 
     /** The number of restarts that were not interrupted while the server was down. */
     int completedRestarts;
+
+    final Set<String> rebootedHosts = new HashSet<>();
 
     /** A planted fault that no real server has: removing a server that is no member removes another one. */
     boolean removesAnotherServer;

@@ -4,12 +4,14 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.recovery.simulate.ActionEffects;
 import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.RebootHost;
 import io.stretchc.recovery.steps.RestartServer;
 import io.stretchc.recovery.steps.RetagServer;
 import io.stretchc.recovery.steps.StartServer;
 import io.stretchc.recovery.steps.StopServer;
 import io.stretchc.recovery.steps.UpgradeServer;
 import java.time.Duration;
+import java.util.List;
 
 /** Starts, stops and configures the simulated servers. */
 final class SimulatedDriver implements Driver {
@@ -58,6 +60,26 @@ final class SimulatedDriver implements Driver {
         return cluster.call("restart " + action.server() + " with " + action.to(), () -> {
             servers.effects.add(new Effect.VersionInstalled(action.server(), action.to()));
             return restartAs(action, action.server(), action.to());
+        });
+    }
+
+    /** Like a host, it reboots once for a plan, and otherwise only starts what is down. */
+    @Override
+    public Driver.Outcome reboot(RebootHost action) {
+        return cluster.call("reboot " + action.host(), () -> {
+            boolean isFirstRequest = cluster.rebootedHosts.add(action.host());
+            List<ServerName> down = action.restartedServers().stream()
+                    .filter(server -> isFirstRequest || !servers.runs(server))
+                    .toList();
+            if (!down.isEmpty()) {
+                down.forEach(servers::beginRestart);
+                cluster.passKillPoint();
+                cluster.network.await(RESTART_TIME);
+                down.forEach(server ->
+                        servers.startAgain(server, servers.node(server).version()));
+                cluster.completedRestarts++;
+            }
+            return new Driver.Outcome.Acted("rebooted");
         });
     }
 

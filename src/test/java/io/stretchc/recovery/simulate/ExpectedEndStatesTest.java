@@ -37,7 +37,9 @@ class ExpectedEndStatesTest {
             "converge: calm; gone us_2; copies 1 [dc:1]; foo 3 [ha:1]; moves 3 [dc:2]; all whole; fully_converged",
             "evacuate: calm; can stop us_1 us_2 us_3; all whole; changing",
             "recover-tenants: without us for good; gone us_1 us_2 us_3; all whole; site_removed",
-            "rebalance: calm; changed whole; changing");
+            "rebalance: calm; changed whole; changing",
+            "reboot: calm; all whole; changing",
+            "rebuild: runs us_2; all whole; failed_back");
 
     @Test
     void everyScenarioHasTheEndStateOfTheTable() {

@@ -101,7 +101,7 @@ public final class ClusterSteps {
         sequence.draft("attest-" + site, new AttestLost(site))
                 .requires(new Unreachable(context.allNamesInSite()))
                 .manually("check directly that the servers are down, and that the cluster has not failed over to them")
-                .addWithReason("If the cluster has failed over to the absent servers, only their hosts have the record"
+                .addWithReason("If the cluster has failed over to the absent servers, only their site has the record"
                         + " of it. Starting the others would then cause split-brain.");
     }
 

@@ -6,6 +6,7 @@ import io.stretchc.recovery.plan.context.PlanningContext;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,15 +65,38 @@ public final class RollingRestart {
         restartInOrder(order, idSuffix, restartStep);
     }
 
+    /**
+     * Reboots hosts in the order of their last servers.
+     *
+     * @param hosts the running servers of each host
+     * @param addStep receives the servers of a host, and those that must be up
+     */
+    public void reboot(Collection<List<ServerName>> hosts, BiConsumer<List<ServerName>, List<ServerName>> addStep) {
+        List<ServerName> order = sort(hosts.stream().flatMap(List::stream).toList());
+        List<List<ServerName>> hostsInOrder = hosts.stream()
+                .map(this::sort)
+                .sorted(Comparator.comparing(servers -> order.indexOf(servers.get(servers.size() - 1))))
+                .toList();
+        for (List<ServerName> servers : hostsInOrder) {
+            List<ServerName> others = Lists.without(groupOf(servers.get(0)), servers);
+            servers.forEach(server -> moveMetaLeaderOff(server, others, ""));
+            addStep.accept(servers, others);
+        }
+    }
+
     private void restartInOrder(List<ServerName> order, String idSuffix, RestartStep restartStep) {
         for (ServerName server : order) {
             List<ServerName> others = Lists.without(groupOf(server), List.of(server));
-            if (server.equals(expectedLeader) && !others.isEmpty()) {
-                steps.moveMetaLeader(others, "lead-meta-off-" + server + idSuffix)
-                        .addWithReason("The meta leader steps down before its own restart, which comes last.");
-                expectedLeader = null;
-            }
+            moveMetaLeaderOff(server, others, idSuffix);
             restartStep.add(server, others);
+        }
+    }
+
+    private void moveMetaLeaderOff(ServerName server, List<ServerName> others, String idSuffix) {
+        if (server.equals(expectedLeader) && !others.isEmpty()) {
+            steps.moveMetaLeader(others, "lead-meta-off-" + server + idSuffix)
+                    .addWithReason("The meta leader steps down before its own restart, which comes last.");
+            expectedLeader = null;
         }
     }
 

@@ -1,6 +1,7 @@
 package io.stretchc.recovery.plan.builder;
 
 import com.google.errorprone.annotations.CheckReturnValue;
+import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -16,6 +17,7 @@ import io.stretchc.recovery.steps.MetaCondition.MetaCurrent;
 import io.stretchc.recovery.steps.MetaCondition.MetaLeaderElected;
 import io.stretchc.recovery.steps.MetaCondition.NotMetaMember;
 import io.stretchc.recovery.steps.MetaCondition.QuorumWithout;
+import io.stretchc.recovery.steps.RebootHost;
 import io.stretchc.recovery.steps.RestartServer;
 import io.stretchc.recovery.steps.RetagServer;
 import io.stretchc.recovery.steps.ServerCondition.JetStreamEnabled;
@@ -107,6 +109,32 @@ public final class ServerSteps {
                         + " with SIGTERM (not lame duck mode), keeping its configuration and store");
     }
 
+    /** Reboots a host, once the other servers are current and no Raft group depends on those of the host. */
+    public StepDraft reboot(List<ServerModel> models, List<ServerName> otherServers) {
+        var action = new RebootHost(models.stream().map(ServerLocation::of).toList());
+        List<ServerName> members =
+                action.restartedServers().stream().filter(this::isInMetaGroup).toList();
+        StepDraft step = sequence.draft("reboot-" + action.host(), action)
+                .requires(conditionsBeforeRestart(members, otherServers));
+        for (ServerName server : action.restartedServers()) {
+            step = step.ensures(hasRestarted(context.snapshot().server(server).orElseThrow()));
+        }
+        return step.ensures(conditionsAfterRestart(members))
+                .disruptive("nothing to undo")
+                .manually("reboot host " + action.host() + ", and start its servers with their stores if they wait");
+    }
+
+    private Condition hasRestarted(ServerState server) {
+        return isInMetaGroup(server.name())
+                ? new Restarted(server.name(), server.now().id())
+                : hasReloaded(server);
+    }
+
+    private static Condition hasReloaded(ServerState server) {
+        return new Reconfigured(
+                server.name(), Objects.requireNonNullElse(server.now().configLoadTime(), ""));
+    }
+
     private static String describeProcess(ServerName server) {
         return "the nats-server process of " + server + " on its host";
     }
@@ -122,9 +150,9 @@ public final class ServerSteps {
                 %s: stop nats-server in lame duck mode (`nats-server --signal ldm`), wait for it to exit, then
                 start nats-server %s with the same configuration and store%s""", HostInstructions.describeHost(model), action.to(), featureFlag);
         return sequence.draft("upgrade-" + server + "-" + action.to(), action)
-                .requires(conditionsBeforeRestart(server, otherServers))
+                .requires(conditionsBeforeRestart(asMember(server), otherServers))
                 .ensures(new RunsVersion(server, action.to()))
-                .ensures(conditionsAfterRestart(server))
+                .ensures(conditionsAfterRestart(asMember(server)))
                 .disruptive(undo)
                 .manually(instruction);
     }
@@ -140,16 +168,11 @@ public final class ServerSteps {
         List<ServerName> self = List.of(server);
         projected.recordServerTags(server, action.tags());
         String undo = "deploy the previous configuration";
-        var configReloaded = new Reconfigured(
-                server, Objects.requireNonNullElse(observed.now().configLoadTime(), ""));
         StepDraft step = sequence.draft("configure-" + server, action).ensures(new ServerTagged(server, action.tags()));
         if (action.restart()) {
-            return step.requires(conditionsBeforeRestart(server, otherServers))
-                    .ensures(
-                            isInMetaGroup(server)
-                                    ? new Restarted(server, observed.now().id())
-                                    : configReloaded)
-                    .ensures(conditionsAfterRestart(server))
+            return step.requires(conditionsBeforeRestart(asMember(server), otherServers))
+                    .ensures(hasRestarted(observed))
+                    .ensures(conditionsAfterRestart(asMember(server)))
                     .disruptive(undo)
                     .manually(instructions.configure(model, action));
         }
@@ -157,7 +180,7 @@ public final class ServerSteps {
                         isInMetaGroup(server)
                                 ? List.of(new MetaLeaderElected(), new JetStreamEnabled(self))
                                 : List.of(new Running(self)))
-                .ensures(configReloaded)
+                .ensures(hasReloaded(observed))
                 .safe(undo)
                 .manually(instructions.configure(model, action));
     }
@@ -167,15 +190,20 @@ public final class ServerSteps {
                 && !context.serversWithoutJetStream().containsKey(server);
     }
 
-    /** Every Raft group must keep its majority without the server. For a server in no group, the others must run. */
-    private List<Condition> conditionsBeforeRestart(ServerName server, List<ServerName> otherServers) {
-        return isInMetaGroup(server)
-                ? List.of(new JetStreamEnabled(otherServers), new MetaCurrent(otherServers), new QuorumWithout(server))
-                : List.of(new Running(otherServers));
+    private List<ServerName> asMember(ServerName server) {
+        return isInMetaGroup(server) ? List.of(server) : List.of();
     }
 
-    private List<Condition> conditionsAfterRestart(ServerName server) {
-        return isInMetaGroup(server) ? List.of(new MetaCurrent(List.of(server)), new QuorumWithout(server)) : List.of();
+    /** Every Raft group must keep its majority without the members. If no member restarts, the others must run. */
+    private static List<Condition> conditionsBeforeRestart(List<ServerName> members, List<ServerName> otherServers) {
+        return members.isEmpty()
+                ? List.of(new Running(otherServers))
+                : List.of(
+                        new JetStreamEnabled(otherServers), new MetaCurrent(otherServers), QuorumWithout.all(members));
+    }
+
+    private static List<Condition> conditionsAfterRestart(List<ServerName> members) {
+        return members.isEmpty() ? List.of() : List.of(new MetaCurrent(members), QuorumWithout.all(members));
     }
 
     /** Replaces all tags of a server, by a reload. No replica moves because of that. */

@@ -1,6 +1,5 @@
 package io.stretchc.recovery.plan.builder;
 
-import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
@@ -30,10 +29,7 @@ final class StepSequence {
 
     void add(Step step) {
         steps.add(step);
-        ServerName restarted = step.action().restartedServer();
-        if (restarted != null) {
-            projected.recordRestart(restarted);
-        }
+        step.action().restartedServers().forEach(projected::recordRestart);
     }
 
     List<Step> steps() {

@@ -2,13 +2,16 @@ package io.stretchc.recovery.plan.change;
 
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.status.ServerPhrase;
+import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.RouteAuthorization;
 import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.language.topology.Password;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Tag;
+import io.stretchc.language.topology.UserSpec;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.ObservedConfiguration;
@@ -57,7 +60,8 @@ import java.util.stream.Collectors;
  *       Delete the streams that are declared absent.
  *   <li>Start the new servers, and cordon those that will leave so that they get no new replicas.
  *   <li>Reload, then restart, the servers whose configuration changes. A reload may tell a server the new address of
- *       one that restarts. A server keeps a tag that it is to lose as long as a stream's placement has it.
+ *       one that restarts. A server keeps a tag that it is to lose as long as a stream's placement has it. Then reboot
+ *       the selected hosts.
  *   <li>Edit the streams that give up subjects, create the missing ones, origins before their mirrors, and edit the others.
  *   <li>Move the streams whose placement changes, and then remove the tags that were kept for them.
  *   <li>Scale the other streams, and take them off servers that leave or no longer match. Then change their consumers.
@@ -73,6 +77,7 @@ import java.util.stream.Collectors;
 public final class ConvergePlanner extends AbstractScenarioPlanner {
     private final Scenario.Converge change;
     private final StreamTargets targets;
+    private final HostReboots reboots;
     private final List<ServerModel> joiningMembers;
     private final List<ServerName> leavingMembers;
     private final List<StreamAssessment> deletedStreams;
@@ -92,6 +97,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         super(context, scenario, finalHostTags(context, scenario));
         change = scenario;
         deletedStreams = streamsToDelete;
+        reboots = new HostReboots(context, scenario.reboot());
         targets = new StreamTargets(context, placements, scenario.lostServers());
         joiningMembers = context.cluster().voters().stream()
                 .filter(model -> change.changes(model.name()) && !context.isReachable(model.name()))
@@ -180,6 +186,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         findMissingStreams()
                 .forEach(spec -> MirrorDirect.refuseCreation(context, spec).ifPresent(findings::addRefusal));
         checkAccountLimits();
+        reboots.findRefusals().forEach(findings::addRefusal);
     }
 
     private void checkAccountLimits() {
@@ -416,12 +423,30 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
 
     private void reloadAndRestartServers() {
         change.reload().forEach(server -> configureServer(server, List.of()));
-        if (!change.restart().isEmpty()) {
-            var members = new TreeSet<>(context.reachableServers().keySet());
-            members.addAll(ServerModel.names(joiningMembers));
-            withThirdReplicas(
-                    () -> new RollingRestart(context, steps, members).restart(change.restart(), this::configureServer));
+        if (change.restart().isEmpty() && reboots.isEmpty()) {
+            return;
         }
+        var members = new TreeSet<>(context.reachableServers().keySet());
+        members.addAll(ServerModel.names(joiningMembers));
+        var order = new RollingRestart(context, steps, members);
+        Runnable addRestarts = () -> {
+            order.restart(change.restart(), this::configureServer);
+            reboots.addSteps(order, steps.servers());
+        };
+        if (reboots.hasSharedHost()) {
+            withoutThirdReplicas(addRestarts);
+        } else {
+            withThirdReplicas(addRestarts);
+        }
+    }
+
+    private void withoutThirdReplicas(Runnable addRestarts) {
+        List<String> interrupted = context.streamPaths(stream -> stream.replicas() == 2);
+        if (!interrupted.isEmpty()) {
+            findings.warn(WarningKind.STREAM_INTERRUPTED, """
+                    %s [has|have] two replicas, and will reject writes while the host of either reboots.""", interrupted);
+        }
+        addRestarts.run();
     }
 
     private void configureServer(ServerName server, List<ServerName> serversThatMustBeUp) {
@@ -608,9 +633,25 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
                 Do not restart %s after this plan. A removed server has outdated data, and the meta group
                 rejects its name for at least five minutes.""", leavingMembers);
         }
+        warnAboutNewPasswords();
         if (change.settings().contains("cluster.routes")) {
             RouteAuthorization.describeRouteChange(context.cluster())
                     .ifPresent(text -> findings.addWarning(WarningKind.ROUTES_VARIABLE_CHANGES, text));
+        }
+    }
+
+    private void warnAboutNewPasswords() {
+        List<String> users = context.cluster().access().accounts().stream()
+                .flatMap(account -> account.users().stream())
+                .filter(user -> user.user() != null
+                        && user.password() instanceof Password.Environment password
+                        && change.settings().contains(SettingChange.nameOfVariable(password.variable())))
+                .map(UserSpec::id)
+                .toList();
+        if (!users.isEmpty()) {
+            findings.warn(WarningKind.PASSWORDS_CHANGE, """
+                    %s [gets a new password|get new passwords], and a server that has restarted rejects the old one.
+                    Switch the clients during this plan. If they cannot switch that quickly, add a second user instead.""", users);
         }
     }
 

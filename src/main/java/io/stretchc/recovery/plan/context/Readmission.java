@@ -31,11 +31,19 @@ public final class Readmission {
     private final PlanningContext context;
     private final List<ServerName> requestedServers;
     private final boolean keepsStores;
+    private final Goal goal;
     private final NavigableSet<ServerName> removedServers = new TreeSet<>();
     private final ReturningServers returningServers;
     private final @Nullable ServerName followerToRestart;
 
-    private Readmission(PlanningContext context, Scenario.Readmit request, List<ServerName> arbitersToRemove) {
+    private enum Goal {
+        REJOIN,
+        REBUILD
+    }
+
+    private Readmission(
+            PlanningContext context, Scenario.Readmit request, Goal goal, List<ServerName> arbitersToRemove) {
+        this.goal = goal;
         this.context = context;
         requestedServers = request.servers().stream().distinct().sorted().toList();
         keepsStores = request.keepStores();
@@ -55,13 +63,13 @@ public final class Readmission {
 
     /** Readmits single servers. Arbiters stay. */
     public static Readmission ofServers(PlanningContext context, Scenario.Readmit request) {
-        return new Readmission(context, request, List.of());
+        return new Readmission(context, request, Goal.REJOIN, List.of());
     }
 
     /** Readmits the site with empty stores, and removes the arbiters that voted in its place. */
     public static Readmission ofSite(PlanningContext context) {
         var request = new Scenario.Readmit(context.declaredVotersInSite(), /* keepStores= */ false);
-        return new Readmission(context, request, context.temporaryVoters());
+        return new Readmission(context, request, Goal.REBUILD, context.temporaryVoters());
     }
 
     /** A server that is removed while it runs disables its JetStream. */
@@ -128,7 +136,20 @@ public final class Readmission {
      * Returns whether members start empty: a running stand-in shows that the cluster failed over without their data.
      */
     public boolean membersStartEmpty() {
-        return !returningServers.formerNames().isEmpty();
+        return !returningServers.formerNames().isEmpty() || rebuildsMembers();
+    }
+
+    /**
+     * Returns whether the servers are members that have lost their stores. Each stream must have a quorum without them,
+     * or no replica left: empty peers could otherwise outvote the one with the messages.
+     */
+    public boolean rebuildsMembers() {
+        return goal == Goal.REBUILD
+                && !needsAdmission()
+                && returningServers.formerNames().isEmpty()
+                && !stoppedMembers().isEmpty()
+                && context.hasMetaLeader()
+                && context.streams().stream().noneMatch(StreamAssessment::hasOnlyMinorityLeft);
     }
 
     /** Returns the removed servers that run and must be stopped, so that they can be started with the right store. */

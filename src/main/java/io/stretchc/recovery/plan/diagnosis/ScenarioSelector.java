@@ -21,6 +21,7 @@ import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.SuggestedCommands;
+import io.stretchc.recovery.plan.hosts.HostWording;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.Step;
@@ -504,7 +505,8 @@ public final class ScenarioSelector {
     private Recommendation stayFailedOver() {
         List<ServerName> removed = diagnosis.removedServers();
         String reason = Messages.format(
-                "The failback is deferred until all hosts of %s are reachable.",
+                "The failback is deferred until all %s of %s are reachable.",
+                HostWording.of(context.topology()).places(),
                 ServerPhrase.of(context.input().topology(), removed).text());
         PlanResult result = planWithout(scopeOf(removed));
         if (result instanceof PlanResult.Planned planned) {

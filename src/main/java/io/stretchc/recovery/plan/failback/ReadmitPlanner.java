@@ -104,7 +104,13 @@ public final class ReadmitPlanner extends StreamFailbackPlanner {
         StepDraft start = steps.servers()
                 .start(server, store, Readiness.CURRENT_MEMBER)
                 .requires(new MetaLeaderElected(), new Unreachable(List.of(name)));
-        if (store == Store.EMPTY) {
+        if (readmission.rebuildsMembers()) {
+            List<ServerName> others = List.copyOf(context.reachableMembers());
+            start.requires(new JetStreamEnabled(others), new MetaCurrent(others), new QuorumWithout(name))
+                    .requires(conditionsForEmptyStart(others))
+                    .irreversible()
+                    .addWithReason("The server is still a peer, so it starts empty and replicates from the others.");
+        } else if (store == Store.EMPTY) {
             start.irreversible()
                     .addWithReason(
                             "The server is still a peer, so it rejoins immediately. Its old data is outdated after"
@@ -187,6 +193,10 @@ public final class ReadmitPlanner extends StreamFailbackPlanner {
     }
 
     private String describeStrategy() {
+        if (readmission.rebuildsMembers()) {
+            return "The servers start with empty stores, one at a time. They keep their names, so the peers of the"
+                    + " meta group and of the streams do not change.";
+        }
         if (!readmission.needsAdmission() && readmission.replacedByStandIn().isEmpty()) {
             return "These servers are already current peers, so none is stopped or emptied. Only streams and"
                     + " leaders move to their preferred placement.";

@@ -57,7 +57,7 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
                             + " others afterwards, and restore empty ones from a backup."),
             new PlanWarning(
                     WarningKind.FORMER_SERVERS_MUST_STAY_DOWN,
-                    "Do not start a lost server: its stand-in has the same name. Keep the surviving servers running"
+                    "A lost server must not run again: its stand-in has the same name. Keep the surviving servers running"
                             + " until their streams are fully replicated. Otherwise an empty stand-in could become a stream"
                             + " leader, and erase the last replica."));
 

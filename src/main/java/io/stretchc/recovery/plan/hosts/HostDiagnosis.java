@@ -61,6 +61,20 @@ public record HostDiagnosis(ResolvedTopology topology, HostInventory inventory) 
                 .toList();
     }
 
+    /** Returns the members that are down, and of which their hosts have neither an installation nor a store. */
+    public List<ServerName> findWipedServers(ClusterSnapshot snapshot) {
+        return topology.backbone().voters().stream()
+                .filter(model -> snapshot.meta().hasMember(model.name())
+                        && snapshot.server(model.name()).isEmpty())
+                .filter(model -> inventory.isInspected(model.host()) && !isClientPortInUse(model))
+                .map(ServerLocation::of)
+                .filter(server -> inventory.find(server).isEmpty()
+                        && inventory.findData(server).isEmpty()
+                        && !inventory.isLost(server))
+                .map(ServerLocation::server)
+                .toList();
+    }
+
     /** Returns whether a running cluster shows nothing against the start of a stopped server. */
     public boolean mayRejoin(ServerName server, ClusterSnapshot snapshot) {
         boolean isVoter =
@@ -118,7 +132,7 @@ public record HostDiagnosis(ResolvedTopology topology, HostInventory inventory) 
                         : " To start without a site that is down, add `--lost SITE` or `--unavailable SITE`.");
         return Optional.of(Refusal.ofLiteral(
                 Reason.HOST_UNREACHABLE, """
-                Cannot start the cluster: %s could not be inspected. [That host|Those hosts] may hold data, or run \
+                Cannot start the cluster: %s could not be inspected. [It|They] may hold data, or run \
                 servers. %s
 
                 %s""", hosts, inventory.unreachable().getOrDefault(hosts.get(0), ""), remedy));
@@ -159,10 +173,11 @@ public record HostDiagnosis(ResolvedTopology topology, HostInventory inventory) 
         if (inventory.servers().noneMatch(InstalledServer::isInService)) {
             return Optional.of(unmanagedStores());
         }
-        return Optional.of(Refusal.of(Reason.SURVIVORS_MISSING, """
-                No server can start: the servers of the reachable hosts were declared lost, or their stores are empty.
+        return Optional.of(Refusal.of(
+                Reason.SURVIVORS_MISSING, """
+                No server can start: those that could be inspected were declared lost, or their stores are empty.
 
-                Check that the disks are mounted, and that the hosts of the other servers are reachable."""));
+                Check that the disks are mounted, and that the other %s are reachable.""", HostWording.of(topology.source()).places()));
     }
 
     private Refusal unmanagedStores() {
@@ -173,7 +188,7 @@ public record HostDiagnosis(ResolvedTopology topology, HostInventory inventory) 
         return Refusal.of(
                 Reason.UNMANAGED_STORE,
                 """
-                Cannot deploy a new cluster: the hosts have data or servers of an existing one. Stores with data: %s.
+                Cannot deploy a new cluster: there are data or servers of an existing one. Stores with data: %s.
 
                 %s""",
                 stores,

@@ -65,7 +65,8 @@ public record HostSteps(
 
     /** Returns the plan for a cluster that needs no change; it is empty if the hosts need none either. */
     public Plan planUpdate() {
-        return addTo(emptyPlan("The cluster needs no change, but its hosts are not prepared for every failure."));
+        return addTo(emptyPlan(
+                "The cluster needs no change, but its " + wording().places() + " are not prepared for every failure."));
     }
 
     /** Returns a plan that only fences servers. */
@@ -124,7 +125,8 @@ public record HostSteps(
     private Step fenceStep(List<ServerLocation> servers, FenceServers.Cause cause) {
         String reason = switch (cause) {
             case FAILOVER -> wording().fencingInFailover();
-            case RETURNED -> "These servers were declared lost, and their hosts are reachable again.";
+            case RETURNED ->
+                "These servers were declared lost, and their " + wording().places() + " are reachable again.";
             case PARTITIONED -> "These servers still run, and can acknowledge messages that a failover would lose.";
         };
         // Stopping a site that still serves clients needs the approval by plan id.

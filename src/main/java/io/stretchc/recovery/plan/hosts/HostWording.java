@@ -13,6 +13,14 @@ public enum HostWording {
         return topology.lifecycle().kind() == Lifecycle.Kind.KUBERNETES ? KUBERNETES : SYSTEMD;
     }
 
+    /** Returns the word for the places in which servers run. */
+    public String places() {
+        return switch (this) {
+            case SYSTEMD -> "hosts";
+            case KUBERNETES -> "pods";
+        };
+    }
+
     String fencingStrategy() {
         return switch (this) {
             case SYSTEMD -> "The servers are stopped and masked, and keep their stores. Then run `plan` again.";
@@ -28,7 +36,8 @@ public enum HostWording {
                         + " that is down starts no server when it boots, and the next plan fences it.";
             case KUBERNETES ->
                 "A lost server must not serve again. Every reachable site records the loss. If the"
-                        + " Kubernetes API of the lost site is unreachable, the next plan fences its servers.";
+                        + " Kubernetes API of the lost site is unreachable, the next plan fences its servers. Until"
+                        + " then, the boot check keeps its pods from starting them.";
         };
     }
 

@@ -60,7 +60,7 @@ public final class StartPlanner extends AbstractScenarioPlanner {
         }
         steps.cluster().verify(null).addWithReason("Runs the checks of `stretchc verify`.");
         String strategy = scenario.isFirstDeployment()
-                ? "All hosts were inspected, and none had a store before this deployment."
+                ? "All " + places() + " were inspected, and none had a store before this deployment."
                 : "These servers were running before the outage, and were not declared lost since, so they start with their stores.";
         return finish(new Strategy(null, strategy));
     }
@@ -71,7 +71,11 @@ public final class StartPlanner extends AbstractScenarioPlanner {
         findings.warn(WarningKind.FOLLOW_UP_PLAN, """
                 The cluster may have no quorum without %s. After this plan, run the same `plan` command again to \
                 plan what is left of the failover.""", context.describeScope());
-        return finish(new Strategy(null, "The servers of the reachable hosts start with their stores."));
+        return finish(new Strategy(null, "The servers of the reachable " + places() + " start with their stores."));
+    }
+
+    private String places() {
+        return HostWording.of(context.topology()).places();
     }
 
     private void startServers() {

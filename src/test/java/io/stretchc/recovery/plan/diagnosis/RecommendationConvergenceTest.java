@@ -20,6 +20,7 @@ import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.plan.Recommendation;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.UnreachableServerFixtures;
 import io.stretchc.recovery.simulate.Meta;
 import io.stretchc.recovery.simulate.PlanVerifier;
 import io.stretchc.recovery.simulate.Simulator;
@@ -72,6 +73,12 @@ class RecommendationConvergenceTest {
             boolean newer = !word.equals("upgrade") || !version.equals("2.15.3"); // nothing is newer than that
             if (word.equals("recover-scattered")) {
                 walk(World.of(LostSite.scattered(version).snapshot(), LostSite.WHOLE), LostSite.WHOLE, List.of(), word);
+            } else if (word.equals("rebuild")) {
+                walk(
+                        UnreachableServerFixtures.world(version, "us_2"),
+                        UnreachableServerFixtures.TOPOLOGY,
+                        List.of(),
+                        word);
             } else if (bridged && newer) {
                 PlannedScenario scenario = PlannedScenario.of(word, version);
                 walk(scenario.start(), scenario.topology(), List.of(), word);

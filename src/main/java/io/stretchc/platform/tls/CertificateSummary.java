@@ -1,0 +1,58 @@
+package io.stretchc.platform.tls;
+
+import io.stretchc.platform.hash.Sha256;
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.cert.CertificateEncodingException;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/**
+ * What a reviewer needs to know about a certificate. All of it is public.
+ *
+ * @param fingerprint the SHA-256 of its encoding, in hexadecimal
+ */
+public record CertificateSummary(String issuer, Instant expiry, String fingerprint) {
+    private static final Pattern PEM_BLOCK =
+            Pattern.compile("-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----");
+
+    public static CertificateSummary of(X509Certificate certificate) throws CertificateEncodingException {
+        MessageDigest digest = Sha256.newDigest();
+        digest.update(certificate.getEncoded());
+        return new CertificateSummary(
+                certificate.getIssuerX500Principal().getName(),
+                certificate.getNotAfter().toInstant(),
+                Sha256.hex(digest));
+    }
+
+    /** Returns the certificates in any text, in order. Keys and damaged blocks are left out. */
+    public static List<CertificateSummary> findAll(String text) {
+        return PEM_BLOCK
+                .matcher(text)
+                .results()
+                .map(MatchResult::group)
+                .flatMap(block -> parse(block).stream())
+                .toList();
+    }
+
+    private static Optional<CertificateSummary> parse(String block) {
+        try {
+            var input = new ByteArrayInputStream(block.getBytes(StandardCharsets.UTF_8));
+            return Optional.of(
+                    of((X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(input)));
+        } catch (CertificateException e) {
+            return Optional.empty();
+        }
+    }
+
+    public String describe() {
+        return "issuer " + issuer + ", expires " + expiry + ", SHA-256 " + fingerprint;
+    }
+}
