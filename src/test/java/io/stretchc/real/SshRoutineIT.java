@@ -75,6 +75,7 @@ final class SshRoutineIT extends OnSystemdHosts {
         rollBackACertificate();
         refuseACertificateThatIsNotPresented();
         rebuildAWipedHost();
+        rebuildAWipedStore();
 
         operator.assertNoChanges();
         assertExit(ExitCode.OK, operator.run("verify", Operator.TOPOLOGY));
@@ -182,6 +183,19 @@ final class SshRoutineIT extends OnSystemdHosts {
 
         assertThat(operator.planAndApply().scenario())
                 .isEqualTo(new Scenario.Restore(new SiteName("paris_1"), /* sameNames= */ true));
+
+        writer.awaitWrites();
+        writer.awaitReplicationTo("paris_1");
+    }
+
+    private void rebuildAWipedStore() throws IOException {
+        hosts.run(
+                "h1",
+                "kill " + hosts.pidOf("h1", "nats-paris_1")
+                        + "; systemctl stop nats-paris_1; rm -r /var/lib/nats/paris_1");
+        assertThat(operator.tryPlan().err().replaceAll("\\s+", " ")).contains("--rebuild paris_1 --same-names");
+
+        operator.planAndApply("--rebuild", "paris_1", "--same-names");
 
         writer.awaitWrites();
         writer.awaitReplicationTo("paris_1");

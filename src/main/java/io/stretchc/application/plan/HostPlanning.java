@@ -31,6 +31,7 @@ import io.stretchc.recovery.plan.hosts.HostDiagnosis.StartDecision;
 import io.stretchc.recovery.plan.hosts.HostSteps;
 import io.stretchc.recovery.simulate.PlanVerifier;
 import io.stretchc.recovery.steps.HostAction.FenceServers.Cause;
+import io.stretchc.recovery.steps.ShellWord;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -85,6 +86,9 @@ record HostPlanning(Console console, PlanVerifier verifier, ClusterPlanning clus
         }
         if (urgent.isPresent()) {
             return urgent.get();
+        }
+        if (answers.lost().isEmpty()) {
+            mentionEmptyStores();
         }
         Result result = cluster.plan(goal, input);
         if (!(result.result() instanceof PlanResult.Refused refused)) {
@@ -165,9 +169,19 @@ record HostPlanning(Console console, PlanVerifier verifier, ClusterPlanning clus
             return Optional.empty();
         }
         console.say(Messages.format("""
-                %s [is|are] neither installed nor [has a store|have stores]. If a disk is only unmounted, mount it instead
+                %s [has|have] neither an installation nor a store. If a disk is only unmounted, mount it instead
                 of applying this plan.""", wiped));
         return Optional.of(withHostSteps(new Result(input, rebuild)));
+    }
+
+    private void mentionEmptyStores() {
+        List<ServerName> servers = hosts.diagnose().findServersWithEmptyStores();
+        if (!servers.isEmpty()) {
+            console.say(Messages.format(
+                    """
+                    %s cannot start: [its store is|their stores are] empty or not mounted. If the data is gone, add
+                    `--rebuild %s --same-names` to this command.""", servers, ShellWord.quote(FailureScope.encode(servers).text())));
+        }
     }
 
     private Optional<Result> fenceRunningLostServers() {

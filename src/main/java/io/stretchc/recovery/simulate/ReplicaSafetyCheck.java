@@ -11,6 +11,7 @@ import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Trait;
 import io.stretchc.release.Quorum;
 import io.stretchc.release.Upgrades;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -80,7 +81,7 @@ final class ReplicaSafetyCheck extends SafetyCheck {
     private void checkQuorumDuringRestart(List<ServerName> servers, World world) {
         ServerName server = servers.get(0);
         SortedSet<ServerName> others = new TreeSet<>(world.reachableServers());
-        servers.forEach(others::remove);
+        others.removeIf(servers::contains);
         boolean isOnlyPeer = world.meta().size() == 1; // a single server pauses during any restart
         if (!isOnlyPeer && world.meta().leader() != null && !world.canElectMetaLeader(others)) {
             report(
@@ -88,8 +89,9 @@ final class ReplicaSafetyCheck extends SafetyCheck {
                     "the meta group has no quorum while " + server + " restarts");
         }
         for (StreamGroup stream : world.streams().values()) {
-            boolean needsOtherPeers = servers.stream().anyMatch(stream.peers()::containsKey)
-                    && stream.peers().size() > 2;
+            boolean needsOtherPeers =
+                    !Collections.disjoint(servers, stream.peers().keySet())
+                            && stream.peers().size() > 2;
             if (needsOtherPeers && stream.leader() != null && !stream.canElectLeader(others)) {
                 report(
                         ViolationCause.RESTART_COSTS_STREAM_QUORUM,

@@ -75,6 +75,17 @@ public record HostDiagnosis(ResolvedTopology topology, HostInventory inventory) 
                 .toList();
     }
 
+    /** Returns the regular servers that wait because their stores are empty, or not mounted. */
+    public List<ServerName> findServersWithEmptyStores() {
+        return topology.backbone().voters().stream()
+                .map(ServerLocation::of)
+                .filter(server -> inventory.isInState(server, State.INTERRUPTED)
+                        && inventory.findData(server).isEmpty()
+                        && !inventory.isLost(server))
+                .map(ServerLocation::server)
+                .toList();
+    }
+
     /** Returns whether a running cluster shows nothing against the start of a stopped server. */
     public boolean mayRejoin(ServerName server, ClusterSnapshot snapshot) {
         boolean isVoter =
