@@ -143,7 +143,7 @@ public final class Observer {
         var gaps = new ConcurrentLinkedQueue<Gap>();
         List<ServerState> responding = pingAll(expected, gaps);
         if (responding.isEmpty()) {
-            throw diagnoseNoReplies();
+            responding.addAll(pingOverWorkingConnection(expected, gaps));
         }
         List<Doorkeeper> greetings = system.doorkeepers();
         responding.addAll(queryDirectly(findUnanswered(greetings, responding), expected, gaps));
@@ -264,21 +264,27 @@ public final class Observer {
     }
 
     /**
-     * Finds out why no server replied to the ping. A server tells every user its account, so a timeout of that request
-     * means that the connected server itself is unresponsive, for example suspended.
+     * Finds out why no server replied to the ping. A server tells every user its account, so without that reply the
+     * connected server itself is unresponsive, for example suspended. With it, the first ping may have gone to a host
+     * that was rebooting, and only a ping over the connection that now works shows whether the account is wrong.
      */
-    private QueryFault diagnoseNoReplies() throws QueryFault {
+    private List<ServerState> pingOverWorkingConnection(ExpectedCluster expected, Collection<Gap> gaps)
+            throws QueryFault {
         ClusterQuery.Reply reply = system.ask("$SYS.REQ.USER.INFO", "", timeouts.request());
-        if (reply instanceof ClusterQuery.Reply.TimedOut) {
-            return QueryFault.lost(
+        if (reply instanceof ClusterQuery.Reply.TimedOut || reply instanceof ClusterQuery.Reply.Lost) {
+            throw QueryFault.lost(
                     "no server responds, not even the connected one\n\nIt may be suspended or partitioned, or the"
                             + " user may lack permission to publish to `$SYS.REQ.>`.");
+        }
+        List<ServerState> responding = pingAll(expected, gaps);
+        if (!responding.isEmpty()) {
+            return responding;
         }
         String account = reply.tree().path("data").path("account").asText("");
         String cause = account.isEmpty()
                 ? "the credentials are not for the system account"
                 : "the credentials are for account " + Messages.quote(account) + ", which is not the system account";
-        return QueryFault.login(
+        throw QueryFault.login(
                 cause + "\n\nPass credentials for the system account. If `NATS_USER` in your environment selects the"
                         + " wrong user, unset it.");
     }

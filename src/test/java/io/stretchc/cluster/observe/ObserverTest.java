@@ -69,6 +69,36 @@ final class ObserverTest {
                 + "\"metadata\":{\"token\":\"abc\"}},\"state\":{\"messages\":" + messages + "}}]}";
     }
 
+    /** The connected host reboots during the first ping, and the client reconnects before the next request. */
+    private static final class ReconnectedCluster implements Snapshots.Answers {
+        private boolean hasReconnected;
+
+        @Override
+        public List<String> ping() {
+            return hasReconnected ? List.of(ObserverTest.ping("a")) : List.of();
+        }
+
+        @Override
+        public Reply ask(String subject, String payload, Duration deadline) {
+            hasReconnected = true;
+            return subject.equals("$SYS.REQ.USER.INFO")
+                    ? new Reply.Answer("{\"data\":{\"account\":\"SYS\"}}")
+                    : Snapshots.Answers.super.ask(subject, payload, deadline);
+        }
+
+        @Override
+        public String answer(String server, String what, String payload) {
+            return what.equals("JSZ") ? jsz("a", "a", "") : "";
+        }
+    }
+
+    @Test
+    void pingThatIsLostWithItsConnectionDoesNotBlameTheCredentials() throws QueryFault {
+        ClusterSnapshot snapshot = Snapshots.of(new ReconnectedCluster());
+
+        assertThat(snapshot.server(new ServerName("a"))).isPresent();
+    }
+
     @Test
     void serverIsLeaderOnlyIfItNamesItself() throws QueryFault {
         var cluster = new FixedReplies(
