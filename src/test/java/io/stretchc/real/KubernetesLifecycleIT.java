@@ -156,7 +156,7 @@ final class KubernetesLifecycleIT extends OnKubernetes {
         cluster.crash("east", namespaceOf("east"));
         operator.syncReleases(List.of("east"));
         awaitEastWaitingBecause("another site does not answer");
-        assertThat(operator.planAndApply().scenario()).isInstanceOf(Scenario.Start.class);
+        assertThat(operator.planAndApply().scenario()).isInstanceOf(Scenario.Return.class);
         writer.awaitWrites();
     }
 
