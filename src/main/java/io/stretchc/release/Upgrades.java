@@ -33,6 +33,14 @@ public final class Upgrades {
         return Optional.empty();
     }
 
+    /**
+     * Returns whether this version has the feature flag that lets it run beside incompatible ones. The source code of
+     * 2.15.4 announces its removal in 2.16, and nats-server ignores a flag that it does not know.
+     */
+    public static boolean allowsDirectUpgradeTo(ServerVersion target) {
+        return target.compareTo(new ServerVersion(2, 16, 0)) < 0;
+    }
+
     public static boolean isUpgrade(ServerVersion from, ServerVersion to) {
         return from.compareTo(to) < 0;
     }

@@ -77,6 +77,13 @@ public final class UpgradePlanner extends AbstractScenarioPlanner {
 
                 Pass version %s or later.""", newer.get(), target, newer.get());
         }
+        if (usesFeatureFlag && !Upgrades.allowsDirectUpgradeTo(target)) {
+            findings.refuse(Reason.VERSIONS, """
+                A direct upgrade could crash the servers that still run %s. It needs a feature flag that nats-server
+                has announced to remove by %s.
+
+                Plan the upgrade without `--direct`.""", context.version(), target);
+        }
         if (Technique.bestOn(target) != Technique.STAND_INS) {
             DerivedStandIns.refuseUnlessDeclared(
                             context, "For nats-server " + target + ", stretchc derives no stand-ins")

@@ -124,6 +124,18 @@ class UpgradePlanTest {
         assertThat(Simulator.prove(start, direct).violations()).isEmpty();
     }
 
+    @Test
+    void directUpgradeIsRefusedWhereItsFeatureFlagIsToBeRemoved() {
+        var upgrade = new Scenario.Upgrade(version("2.16.0"), /* direct= */ true);
+
+        assertThat(UnreachableServerFixtures.result(UnreachableServerFixtures.world("2.12.15"), upgrade))
+                .isInstanceOfSatisfying(
+                        PlanResult.Refused.class,
+                        refused -> assertThat(refused.reasons())
+                                .extracting(Refusal::reason)
+                                .containsExactly(Refusal.Reason.VERSIONS));
+    }
+
     /** Two versions run side by side because an operator began the upgrade manually. */
     @Test
     void manuallyBegunUpgradeIsFinished() {
