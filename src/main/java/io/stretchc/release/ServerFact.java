@@ -131,6 +131,10 @@ public enum ServerFact {
     DUPLICATE_REMOTES_REFUSED,
     /** A server does not start with a JetStream domain that is also a token of its own subjects. */
     RESERVED_DOMAINS,
+    /** Consumers and republishing streams cannot send to the subjects of JetStream itself, or to reply prefixes. */
+    RESERVED_DESTINATIONS,
+    /** An update can enable allow_msg_ttl. */
+    MESSAGE_TTL_CAN_BE_ENABLED,
     /** Streams have compression, first_seq, subject_transform and metadata. */
     STREAM_SETTINGS_OF_2_10;
 

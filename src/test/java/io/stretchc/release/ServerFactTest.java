@@ -75,6 +75,8 @@ class ServerFactTest {
         PARTITION_OF_WHOLE_SUBJECT 2.11.99 | 2.12.0
         DUPLICATE_REMOTES_REFUSED 2.13.99 | 2.14.0
         RESERVED_DOMAINS 2.14.9 | 2.14.10 -- 2.14.99 | 2.15.0 -- 2.15.2 | 2.15.3
+        RESERVED_DESTINATIONS 2.14.9 | 2.14.10 -- 2.14.99 | 2.15.0 -- 2.15.2 | 2.15.3
+        MESSAGE_TTL_CAN_BE_ENABLED 2.11.1 | 2.11.2
         STREAM_SETTINGS_OF_2_10      2.9.99  | 2.10.0
         """;
 

@@ -14,6 +14,7 @@ import io.stretchc.language.topology.Age;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.release.KnownVersions;
+import io.stretchc.release.ServerFact;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
@@ -35,6 +36,9 @@ record ApiSettingChecks(String subject, DeclaredSettings settings, Path path, Di
     /** Fields of the API that a topology has under other keys, or that only the server sets. */
     private static final Set<String> RESERVED_FIELDS =
             Set.of("name", "num_replicas", "placement", "direct", "sourcing");
+
+    private static final Pattern RESERVED_SUBJECT =
+            Pattern.compile("(_R_|_GR_|\\$GR)\\..+|\\$JS\\.(API|ACK|FC|SNAPSHOT|EVENT|[^.]+\\.API)(\\..+)?");
 
     /** Returns the path of a setting, under the key with which it is written. */
     Path pathOf(String setting) {
@@ -125,6 +129,17 @@ record ApiSettingChecks(String subject, DeclaredSettings settings, Path path, Di
                                             "`%s` cannot be transformed to `%s`, because %s",
                                             source, destination, error),
                                     "Use `{{wildcard(1)}}` for the token that matches the first `*`. End both subjects with `>`, or neither."));
+        }
+    }
+
+    /** Checks the subject to which a setting makes nats-server send messages. */
+    void checkDestination(String setting, String destination, ServerVersion version) {
+        if (ServerFact.RESERVED_DESTINATIONS.isTrueFor(version)
+                && RESERVED_SUBJECT.matcher(destination).matches()) {
+            diagnostics.add(Code.ST112, pathOf(setting), """
+                %s cannot send messages to `%s`: nats-server %s reserves that subject.
+
+                Use a subject of your application in `%s`.""", subject, destination, version, setting);
         }
     }
 

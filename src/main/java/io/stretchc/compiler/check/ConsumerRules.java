@@ -49,6 +49,7 @@ final class ConsumerRules implements Rule {
                 checkBackoff(checks);
                 checkFlowControlAcks(version, checks);
                 checkDelivery(stream, consumer, checks);
+                checks.checkDestination("deliver_subject", consumer.settings().text("deliver_subject"), version);
                 checkReplicas(stream, checks);
                 checkStreamLimits(stream, checks);
                 if (stream.config().retention().equals("workqueue")) {

@@ -86,6 +86,8 @@ final class StreamRules implements Rule {
         }
         if (settings.isSet("republish")) {
             checkRepublish(checks);
+            checks.checkDestination(
+                    "republish", settings.get("republish").path("dest").asText(), version);
         }
     }
 

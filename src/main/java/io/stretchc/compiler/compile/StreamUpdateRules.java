@@ -33,6 +33,8 @@ public final class StreamUpdateRules {
                         && !change.after().equals("workqueue");
             case StreamRequest.MIRROR -> promotesMirror(change) && ServerFact.MIRRORS_PROMOTED.isTrueFor(version);
             case "max_consumers" -> ServerFact.CONSUMER_LIMIT_CHANGES.isTrueFor(version);
+            case "allow_msg_ttl" ->
+                change.after().equals("true") && ServerFact.MESSAGE_TTL_CAN_BE_ENABLED.isTrueFor(version);
             case "republish" -> ServerFact.REPUBLISH_CHANGES.isTrueFor(version);
             default ->
                 switch (updateOf(change)) {

@@ -106,6 +106,7 @@ public enum Code {
     ST109(WARNING, "Mirror consumes a work queue"),
     ST110(ERROR, "Known setting in `extra` of a stream or consumer"),
     ST111(WARNING, "Unknown setting in `extra` of a stream or consumer"),
+    ST112(WARNING, "Messages are sent to a reserved subject"),
     DU101(WARNING, "Acknowledged messages can be lost on power failure");
 
     private final Severity severity;
