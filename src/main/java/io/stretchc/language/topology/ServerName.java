@@ -18,6 +18,11 @@ public record ServerName(@JsonValue String text) implements Comparable<ServerNam
      * name's SHA-256, each as one base-62 digit.
      */
     public String peerId() {
+        return shortHash(text);
+    }
+
+    /** Returns the hash of {@link #peerId} for any text. nats-server also uses it in other identifiers. */
+    public static String shortHash(String text) {
         byte[] hash = Sha256.bytes(text);
         var id = new StringBuilder();
         for (int i = 0; i < PEER_ID_LENGTH; i++) {

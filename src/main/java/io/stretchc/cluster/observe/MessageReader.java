@@ -1,0 +1,117 @@
+package io.stretchc.cluster.observe;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.stretchc.cluster.snapshot.StoredMessage;
+import io.stretchc.language.jetstream.ApiValues;
+import io.stretchc.platform.json.JsonText;
+import io.stretchc.platform.text.Messages;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.stream.LongStream;
+
+/**
+ * Reads which messages a stream holds. It creates no consumer, because one would change what an interest stream
+ * retains, and a work queue would reject it. Each method throws if the stream does not give a complete answer.
+ *
+ * @param apiPrefix {@link #LOCAL_API}, or the prefix under which the account reaches another account or domain
+ */
+public record MessageReader(ClusterQuery account, String apiPrefix, String stream, Duration timeout) {
+    public static final String LOCAL_API = "$JS.API";
+
+    private static final int PARALLEL_REQUESTS = 16;
+
+    /** Returns the response to STREAM.INFO. */
+    public JsonNode readInfo() throws QueryFault {
+        return requireSuccess(ask("INFO", JsonNodeFactory.instance.objectNode()));
+    }
+
+    /** Returns the number of messages on each subject that matches; empty if they do not fit into one response. */
+    public Optional<Map<String, Long>> countBySubject(String filter) throws QueryFault {
+        JsonNode info =
+                requireSuccess(ask("INFO", JsonNodeFactory.instance.objectNode().put("subjects_filter", filter)));
+        var counts = new TreeMap<String, Long>();
+        info.path("state")
+                .path("subjects")
+                .properties()
+                .forEach(entry -> counts.put(entry.getKey(), entry.getValue().asLong()));
+        return counts.size() < info.path("total").asLong() ? Optional.empty() : Optional.of(counts);
+    }
+
+    /** Returns the first message that matches, from a sequence on. */
+    public Optional<StoredMessage> findNext(String filter, long sequence) throws QueryFault {
+        return get(JsonNodeFactory.instance
+                .objectNode()
+                .put("seq", Math.max(1, sequence))
+                .put("next_by_subj", filter));
+    }
+
+    public Optional<StoredMessage> findLast(String filter) throws QueryFault {
+        return get(JsonNodeFactory.instance.objectNode().put("last_by_subj", filter));
+    }
+
+    /** Returns the messages that match in a range of sequences, in order. It takes one request for each. */
+    public List<StoredMessage> readAll(String filter, long first, long last) throws QueryFault {
+        long sliceLength = Math.max(PARALLEL_REQUESTS, (last - first) / PARALLEL_REQUESTS + 1);
+        List<Callable<List<StoredMessage>>> slices = LongStream.iterate(
+                        first, start -> start <= last, start -> start + sliceLength)
+                .<Callable<List<StoredMessage>>>mapToObj(
+                        start -> () -> readSlice(filter, start, Math.min(last, start + sliceLength - 1)))
+                .toList();
+        return JetStreamReader.runInParallel(slices, PARALLEL_REQUESTS).stream()
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private List<StoredMessage> readSlice(String filter, long first, long last) throws QueryFault {
+        var messages = new ArrayList<StoredMessage>();
+        long sequence = first;
+        while (sequence <= last) {
+            Optional<StoredMessage> next = findNext(filter, sequence).filter(message -> message.sequence() <= last);
+            next.ifPresent(messages::add);
+            sequence = next.map(StoredMessage::sequence).orElse(last) + 1;
+        }
+        return messages;
+    }
+
+    private Optional<StoredMessage> get(ObjectNode request) throws QueryFault {
+        ClusterQuery.Reply reply = ask("MSG.GET", request);
+        if (reply.hasError(ErrorCode.NO_MESSAGE_FOUND)) {
+            return Optional.empty();
+        }
+        JsonNode message = requireSuccess(reply).path("message");
+        Instant time = ApiValues.parseTime(message.path("time").asText()).orElseThrow(this::unreadable);
+        String headers =
+                new String(Base64.getMimeDecoder().decode(message.path("hdrs").asText()), StandardCharsets.UTF_8);
+        return Optional.of(new StoredMessage(
+                message.path("seq").asLong(),
+                message.path("subject").asText(),
+                time,
+                StoredMessage.Provenance.parse(headers).orElse(null)));
+    }
+
+    private ClusterQuery.Reply ask(String operation, ObjectNode request) throws QueryFault {
+        return account.ask(apiPrefix + ".STREAM." + operation + "." + stream, JsonText.toLine(request), timeout);
+    }
+
+    private JsonNode requireSuccess(ClusterQuery.Reply reply) throws QueryFault {
+        JsonNode response = reply.tree();
+        if (!response.isObject() || response.has("error")) {
+            throw unreadable();
+        }
+        return response;
+    }
+
+    private QueryFault unreadable() {
+        return QueryFault.unreachable(Messages.format("cannot read the messages of stream `%s`", stream));
+    }
+}
