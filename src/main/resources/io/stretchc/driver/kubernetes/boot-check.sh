@@ -7,7 +7,7 @@ read_greeting() {
 # Prints the first complete record of lost servers that one of these hosts serves.
 read_loss_record() {
     for host in "$@"; do
-        record=$(timeout 3 nc "$host" "$LOSS_RECORD_PORT" </dev/null 2>/dev/null)
+        record=$(timeout 3 nc "$host" "$LOSS_RECORD_PORT" </dev/null)
         case $record in
         "$RECORD_HEADER"*"$RECORD_FOOTER")
             printf '%s\n' "$record"
@@ -22,7 +22,8 @@ read_loss_record() {
 ask_other_sites() {
     while read -r hosts; do
         [ -n "$hosts" ] || continue
-        record=$(read_loss_record $hosts) || {
+        # The shell itself reports each `nc` that times out, which would bury the reason in the log of the pod.
+        record=$(read_loss_record $hosts 2>/dev/null) || {
             echo "No other server of this site is running, and another site does not answer on port $LOSS_RECORD_PORT."
             return 1
         }

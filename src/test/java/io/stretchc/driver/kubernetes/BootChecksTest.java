@@ -39,6 +39,16 @@ class BootChecksTest {
     }
 
     @Test
+    void connectionsThatTimeOutAddNothingToTheLog() throws IOException {
+        Files.writeString(directory.resolve("nc"), "#!/bin/sh\nkill -TERM $$\n");
+        assertWaits("another site does not answer");
+
+        ProcessResult repeated = runCheck();
+
+        assertThat(repeated.out() + repeated.err()).isEmpty();
+    }
+
+    @Test
     void aRunningServerOfTheSameSiteSuffices() throws IOException {
         serve(NEIGHBOUR, "INFO {\"server_name\":\"east-2\",\"jetstream\":true}\r\n");
 
