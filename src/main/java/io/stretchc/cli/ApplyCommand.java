@@ -66,7 +66,10 @@ final class ApplyCommand extends AbstractCommand {
             description = "Approve the plan without a prompt. ID is at least the first 12 characters of the plan id.")
     private @Nullable String approvedId;
 
-    @Option(names = "--yes", description = "Approve the plan without a prompt, unless it has irreversible steps.")
+    @Option(
+            names = "--yes",
+            description =
+                    "Approve the plan without a prompt, unless it has irreversible steps, or skips or repeats messages.")
     private boolean yes;
 
     @Option(

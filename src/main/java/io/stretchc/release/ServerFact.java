@@ -52,6 +52,10 @@ public enum ServerFact {
     RETENTION_CHANGES,
     /** A mirror becomes an ordinary stream when an update leaves out its origin. */
     MIRRORS_PROMOTED,
+    /** A source whose filter changes is a new source, with a position of its own. */
+    SOURCES_IDENTIFIED_BY_FILTER,
+    /** A new source can start at the time of its stream's last message, instead of where it declares. */
+    SOURCES_START_AT_LAST_MESSAGE,
     /** The max_consumers of a stream can change. */
     CONSUMER_LIMIT_CHANGES,
     /** A consumer with ack_policy flow_control may have a heartbeat of up to a minute. */

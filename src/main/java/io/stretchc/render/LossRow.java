@@ -3,19 +3,21 @@ package io.stretchc.render;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.ConsumerLoss;
 import io.stretchc.recovery.plan.LossEntry;
+import io.stretchc.recovery.plan.MessageEffect;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * One row of the data at risk: a stream, or some consumers of a stream. All cells but the explanation are derived from
  * typed fields. Names are not escaped.
  *
  * @param name {@code ACCOUNT/STREAM}, or {@code consumer NAME of ACCOUNT/STREAM}
- * @param messages the number of messages that survive or are stored now, for display; empty for consumers
+ * @param messages the number of messages that survive or are stored now, for display; empty for consumers and sources
  * @param atRisk what can be lost
  * @param cause the reason for that, in a few words
  * @param explanation the planner's sentences, which may include advice
@@ -38,20 +40,40 @@ record LossRow(String name, Severity severity, String messages, String atRisk, S
     /** Returns one row for each stream: the worst first, and the largest first among equals. */
     static List<LossRow> ofStreams(Plan plan) {
         boolean siteRejoins = plan.scenario() instanceof Scenario.Bridge || plan.scenario() instanceof Scenario.Return;
-        return plan.losses().stream()
+        Stream<LossRow> losses = plan.losses().stream()
                 .sorted(Comparator.comparingLong(LossRow::messagesAtStake).reversed())
                 .map(loss -> (siteRejoins ? ofTemporaryOutage(loss) : ofPermanentChange(loss))
-                        .withName(plan.displayName(loss.id())))
+                        .withName(plan.displayName(loss.id())));
+        Stream<LossRow> effects = plan.messageEffects().stream()
+                .filter(effect -> effect.consumer() == null)
+                .map(effect -> ofEffect(effect, plan.displayName(effect.stream())));
+        return Stream.concat(losses, effects)
                 .sorted(Comparator.comparing(LossRow::severity))
                 .toList();
     }
 
     /** Returns one row for the consumers of each stream that share an outcome, the worst first. */
     static List<LossRow> ofConsumers(Plan plan) {
-        return plan.consumers().stream()
-                .map(loss -> ofConsumerLoss(loss).withName(nameOf(loss, plan)))
+        Stream<LossRow> losses =
+                plan.consumers().stream().map(loss -> ofConsumerLoss(loss).withName(nameOf(loss, plan)));
+        Stream<LossRow> effects = plan.messageEffects().stream()
+                .filter(effect -> effect.consumer() != null)
+                .map(effect ->
+                        ofEffect(effect, "consumer " + effect.consumer() + " of " + plan.displayName(effect.stream())));
+        return Stream.concat(losses, effects)
                 .sorted(Comparator.comparing(LossRow::severity))
                 .toList();
+    }
+
+    private static LossRow ofEffect(MessageEffect effect, String name) {
+        MessageEffectText text = MessageEffectText.of(effect);
+        return new LossRow(
+                name,
+                Severity.PARTIAL_LOSS,
+                "",
+                effect.summarize(),
+                text.cause(),
+                text.explanation() + " " + effect.remedy());
     }
 
     boolean losesData() {

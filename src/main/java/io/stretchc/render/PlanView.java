@@ -43,7 +43,7 @@ public record PlanView(
     /** Returns the command that applies the plan, with the approvals that it needs. */
     String applyCommand() {
         var command = new StringBuilder("stretchc apply " + ShellWord.quote(file));
-        command.append(plan.irreversible().isEmpty() ? " --yes" : " --approve " + Plan.shortId(id));
+        command.append(plan.needsApprovalById() ? " --approve " + Plan.shortId(id) : " --yes");
         plan.sitesToAttest().forEach(site -> command.append(" --attest-lost " + ShellWord.quote(site.text())));
         if (!plan.sitesToAttest().isEmpty()) {
             command.append(" --reason \"...\"");

@@ -4,6 +4,7 @@ import io.stretchc.application.apply.StalePlanCheck.Decision;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.LiveAccounts;
+import io.stretchc.application.session.LiveStreamContents;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.LocalCluster;
 import io.stretchc.application.session.LostServerCheck;
@@ -24,6 +25,7 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
@@ -267,13 +269,19 @@ public final class ApplyRun {
             return new Decision.Apply(); // It was checked against the hosts, and each of its steps is safe to repeat.
         }
         boolean resumesFromJournal = mayHaveChangedCluster(progress);
+        PlanInput input = replanner.inputFor(snapshot);
         var staleness = new StalePlanCheck(
                 comparison,
                 plan,
                 topology,
-                replanner.inputFor(snapshot),
+                input,
                 new StalePlanRefusal(plan, snapshot, options.commandArguments(source.file())));
         StreamSettingConflicts.check(plan, progress, snapshot);
+        new MessageEffectCheck(
+                        plan,
+                        input,
+                        LiveStreamContents.provider(replanner.cluster().accounts()))
+                .check(progress);
         if (!resumesFromJournal) {
             reconstructed = reconstructProgress(replanner, snapshot);
         }

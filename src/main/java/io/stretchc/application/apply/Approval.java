@@ -101,12 +101,12 @@ record Approval(Console console, ApplyOptions options, Plan plan, String planId,
                 progress.approved().map(Entry.Approved::how).orElse(given), user, attested, decideCopies(driver));
     }
 
-    /** Returns how this run is approved, as the journal names it. {@code --yes} covers no irreversible step. */
+    /** Returns how this run is approved, as the journal names it. */
     private String approvalMethod() {
         if (options.approve() != null) {
             return APPROVED_BY_ID;
         }
-        return options.yes() && plan.irreversible().isEmpty() ? APPROVED_BY_YES : APPROVED_AT_TERMINAL;
+        return options.yes() && !plan.needsApprovalById() ? APPROVED_BY_YES : APPROVED_AT_TERMINAL;
     }
     /** Returns how the operator knows that a site is lost, for the journal. */
     private String askReason(SiteName site) throws ApplyFailure {
@@ -168,8 +168,7 @@ record Approval(Console console, ApplyOptions options, Plan plan, String planId,
         printSummary();
         if (options.yes()) {
             console.say(Messages.format(
-                    "`--yes` cannot approve irreversible steps. To skip this question, pass `--approve %s`.",
-                    shortId()));
+                    "`--yes` cannot approve %s. To skip this question, pass `--approve %s`.", nameRisks(), shortId()));
         }
         String answer = console.ask(
                 Messages.format("Apply plan %s to cluster `%s`? Type `yes` to approve.", shortId(), plan.cluster()),
@@ -183,21 +182,17 @@ record Approval(Console console, ApplyOptions options, Plan plan, String planId,
         if (options.yes()) {
             return ApplyFailure.refused(
                     Reason.IRREVERSIBLE_STEPS_NEED_ID, """
-                    `--yes` cannot approve a plan with irreversible steps
+                    `--yes` cannot approve a plan with %s
 
                     %s
 
-                    Review the plan with %s, then pass `--approve %s`.""", listIrreversibleSteps(), showCommand(), shortId());
+                    Review the plan with %s, then pass `--approve %s`.""", nameRisks(), listRisks(), showCommand(), shortId());
         }
         return ApplyFailure.refused(
-                Reason.CONSENT_MISSING,
-                """
+                Reason.CONSENT_MISSING, """
                     the plan is not approved
 
-                    Review it with %s, then pass `--approve %s`%s.""",
-                showCommand(),
-                shortId(),
-                plan.irreversible().isEmpty() ? " or `--yes`" : "");
+                    Review it with %s, then pass `--approve %s`%s.""", showCommand(), shortId(), plan.needsApprovalById() ? "" : " or `--yes`");
     }
 
     private void printSummary() {
@@ -210,6 +205,19 @@ record Approval(Console console, ApplyOptions options, Plan plan, String planId,
         console.err().println();
         console.say(plan.irreversible().isEmpty() ? "No step is irreversible." : listIrreversibleSteps());
         console.err().println();
+    }
+
+    private String nameRisks() {
+        return plan.irreversible().isEmpty() ? "steps that skip or repeat messages" : "irreversible steps";
+    }
+
+    private String listRisks() {
+        return plan.irreversible().isEmpty()
+                ? "Affected messages:"
+                        + ApplyFailure.formatList(plan.messageEffects().stream()
+                                .map(MessageEffectCheck::describe)
+                                .toList())
+                : listIrreversibleSteps();
     }
 
     private String listIrreversibleSteps() {

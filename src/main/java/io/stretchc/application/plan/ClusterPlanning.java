@@ -1,7 +1,9 @@
 package io.stretchc.application.plan;
 
 import io.stretchc.application.session.Console;
+import io.stretchc.application.session.LiveAccounts;
 import io.stretchc.application.session.LiveSource;
+import io.stretchc.application.session.LiveStreamContents;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.LostServerCheck;
 import io.stretchc.application.session.SnapshotFile;
@@ -11,10 +13,12 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.diag.StretchcException;
+import io.stretchc.nats.ClusterConnectionSettings;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.flow.MessageForecast;
 import io.stretchc.recovery.simulate.PlanVerifier;
 import io.stretchc.release.Technique;
 import java.nio.file.Path;
@@ -44,6 +48,7 @@ final class ClusterPlanning {
     private final @Nullable Technique technique;
     private final @Nullable String backups;
     private @Nullable LostServerCheck lostServers;
+    private @Nullable ClusterConnectionSettings credentials;
 
     ClusterPlanning(
             Console console,
@@ -66,7 +71,8 @@ final class ClusterPlanning {
             SnapshotCodec.Reading.Good read = SnapshotFile.readWithFingerprint(snapshotFile, console);
             return inputFor(topology.topology(), read.snapshot(), read.fingerprint());
         }
-        lostServers = new LostServerCheck(topology, request.connection().findCredentials(console, topology.topology()));
+        credentials = request.connection().findCredentials(console, topology.topology());
+        lostServers = new LostServerCheck(topology, credentials);
         try (var live = new LiveSource(request.connection(), console, topology.topology())) {
             return inputFor(topology.topology(), live.observe());
         }
@@ -104,7 +110,19 @@ final class ClusterPlanning {
         if (stillAlive.isPresent()) {
             throw new LostServersRunException(stillAlive.get());
         }
+        PlanResult counted = countAffectedMessages(planned, input);
         console.showActivity("Simulating the plan");
-        return new Result(input, verifier.verify(input, result));
+        return new Result(input, verifier.verify(input, counted));
+    }
+
+    /** Replaces the planner's upper bounds by what the live streams hold. */
+    private PlanResult countAffectedMessages(PlanResult.Planned planned, PlanInput input) {
+        if (credentials == null) {
+            return planned;
+        }
+        try (var accounts = new LiveAccounts(credentials)) {
+            var forecast = new MessageForecast(input, LiveStreamContents.provider(accounts));
+            return new PlanResult.Planned(forecast.addTo(planned.plan()), planned.warnings());
+        }
     }
 }

@@ -24,6 +24,7 @@ public record ApiSetting(
         String since,
         Update update,
         Omitted omitted,
+        Effect effect,
         List<String> aliases) {
 
     /** The type of a value. The API has sizes in bytes, and durations in nanoseconds. */
@@ -66,6 +67,28 @@ public record ApiSetting(
         KEEP,
         /** That depends on the value, or on other settings. */
         MERGE
+    }
+
+    /** What a change of a source's or consumer's setting does to stored messages. {@code SettingEffectsIT} measures it. */
+    public enum Effect {
+        /** Nothing, or the setting is not one of a source or consumer. */
+        NONE,
+        /** Messages can wait, but all are delivered. */
+        DELAYS,
+        /** The source or consumer loses its position, and starts again. */
+        RESTARTS,
+        /** The source keeps its position, so an earlier start copies nothing. */
+        IGNORED,
+        /** The new filter applies from the position of the consumer on. */
+        FILTERS,
+        /** Unacknowledged messages can be delivered again at once. */
+        REDELIVERS,
+        /** Unacknowledged messages may not be delivered again. */
+        ABANDONS,
+        /** Messages are delivered without their payloads. */
+        STRIPS,
+        /** An idle consumer is deleted. */
+        EXPIRES
     }
 
     /** Returns the table of the fields of this block, or of each block in this list. */

@@ -71,7 +71,10 @@ public record SettingTable(List<ApiSetting> settings) {
                 cells.get(3),
                 ApiSetting.Update.valueOf(cells.get(4).toUpperCase(Locale.ROOT)),
                 ApiSetting.Omitted.valueOf(cells.get(5).toUpperCase(Locale.ROOT)),
-                cells.subList(6, cells.size()));
+                cells.get(6).equals("-")
+                        ? ApiSetting.Effect.NONE
+                        : ApiSetting.Effect.valueOf(cells.get(6).toUpperCase(Locale.ROOT)),
+                cells.subList(7, cells.size()));
     }
 
     private static Map<String, ApiSetting> indexByName(Collection<SettingTable> tables) {

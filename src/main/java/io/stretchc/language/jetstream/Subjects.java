@@ -1,5 +1,6 @@
 package io.stretchc.language.jetstream;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
@@ -37,6 +38,22 @@ public final class Subjects {
         var trie = new SubjectTrie<String>();
         trie.add(first, first);
         return trie.findOverlap(second) != null;
+    }
+
+    /** Returns the pattern for exactly the subjects that match both patterns; empty if there are none. */
+    public static Optional<String> intersect(String first, String second) {
+        if (!overlap(first, second)) {
+            return Optional.empty();
+        }
+        List<String> firstTokens = tokens(first);
+        List<String> secondTokens = tokens(second);
+        var common = new ArrayList<String>();
+        for (int i = 0; i < Math.max(firstTokens.size(), secondTokens.size()); i++) {
+            String one = i < firstTokens.size() ? firstTokens.get(i) : ">";
+            String other = i < secondTokens.size() ? secondTokens.get(i) : ">";
+            common.add(covers(one, other) ? other : one);
+        }
+        return Optional.of(String.join(".", common));
     }
 
     /** Returns the first two subjects of a list that are in a relation, such as {@link #covers}. */

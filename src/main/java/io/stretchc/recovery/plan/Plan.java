@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param snapshot the fingerprint of the snapshot that it was created from, which covers only stable state
  * @param losses the loss report for streams, the largest loss first; earlier versions ordered it by name
  * @param consumers the loss report for consumers, ordered by account and stream
+ * @param messageEffects the stored messages that its steps skip, strand or deliver again, in the order of the steps
  * @param pointOfNoReturn the first irreversible step; null if there is none
  * @param warnings what the operator must know before approving the plan
  * @param accounts the accounts that have a name, lack credentials or have tasks for their owners, ordered by id
@@ -47,6 +48,10 @@ public record Plan(
         @JsonProperty("strategy") Strategy strategy,
         @JsonProperty("losses") @Stored(mayBeEmpty = true) List<LossEntry> losses,
         @JsonProperty("consumers") @Stored(optional = true) List<ConsumerLoss> consumers,
+
+        @JsonProperty("message_effects") @Stored(optional = true)
+        List<MessageEffect> messageEffects,
+
         @JsonProperty("point_of_no_return") @Nullable StepId pointOfNoReturn,
         @JsonProperty("warnings") @Stored(mayBeEmpty = true) List<String> warnings,
         @JsonProperty("steps") @Stored(mayBeEmpty = true) List<Step> steps,
@@ -83,6 +88,7 @@ public record Plan(
                 strategy,
                 losses,
                 consumers,
+                List.of(),
                 pointOfNoReturn,
                 warnings,
                 steps,
@@ -153,11 +159,30 @@ public record Plan(
                 strategy,
                 losses,
                 consumers,
+                messageEffects,
                 pointOfNoReturn,
                 warnings,
                 steps,
                 accounts,
                 other);
+    }
+
+    public Plan withMessageEffects(List<MessageEffect> effects) {
+        return new Plan(
+                scenario,
+                cluster,
+                version,
+                topology,
+                snapshot,
+                strategy,
+                losses,
+                consumers,
+                effects,
+                pointOfNoReturn,
+                warnings,
+                steps,
+                accounts,
+                limits);
     }
 
     /** Returns this plan with a further allowance. A plan without limits stays as it is. */
@@ -260,6 +285,11 @@ public record Plan(
     /** Returns the steps that cannot be undone. */
     public List<Step> irreversible() {
         return steps.stream().filter(s -> s.risk() == Risk.IRREVERSIBLE).toList();
+    }
+
+    /** Returns whether an approval must name the plan's id, so that {@code --yes} is not enough. */
+    public boolean needsApprovalById() {
+        return !irreversible().isEmpty() || messageEffects.stream().anyMatch(MessageEffect::needsApproval);
     }
 
     /** Returns the sites whose loss the operator must confirm. */

@@ -16,8 +16,6 @@ public enum WarningKind {
     /** A stream can miss messages of its sources while it is scaled to one replica. */
     SOURCED_MESSAGES_SKIPPED,
 
-    /** A stream whose sources change can store messages a second time. */
-    SOURCED_MESSAGES_REPEATED,
     /** A consumer gets a time after which nats-server deletes it if it is idle. */
     CONSUMER_MAY_EXPIRE,
     /** The subject of a push consumer changes, which nats-server rejects while it has subscribers. */

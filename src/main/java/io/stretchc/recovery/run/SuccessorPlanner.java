@@ -230,6 +230,7 @@ public final class SuccessorPlanner {
                 rest.strategy(),
                 withEarlierLosses(rest, current, pending),
                 withEarlierSkipRisks(rest, current),
+                approved.messageEffects(),
                 rest.pointOfNoReturn(),
                 rest.warnings(),
                 withHostSteps(rest, current, pending),

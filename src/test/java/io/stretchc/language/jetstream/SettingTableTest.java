@@ -21,7 +21,9 @@ class SettingTableTest {
             # Stream and consumer settings
 
             Each setting has its name from the JetStream API. The [topology reference](topology.md) describes its values, and
-            [Streams and consumers](../stream-settings.md) explains the last two columns, and their exceptions.
+            [Streams and consumers](../stream-settings.md) explains the other columns, and their exceptions. The column
+        "Stored messages" says what a change does to them, as measured on nats-server 2.10.27, 2.12.15 and 2.15.4. Only a source
+        can change; a mirror can at most be removed.
             """;
 
     private final TopologyKey streams = child(Topologies.schema().explained(), "streams");
@@ -89,8 +91,9 @@ class SettingTableTest {
     }
 
     private static String section(String title, SettingTable table, String ifImmutable) {
-        var text = new StringBuilder(
-                "\n## " + title + "\n\n| Setting | Also | From | Can change | If omitted |\n|---|---|---|---|---|\n");
+        boolean hasEffects = !table.equals(SettingTable.STREAM);
+        var text = new StringBuilder("\n## " + title + "\n\n| Setting | Also | From | Can change | If omitted |");
+        text.append(hasEffects ? " Stored messages |\n|---" : "\n").append("|---|---|---|---|---|\n");
         for (ApiSetting setting : table.settings()) {
             String update = switch (setting.update()) {
                 case ALWAYS -> "yes";
@@ -104,10 +107,25 @@ class SettingTableTest {
             };
             String aliases =
                     setting.aliases().stream().map(alias -> "`" + alias + "`").collect(Collectors.joining(", "));
-            text.append("| `%s` | %s | %s | %s | %s |\n"
+            text.append("| `%s` | %s | %s | %s | %s |"
                     .formatted(setting.name(), aliases, setting.since(), update, omitted));
+            text.append(hasEffects ? " " + describe(setting.effect()) + " |\n" : "\n");
         }
         return text.toString();
+    }
+
+    private static String describe(ApiSetting.Effect effect) {
+        return switch (effect) {
+            case NONE -> "unaffected";
+            case DELAYS -> "may wait; none is skipped";
+            case RESTARTS -> "repeated or skipped: the position is lost";
+            case IGNORED -> "an earlier start copies none";
+            case FILTERS -> "skipped before the position on added subjects, and after it on removed ones";
+            case REDELIVERS -> "unacknowledged ones can be delivered again at once";
+            case ABANDONS -> "unacknowledged ones at a lower limit are not delivered again";
+            case STRIPS -> "delivered without payloads";
+            case EXPIRES -> "the position is lost if the consumer is idle";
+        };
     }
 
     private static Stream<ApiSetting> withNested(SettingTable table) {

@@ -114,7 +114,7 @@ public final class Samples {
         if (type == boolean.class || type == Boolean.class) {
             return List.of(BooleanNode.TRUE, BooleanNode.FALSE);
         }
-        if (type == long.class) {
+        if (type == long.class || type == Long.class) {
             return List.of(LongNode.valueOf(7));
         }
         if (type == int.class || type == Integer.class) {

@@ -144,7 +144,7 @@ class SchemaTest {
         if (type == boolean.class || type == Boolean.class) {
             return type("boolean");
         }
-        if (type == long.class) {
+        if (type == long.class || type == Long.class) {
             return number(0);
         }
         if (type == int.class || type == Integer.class) {

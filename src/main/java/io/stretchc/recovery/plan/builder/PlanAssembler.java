@@ -27,6 +27,8 @@ import io.stretchc.recovery.plan.context.PlacementSearch;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.SiteSpread;
 import io.stretchc.recovery.plan.context.StreamAssessment;
+import io.stretchc.recovery.plan.flow.MessageForecast;
+import io.stretchc.recovery.plan.flow.StreamContents;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Peer;
 import io.stretchc.recovery.steps.Risk;
@@ -107,7 +109,8 @@ final class PlanAssembler {
                 warnings.stream().map(PlanWarning::text).toList(),
                 steps,
                 accounts.collect(steps, losses));
-        return new PlanResult.Planned(interestStreams.coverNewStreams(plan), warnings);
+        var forecast = new MessageForecast(context.input(), StreamContents.Provider.SNAPSHOT);
+        return new PlanResult.Planned(forecast.addTo(interestStreams.coverNewStreams(plan)), warnings);
     }
 
     /**

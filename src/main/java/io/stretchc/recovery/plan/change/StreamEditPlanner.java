@@ -171,7 +171,7 @@ final class StreamEditPlanner {
         String undo = "restore the previous settings";
         if (!deleting.isEmpty() || !permanent.isEmpty()) {
             step = step.irreversible();
-        } else if (!disruptions.isEmpty()) {
+        } else if (!disruptions.isEmpty() || changesExistingSource()) {
             step = step.disruptive(undo);
         } else {
             step = step.safe(undo);
@@ -207,18 +207,14 @@ final class StreamEditPlanner {
                 Stream `%s` will no longer store all messages on %s. Publishers get an error unless another
                 stream covers these subjects.""", stream.id(), uncovered));
         }
-        List<String> changedSources = changes.stream()
-                .filter(change -> change.field().equals("sources")
-                        && !change.before().isEmpty()
-                        && !change.after().isEmpty())
-                .map(StreamSettingChange::setting)
-                .toList();
-        if (!changedSources.isEmpty()) {
-            warnings.add(PlanWarning.of(WarningKind.SOURCED_MESSAGES_REPEATED, """
-                Stream `%s` may store duplicates: after the change to %s, nats-server can source the origin
-                again from its first message.""", stream.id(), changedSources));
-        }
         return warnings;
+    }
+
+    private boolean changesExistingSource() {
+        return changes.stream()
+                .anyMatch(change -> change.field().equals("sources")
+                        && !change.before().isEmpty()
+                        && !change.after().isEmpty());
     }
 
     /** Returns the current subjects that no new subject covers completely. */

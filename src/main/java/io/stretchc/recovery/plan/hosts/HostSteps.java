@@ -232,6 +232,7 @@ public record HostSteps(
                 plan.strategy(),
                 plan.losses(),
                 plan.consumers(),
+                plan.messageEffects(),
                 pointOfNoReturn,
                 warnings,
                 List.copyOf(steps),

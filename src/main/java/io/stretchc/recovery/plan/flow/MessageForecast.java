@@ -1,0 +1,60 @@
+package io.stretchc.recovery.plan.flow;
+
+import io.stretchc.recovery.steps.Trait;
+import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.recovery.plan.MessageEffect;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlanInput;
+import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StreamAction;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Finds the stored messages that the steps of a plan skip, strand or deliver again. The planner does so from the snapshot
+ * alone, which gives upper bounds. {@code plan} and {@code apply} then repeat it with the contents of the live streams.
+ */
+public record MessageForecast(PlanInput input, StreamContents.Provider provider) {
+    /** Returns the plan with the effects of its steps. */
+    public Plan addTo(Plan plan) {
+        return plan.withMessageEffects(findEffects(plan, plan.steps()));
+    }
+
+    /** Returns the effects of some steps of a plan. Only a change of the topology has any. */
+    public List<MessageEffect> findEffects(Plan plan, List<Step> steps) {
+        if (!plan.scenario().changesTopology()) {
+            return List.of();
+        }
+        var declared = new HashMap<StreamId, StreamSpec>();
+        input.topology().source().streams().forEach(stream -> declared.put(StreamId.of(stream), stream));
+        var streams = new StreamCatalog(input.snapshot(), declared, provider);
+        return steps.stream()
+                .map(Step::action)
+                .flatMap(action -> Stream.ofNullable(declared.get(action.stream()))
+                        .flatMap(spec -> findEffects(action, spec, streams, plan.version())))
+                .filter(effect -> !effect.count().isNone())
+                .toList();
+    }
+
+    private Stream<MessageEffect> findEffects(
+            Action action, StreamSpec spec, StreamCatalog streams, ServerVersion version) {
+        StreamId id = StreamId.of(spec);
+        StreamState state = id.in(input.snapshot()).orElse(null);
+        if (state == null) {
+            return action.is(Trait.CREATES_STREAM) && action.backup() == null
+                    ? SourceEffects.find(CopyingChange.ofCreation(spec), streams, version)
+                    : Stream.empty();
+        }
+        if (!action.settingChanges().isEmpty()) {
+            return SourceEffects.find(CopyingChange.ofEdit(spec, state, action.settingChanges()), streams, version);
+        }
+        return action.consumerAction().stream()
+                .flatMap(change -> state.consumer(change.consumer()).stream()
+                        .flatMap(consumer -> new ConsumerEffects(change, consumer, spec, streams.open(id)).find()));
+    }
+}
