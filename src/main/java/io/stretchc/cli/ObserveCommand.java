@@ -72,7 +72,7 @@ final class ObserveCommand extends AbstractCommand {
         }
         try (var live = LiveCluster.connect(
                 console.clock(), connectionOptions.connection().findCredentials(console, topology))) {
-            return live.observe(LiveCluster.expected(topology));
+            return live.withMessageFlow(live.observe(LiveCluster.expected(topology)));
         }
     }
 

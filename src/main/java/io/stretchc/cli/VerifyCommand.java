@@ -15,6 +15,7 @@ import io.stretchc.cluster.status.Finding;
 import io.stretchc.cluster.status.HealthChecks;
 import io.stretchc.cluster.status.ReplacementResolver;
 import io.stretchc.cluster.status.StatusReader;
+import io.stretchc.cluster.status.Survey;
 import io.stretchc.cluster.status.Verdict;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.nats.CredentialsException;
@@ -90,7 +91,8 @@ final class VerifyCommand extends AbstractCommand {
     private ExitCode verify(Console console, LiveTopology declared, LiveSource live, String clusterArguments)
             throws QueryFault, CredentialsException {
         ClusterSnapshot baseline = since.read(console, declared);
-        ClusterSnapshot snapshot = source.survey(console, declared, live).snapshot();
+        Survey survey = source.survey(console, declared, live);
+        ClusterSnapshot snapshot = survey.snapshot();
         ConfigComparison configurations = RunningSettings.of(declared, snapshot, configFiles, console);
         ClusterSnapshot previous = null;
         for (int observations = 1; ; observations++) {
@@ -102,6 +104,11 @@ final class VerifyCommand extends AbstractCommand {
             List<Finding> findings = HealthChecks.evaluateInvariants(context);
             boolean shouldRetry = source.isLive() && observations < MAX_OBSERVATIONS && hasTransientViolation(findings);
             if (!shouldRetry || !Watcher.trySleep(OBSERVATION_INTERVAL)) {
+                if (source.isLive()) {
+                    snapshot = live.withMessageFlow(survey).snapshot();
+                    context = new CheckContext(current.topology(), snapshot, previous, baseline, configurations);
+                    findings = HealthChecks.evaluateInvariants(context);
+                }
                 var all = new ArrayList<>(findings);
                 ReplacementResolver replacements = ReplacementResolver.of(declared.topology(), snapshot);
                 declared.hosts().ifPresent(hosts -> all.addAll(new FailoverReadiness(hosts).check(replacements)));
@@ -113,7 +120,8 @@ final class VerifyCommand extends AbstractCommand {
                 return report(console, declared, snapshot, view, clusterArguments);
             }
             previous = snapshot;
-            snapshot = live.survey().snapshot();
+            survey = live.survey();
+            snapshot = survey.snapshot();
         }
     }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.cluster.snapshot.ServerState.JetStream;
 import io.stretchc.cluster.status.AccountStatus;
 import io.stretchc.cluster.status.ClusterStatus;
+import io.stretchc.cluster.status.CopyStatus;
 import io.stretchc.cluster.status.MetaStatus;
 import io.stretchc.cluster.status.NextStep;
 import io.stretchc.cluster.status.Problem;
@@ -33,6 +34,7 @@ public final class JsonStatus {
             @JsonProperty("streams") int streams,
             @JsonProperty("undeclared_streams") int undeclaredStreams,
             @JsonProperty("accounts") List<AccountStatus> accounts,
+            @JsonProperty("mirrors_and_sources") List<CopyStatus> copies,
             @JsonProperty("troubles") List<Problem> streamProblems,
             @JsonProperty("warnings") List<String> warnings,
             @JsonProperty("next") List<NextStep> next,
@@ -69,6 +71,7 @@ public final class JsonStatus {
                 status.streams(),
                 status.undeclaredStreams(),
                 status.accounts(),
+                status.copies(),
                 status.streamProblems(),
                 status.warnings(),
                 status.nextSteps(),

@@ -2,11 +2,13 @@ package io.stretchc.render;
 
 import io.stretchc.change.survival.FaultTolerance;
 import io.stretchc.cluster.snapshot.AccountState;
+import io.stretchc.cluster.snapshot.OriginProgress;
 import io.stretchc.cluster.snapshot.ServerState.JetStream;
 import io.stretchc.cluster.snapshot.ServerState.RoundTrip;
 import io.stretchc.cluster.status.AccountStatus;
 import io.stretchc.cluster.status.ClusterState;
 import io.stretchc.cluster.status.ClusterStatus;
+import io.stretchc.cluster.status.CopyStatus;
 import io.stretchc.cluster.status.MetaStatus;
 import io.stretchc.cluster.status.Problem;
 import io.stretchc.cluster.status.ProblemKind;
@@ -103,6 +105,7 @@ public final class MetricsStatus {
         metrics.addRoundTripTimes(status.servers());
         metrics.beginGauge("streams", "Number of streams found.").addSample(status.streams());
         metrics.addAccounts(status.accounts());
+        metrics.addCopies(status.copies());
         metrics.addProblemCounts(status);
         metrics.addFaultTolerance(faultTolerance);
         metrics.addBackupTimes(backedUpUntil);
@@ -203,6 +206,15 @@ public final class MetricsStatus {
 
     private static Label[] labelsOf(AccountStatus account) {
         return new Label[] {new Label("account", account.id()), new Label("account_name", account.name())};
+    }
+
+    private void addCopies(List<CopyStatus> copies) {
+        Gauge gauge = beginGauge("mirrors_and_sources", "Number of mirrors and sources in this state.");
+        for (OriginProgress.State state : OriginProgress.State.values()) {
+            gauge.addSample(
+                    copies.stream().filter(copy -> copy.state() == state).count(),
+                    new Label("state", JsonResult.word(state)));
+        }
     }
 
     private void addProblemCounts(ClusterStatus status) {

@@ -2,6 +2,7 @@ package io.stretchc.application.session;
 
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.ExpectedCluster;
+import io.stretchc.cluster.observe.FlowProbe;
 import io.stretchc.cluster.observe.Observer;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.Timeouts;
@@ -85,6 +86,11 @@ public final class LiveCluster implements AutoCloseable {
             }
         });
         return snapshot.withGaps(gaps);
+    }
+
+    /** Watches the mirrors, sources and work queues of a snapshot; see {@link FlowProbe}. */
+    public ClusterSnapshot withMessageFlow(ClusterSnapshot snapshot) throws QueryFault {
+        return new FlowProbe(system, accounts, Timeouts.DEFAULT).probe(snapshot);
     }
 
     private Gap explainMissingCredentials(Gap gap) {

@@ -11,6 +11,7 @@ import io.stretchc.nats.ClusterConnectionSettings;
 import io.stretchc.nats.Credentials;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.nats.Greetings;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -72,9 +73,21 @@ public final class LiveSource implements AutoCloseable {
         ClusterSnapshot snapshot = first.snapshot();
         boolean isOutage = snapshot.meta().now().leader() == null && !snapshot.hasNoMetaGroup();
         if (isOutage || !HealthChecks.needsSecondSnapshot(topology, snapshot)) {
-            return first;
+            return withMessageFlow(first);
         }
-        return survey().after(snapshot);
+        return withMessageFlow(survey().after(snapshot));
+    }
+
+    /** Adds to the latest survey whether mirrors, sources and work queues make progress. */
+    public Survey withMessageFlow(Survey survey) throws QueryFault {
+        try {
+            return survey.withConnected(Objects.requireNonNull(session)
+                    .cluster()
+                    .withMessageFlow(survey.partitions().get(0).snapshot()));
+        } catch (QueryFault e) {
+            close();
+            throw e;
+        }
     }
 
     private Survey connectAndSurvey() throws QueryFault, CredentialsException {

@@ -14,8 +14,10 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -56,14 +58,18 @@ final class AccountReader {
      * Returns the accounts that have JetStream or streams, without their usage.
      *
      * @param hasMetaLeader without a meta leader, HEALTHZ checks no streams
+     * @param membersWithoutReplica for each account, the peers that do not run one of its streams although they should
      */
-    List<AccountState> read(boolean hasMetaLeader) throws QueryFault {
+    List<AccountState> read(boolean hasMetaLeader, Map<String, Set<String>> membersWithoutReplica) throws QueryFault {
         SortedMap<String, AccountReport> reports = readClaims();
         SortedMap<String, List<String>> unhealthyStreams =
                 hasMetaLeader ? findUnhealthyStreams(reports.values()) : new TreeMap<>();
+        Set<String> partlyDeleted = hasMetaLeader ? findPartlyDeleted(membersWithoutReplica) : Set.of();
         var accounts = new ArrayList<AccountState>();
         reports.forEach((id, report) -> {
-            if (report.hasJetStream()) {
+            if (partlyDeleted.contains(id)) {
+                accounts.add(report.toState(AccountState.Status.DELETED, unhealthyStreams.getOrDefault(id, List.of())));
+            } else if (report.hasJetStream()) {
                 accounts.add(report.toState(List.of()));
             } else if (unhealthyStreams.containsKey(id)) {
                 accounts.add(report.toState(unhealthyStreams.get(id)));
@@ -83,6 +89,52 @@ final class AccountReader {
                     "%s did not report on [its|their] accounts, so an expired or deleted one may be missed", names)));
         }
         return accounts;
+    }
+
+    /**
+     * Finds the deleted accounts whose streams some servers still run. Those were away, or share the directory of their
+     * resolver, in which case only the server that removes the file notices (2.10.27, 2.12.15, 2.15.4).
+     */
+    private Set<String> findPartlyDeleted(Map<String, Set<String>> membersWithoutReplica) throws QueryFault {
+        var requests = new ArrayList<Request>();
+        membersWithoutReplica.forEach((id, peers) -> servers.stream()
+                .filter(server -> peers.contains(server.peer()))
+                .forEach(server ->
+                        requests.add(new Request(server, "ACCOUNTZ", options().put("account", id)))));
+        List<JsonNode> replies = send(requests);
+        var deleted = new TreeSet<String>();
+        var notLoaded = new TreeSet<String>();
+        for (int i = 0; i < requests.size(); i++) {
+            String id = requests.get(i).options().path("account").asText();
+            AccountState.Status status = AccountReport.parse(id, replies.get(i).path("account_detail"))
+                    .status();
+            if (status == AccountState.Status.DELETED) {
+                deleted.add(id);
+            } else if (status == AccountState.Status.NOT_LOADED) {
+                notLoaded.add(id);
+            }
+        }
+        if (!deleted.containsAll(notLoaded)) {
+            deleted.addAll(findAbsentFromResolvers(notLoaded));
+        }
+        return deleted;
+    }
+
+    /** Finds none unless every server lists its resolver, because a single one may not have synchronised yet. */
+    private Set<String> findAbsentFromResolvers(Set<String> ids) throws QueryFault {
+        var absent = new TreeSet<>(ids);
+        var listingServers = new TreeSet<String>();
+        for (String text : system.askAll("$SYS.REQ.CLAIMS.LIST", "", timeouts.quiet(), timeouts.ping())) {
+            JsonNode reply = JsonText.parseOrMissing(text);
+            if (reply.path("data").isArray()) {
+                listingServers.add(reply.at("/server/id").asText());
+                JsonText.texts(reply.path("data")).forEach(absent::remove);
+            }
+        }
+        return servers.stream()
+                        .allMatch(server -> listingServers.contains(server.now().id()))
+                ? absent
+                : Set.of();
     }
 
     /** Asks for each account one of the servers that have loaded it. Servers load accounts on demand. */

@@ -69,11 +69,15 @@ record AccountReport(
     }
 
     AccountState toState(List<String> stoppedStreams) {
-        return new AccountState(id, name, status(), expires, tiers, stoppedStreams);
+        return toState(status(), stoppedStreams);
+    }
+
+    AccountState toState(Status status, List<String> stoppedStreams) {
+        return new AccountState(id, name, status, expires, tiers, stoppedStreams);
     }
 
     /** A deletion marks the account as expired and disables its JetStream; an expiry does only the former. */
-    private Status status() {
+    Status status() {
         if (!hasClaims && !hasJetStream) {
             return Status.NOT_LOADED;
         }

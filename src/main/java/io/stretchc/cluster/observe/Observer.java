@@ -182,8 +182,9 @@ public final class Observer {
         List<AccountState> accountStates;
         ExecutorService background = Threads.pool("accounts", 1);
         try {
-            Future<List<AccountState>> reading = background.submit(
-                    () -> new AccountReader(system, timeouts, accountServers, gaps).read(hasMetaLeader));
+            Future<List<AccountState>> reading =
+                    background.submit(() -> new AccountReader(system, timeouts, accountServers, gaps)
+                            .read(hasMetaLeader, firstReading.findMembersWithoutReplica()));
             result = new AccountLister(accounts, timeouts, meta, responding.size())
                     .read(firstReading, hasMetaLeader && readsConfigurations ? peers : null, gaps, readAgain);
             accountStates = Threads.await(

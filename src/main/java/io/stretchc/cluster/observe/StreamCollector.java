@@ -87,6 +87,16 @@ final class StreamCollector {
         return names;
     }
 
+    /** Returns for each account the peers that are members of one of its streams, but have reported no replica of it. */
+    synchronized SortedMap<String, Set<String>> findMembersWithoutReplica() {
+        var peers = new TreeMap<String, Set<String>>();
+        entries.forEach((key, entry) -> entry.bestReport.members().stream()
+                .filter(member -> entry.replicas.stream().noneMatch(replica -> member.is(replica.server())))
+                .forEach(member -> peers.computeIfAbsent(key.account(), account -> new TreeSet<>())
+                        .add(member.peer())));
+        return peers;
+    }
+
     /**
      * Returns the leaders whose replica ends before a follower's. Under load that is normal, because servers are
      * queried at different moments.

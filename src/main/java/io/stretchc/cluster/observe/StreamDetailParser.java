@@ -63,7 +63,7 @@ final class StreamDetailParser {
         return all.stream().map(StreamDetailParser::parseOrigin).toList();
     }
 
-    private static StreamState.Origin parseOrigin(JsonNode origin) {
+    static StreamState.Origin parseOrigin(JsonNode origin) {
         long activeNanos = origin.path("active").asLong(-1);
         JsonNode error = origin.path("error");
         return new StreamState.Origin(

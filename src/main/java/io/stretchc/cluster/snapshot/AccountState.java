@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param tiers its JetStream limits, either one for each allowed replica count or one for all; empty if it has no
  *     JetStream, or if no server has its JWT
  * @param stoppedStreams the names of its {@linkplain #hasStoppedStreams stopped streams}, as far as servers tell them.
- *     They are not among the streams of the snapshot
+ *     They are among the streams of the snapshot only while a server that missed a deletion runs them
  */
 public record AccountState(
         @JsonProperty("id") String id,

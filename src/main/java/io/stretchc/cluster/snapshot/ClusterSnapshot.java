@@ -311,6 +311,7 @@ public record ClusterSnapshot(
     public List<StreamState> disconnectedOrigins(StreamState stream) {
         return stream.now().origins().stream()
                 .filter(StreamState.Origin::isDisconnected)
+                .filter(o -> !stream.config().parsed().isExternalOrigin(o.name()))
                 .flatMap(o -> stream(stream.account(), o.name()).stream())
                 .filter(s -> s.now().leader() != null)
                 .toList();

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * An immutable, typed view of a stream configuration in the JSON of the JetStream API. Fields that stretchc does not
@@ -42,6 +43,18 @@ public final class ParsedStreamConfig {
 
     public List<StreamSource> sources() {
         return fields.path("sources").valueStream().map(StreamSource::from).toList();
+    }
+
+    /** Returns whether the origins of this name are all in other accounts or domains, whatever local stream has it. */
+    boolean isExternalOrigin(String name) {
+        List<StreamSource> named = Stream.concat(mirror().stream(), sources().stream())
+                .filter(origin -> origin.name().equals(name))
+                .toList();
+        return !named.isEmpty() && named.stream().allMatch(StreamSource::isExternal);
+    }
+
+    public boolean hasExternalOrigin() {
+        return Stream.concat(mirror().stream(), sources().stream()).anyMatch(StreamSource::isExternal);
     }
 
     public long maxMessages() {

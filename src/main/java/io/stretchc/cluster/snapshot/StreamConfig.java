@@ -57,6 +57,10 @@ public record StreamConfig(
         return retention.equals("interest");
     }
 
+    public boolean isWorkQueue() {
+        return retention.equals("workqueue");
+    }
+
     /** Returns the name of the stream that this one mirrors. */
     public Optional<String> mirror() {
         return parsed().mirror().map(StreamSource::name);

@@ -137,6 +137,7 @@ public record StreamState(
      *     with a replica. A server that is killed forgets that the last entry of its meta log was committed, unless it
      *     had written a Raft snapshot since. If that entry created the stream, the server applies it again only when
      *     there is a meta leader (2.10.27, 2.12.15, 2.14.11)
+     * @param flow null if it was not observed, or if the stream has no origin and is no work queue
      */
     public record Now(
             @JsonProperty("listed") @Nullable Boolean listed,
@@ -150,7 +151,9 @@ public record StreamState(
             @JsonProperty("changing") @Nullable String pendingChange,
 
             @JsonProperty("unassigned") @Stored(optional = true)
-            boolean unassigned) {
+            boolean unassigned,
+
+            @JsonProperty("flow") @Nullable MessageFlow flow) {
         public Now {
             replicas = replicas.stream()
                     .sorted(Comparator.comparing(replica -> replica.server().text()))
@@ -184,6 +187,27 @@ public record StreamState(
                 @Nullable String pendingChange) {
             this(listed, leader, copies, refused, origins, pendingChange, /* unassigned= */ false);
         }
+
+        /** Creates the state of a stream whose message flow was not observed. */
+        public Now(
+                @Nullable Boolean listed,
+                @Nullable ServerName leader,
+                List<Replica> copies,
+                @Nullable String refused,
+                List<Origin> origins,
+                @Nullable String pendingChange,
+                boolean unassigned) {
+            this(listed, leader, copies, refused, origins, pendingChange, unassigned, null);
+        }
+
+        public Now withFlow(MessageFlow observed) {
+            return new Now(listed, leader, replicas, offlineReason, origins, pendingChange, unassigned, observed);
+        }
+
+        /** Returns the progress of the mirror or of each source; empty if it was not observed. */
+        public List<OriginProgress> originProgress() {
+            return flow == null ? List.of() : flow.copies();
+        }
     }
 
     /**
@@ -201,12 +225,20 @@ public record StreamState(
         /** A leader hears from an origin every few seconds, and reconnects by itself after 10 s without contact. */
         private static final Duration CONTACT_TIMEOUT = Duration.ofSeconds(15);
 
+        /** An origin sends a heartbeat every second. */
+        public static final Duration HEARTBEAT_TIMEOUT = Duration.ofSeconds(3);
+
         /** A smaller lag is normal while messages arrive. */
         public static final long NORMAL_LAG_LIMIT = 1000;
 
         /** Returns whether the stream has lost contact with this origin. */
         public boolean isDisconnected() {
             return sinceContact == null || sinceContact.compareTo(CONTACT_TIMEOUT) > 0;
+        }
+
+        /** Returns whether not even heartbeats arrive from this origin. */
+        public boolean missesHeartbeats() {
+            return sinceContact == null || sinceContact.compareTo(HEARTBEAT_TIMEOUT) >= 0;
         }
 
         /** Returns whether the lag is larger than ordinary load explains. */

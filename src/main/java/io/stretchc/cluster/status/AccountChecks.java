@@ -36,6 +36,14 @@ final class AccountChecks {
                 .toList();
     }
 
+    /** Returns whether the state of its account explains a stream, so that no election or catch-up is to be expected. */
+    static boolean explains(ClusterSnapshot snapshot, StreamState stream) {
+        return snapshot.account(stream.account())
+                .filter(account -> account.hasStoppedStreams()
+                        || (!account.isActive() && stream.now().leader() == null))
+                .isPresent();
+    }
+
     static void checkUsable(CheckContext context, FindingCollector findings) {
         ClusterSnapshot snapshot = context.snapshot();
         if (!snapshot.accounts().isEmpty() && snapshot.meta().now().leader() == null && !snapshot.hasNoMetaGroup()) {

@@ -34,4 +34,5 @@ public record ClusterStatus(
         @JsonProperty("next") List<NextStep> nextSteps,
         @JsonProperty("split_brain") @Nullable SplitBrain splitBrain,
         @JsonProperty("accounts") List<AccountStatus> accounts,
+        @JsonProperty("mirrors_and_sources") List<CopyStatus> copies,
         @JsonIgnore Overview overview) {}

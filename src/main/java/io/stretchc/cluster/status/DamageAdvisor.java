@@ -4,6 +4,7 @@ import static io.stretchc.cluster.status.DisplayedArgument.quote;
 
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.IncompleteReplicas;
+import io.stretchc.cluster.snapshot.OriginProgress;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
@@ -31,8 +32,10 @@ record DamageAdvisor(StatusInputs inputs) {
             adviseFirst(ProblemKind.CONSUMER_UNAVAILABLE, this::deleteLostConsumer)
                     .ifPresent(steps::add);
             adviseFirst(ProblemKind.CONSUMER_NOT_INTACT, this::recreateConsumer).ifPresent(steps::add);
-            adviseFirst(ProblemKind.COPYING_STALLED, this::electAnotherLeader).ifPresent(steps::add);
-            adviseFirst(ProblemKind.AHEAD_OF_ORIGIN, this::replaceMirror).ifPresent(steps::add);
+            adviseFirst(ProblemKind.COPYING_STALLED, this::resumeCopying).ifPresent(steps::add);
+            adviseFirst(ProblemKind.AHEAD_OF_ORIGIN, this::replaceCopy)
+                    .or(() -> adviseFirst(ProblemKind.ORIGIN_REPLACED, this::replaceCopy))
+                    .ifPresent(steps::add);
         }
         return steps;
     }
@@ -122,6 +125,16 @@ record DamageAdvisor(StatusInputs inputs) {
                         finding.invariant() == invariant && finding.about().equals(subject));
     }
 
+    private Optional<NextStep> resumeCopying(StreamState stream) {
+        if (stream.now().originProgress().stream().noneMatch(copy -> copy.state() == OriginProgress.State.STALLED)) {
+            return electAnotherLeader(stream);
+        }
+        return Optional.of(NextStep.manual(
+                Messages.format("""
+        %s reaches its origin, but stores nothing. Across accounts or domains, check that the delivery subjects
+        and `$JS.FC.>` are shared. Check that its limits accept the next message: `%s` logs what it rejects.""", pathOf(stream), stream.now().leader())));
+    }
+
     /** A plan does this where it has credentials. */
     private Optional<NextStep> electAnotherLeader(StreamState stream) {
         if (stream.members().size() < 2 || !lacksCredentials(stream)) {
@@ -133,6 +146,27 @@ record DamageAdvisor(StatusInputs inputs) {
 
     private boolean lacksCredentials(StreamState stream) {
         return inputs.context().snapshot().accountsWithoutCredentials().contains(stream.account());
+    }
+
+    private Optional<NextStep> replaceCopy(StreamState stream) {
+        if (stream.config()
+                .parsed()
+                .mirror()
+                .filter(mirror -> !mirror.hasOptions())
+                .isPresent()) {
+            return replaceMirror(stream);
+        }
+        String text = Messages.format("""
+        %s has messages that its origin has lost, and does not go back for those that took their sequences.
+        Create a new stream that copies from the start, and delete the old one when they are saved.""", pathOf(stream));
+        // The subjects of a second stream would overlap.
+        return Optional.of(
+                stream.config().subjects().isEmpty()
+                        ? asOwner(
+                                stream,
+                                text,
+                                "nats stream copy " + quote(stream.name()) + " " + quote(stream.name() + "_NEW"))
+                        : NextStep.manual(text));
     }
 
     private Optional<NextStep> replaceMirror(StreamState stream) {

@@ -21,7 +21,6 @@ import io.stretchc.language.topology.ServerName;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /** The state in which a plan leaves a cluster, as the set of invariants that must then hold. */
@@ -64,17 +63,17 @@ public enum Expectation {
 
     /** Describes each violation of the expected invariants in a sentence. */
     public List<String> describeViolations(CheckContext context) {
-        return describeViolations(context, (account, stream) -> false, server -> false);
+        return describeViolations(context, finding -> false, server -> false);
     }
 
     /**
      * Describes the violations that a plan is answerable for.
      *
-     * @param isExempt selects streams by account and name, whose violations are left out
+     * @param isExempt selects the violations of streams that are left out
      * @param staysAsItIs selects the servers that may remain lost or drained, with all that follows from that
      */
     public List<String> describeViolations(
-            CheckContext context, BiPredicate<String, String> isExempt, Predicate<ServerName> staysAsItIs) {
+            CheckContext context, Predicate<Finding> isExempt, Predicate<ServerName> staysAsItIs) {
         List<Finding> findings = HealthChecks.evaluateInvariants(context);
         List<ServerName> removed = context.membership().unreachable().stream()
                 .filter(server -> !context.snapshot().meta().mayHaveMember(server))
@@ -84,12 +83,10 @@ public enum Expectation {
         return findings.stream()
                 .filter(f -> !intended.contains(f))
                 .filter(f -> this != FAILED_BACK || !isPendingEdit(f))
-                .filter(f ->
-                        f.about().stream().isEmpty() || !isExempt.test(f.about().account(), f.about().stream()))
                 .filter(f -> f.verdict() == Verdict.BROKEN && isExpected.test(f.invariant()))
+                .filter(f -> f.about().stream().isEmpty() || !isExempt.test(f))
                 .filter(f -> f.invariant() != IV103 || !MetaChecks.areOnlyPartnersUnreachable(context))
-                .map(f -> f.invariant() + " " + f.invariant().title() + ": "
-                        + f.about().displayed() + ": " + f.evidence())
+                .map(f -> f.invariant().describeViolation(f.about().displayed(), f.evidence()))
                 .toList();
     }
 }

@@ -69,8 +69,8 @@ public final class HealthChecks {
             StreamChecks::checkLimits,
             ThresholdChecks::checkThresholds,
             ReplicaChecks::checkReplicasMatch,
-            ReplicaChecks::checkOrigins,
-            ReplicaChecks::checkMirrorNotAhead,
+            FlowChecks::checkOrigins,
+            FlowChecks::checkWorkQueue,
             ConsumerChecks::checkConsumers,
             PlacementChecks::checkConfiguration,
             PlacementChecks::checkPlacement,
@@ -94,7 +94,8 @@ public final class HealthChecks {
         boolean isInconclusive =
                 reported.problems().stream().anyMatch(p -> p.kind().isInconclusive());
         long unchecked = context.snapshot().streams().stream()
-                .filter(stream -> !StreamChecks.canRunStreamChecks(context, stream))
+                .filter(stream -> !StreamChecks.canRunStreamChecks(context, stream)
+                        || AccountChecks.explains(context.snapshot(), stream))
                 .count();
         String checked = Messages.formatCount(context.membership().responding().size(), "server") + " and "
                 + Messages.formatCount(context.snapshot().streams().size(), "stream") + " checked.";
@@ -139,6 +140,9 @@ public final class HealthChecks {
         var findings = new FindingCollector(context);
         CLUSTER_CHECKS.forEach(check -> check.run(context, findings));
         for (StreamState stream : context.snapshot().streams()) {
+            if (AccountChecks.explains(context.snapshot(), stream)) {
+                continue;
+            }
             int problemsBefore = findings.problems().size();
             if (StreamChecks.canRunStreamChecks(context, stream)) {
                 STREAM_CHECKS.forEach(check -> check.run(context, stream, findings));

@@ -35,6 +35,20 @@ record ImpactText(StatusInputs inputs) {
             sentences.add(Messages.format(
                     "%s [stream has|streams have] consumers that deliver no messages.", withStoppedConsumers));
         }
+        long incomplete = inputs.violations().stream()
+                .filter(finding -> finding.invariant() == Invariant.IV211)
+                .map(Finding::about)
+                .distinct()
+                .count();
+        if (incomplete > 0) {
+            sentences.add(Messages.format(
+                    "%s [stream does not follow its origin|streams do not follow their origins].", incomplete));
+        }
+        long stranded = inputs.countStreamsWith(p -> p.kind() == ProblemKind.MESSAGES_STRANDED);
+        if (stranded > 0) {
+            sentences.add(Messages.format(
+                    "%s [work queue holds|work queues hold] messages that no consumer will receive.", stranded));
+        }
         long missing = inputs.countStreams(Condition.MISSING);
         if (missing > 0) {
             sentences.add(Messages.format("%s declared [stream does|streams do] not exist.", missing));

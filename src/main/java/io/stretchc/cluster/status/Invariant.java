@@ -40,7 +40,8 @@ public enum Invariant {
     IV406(Category.ENVIRONMENT, "No messages were removed before delivery"),
     IV407(Category.ENVIRONMENT, "Streams and consumers are within their monitoring thresholds"),
     IV408(Category.ENVIRONMENT, "The hosts or pods are ready for a failover"),
-    IV409(Category.ENVIRONMENT, "Accounts that have streams are usable");
+    IV409(Category.ENVIRONMENT, "Accounts that have streams are usable"),
+    IV410(Category.ENVIRONMENT, "Work queues have no stranded messages");
 
     private enum Category {
         /** IV1xx: servers and the meta group. */
@@ -49,7 +50,7 @@ public enum Invariant {
         STREAMS,
         /** IV3xx: the comparison with a baseline snapshot. */
         HISTORY,
-        /** IV4xx: capacity, links, certificates and accounts, which no plan can change. */
+        /** IV4xx: capacity, links, certificates, accounts and stored messages, which no plan can change. */
         ENVIRONMENT
     }
 
@@ -65,6 +66,11 @@ public enum Invariant {
 
     public String title() {
         return title;
+    }
+
+    /** Describes a violation at the end of a plan. */
+    public String describeViolation(String subject, String evidence) {
+        return name() + " " + title + ": " + subject + ": " + evidence;
     }
 
     /** Returns the text of the {@link #suggestedRemedy}, as the invariant's page has it. */
@@ -114,7 +120,7 @@ public enum Invariant {
     /** Returns whether a healthy cluster can violate the invariant briefly, so that observing again is worthwhile. */
     public boolean canBeTransient() {
         return switch (this) {
-            case IV101, IV103, IV203, IV204, IV209, IV210, IV211, IV303, IV402, IV404 -> true;
+            case IV101, IV103, IV203, IV204, IV209, IV210, IV303, IV402, IV404 -> true;
             default -> false;
         };
     }

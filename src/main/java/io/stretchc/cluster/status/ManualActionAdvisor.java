@@ -108,7 +108,8 @@ record ManualActionAdvisor(StatusInputs inputs, String commandSuffix, List<NextS
         boolean leaderless = inputs.context().snapshot().streams().stream()
                 .anyMatch(s -> s.now().leader() == null
                         && inputs.membership().hasQuorum(s)
-                        && !StreamChecks.runsWithoutRaftGroup(s));
+                        && !StreamChecks.runsWithoutRaftGroup(s)
+                        && !AccountChecks.explains(inputs.context().snapshot(), s));
         if (leaderless && partiallyObserved.isEmpty() && !inputs.hasProblem(ProblemKind.STORAGE_FULL)) {
             addRemedy(Invariant.IV204);
         }

@@ -60,6 +60,10 @@ public enum ProblemKind {
     COPYING_STALLED(Scope.STREAM, Severity.DEGRADING, "mirror or source stalled"),
     @JsonProperty("origin_behind")
     AHEAD_OF_ORIGIN(Scope.STREAM, Severity.DEGRADING, "ahead of its origin"),
+    @JsonProperty("origin_replaced")
+    ORIGIN_REPLACED(Scope.STREAM, Severity.DEGRADING, "origin was replaced"),
+    @JsonProperty("messages_stranded")
+    MESSAGES_STRANDED(Scope.STREAM, Severity.DEGRADING, "messages stranded"),
     @JsonProperty("origin_ahead")
     LAGS_ORIGIN(Scope.STREAM, Severity.DEGRADING, "behind its origin"),
     @JsonProperty("no_room")
@@ -76,6 +80,8 @@ public enum ProblemKind {
     ONE_SITE(Scope.STREAM, Severity.NON_DEGRADING, "all replicas in one site"),
     @JsonProperty("consumer_overtaken")
     CONSUMER_OVERTAKEN(Scope.STREAM, Severity.NON_DEGRADING, "messages removed undelivered"),
+    @JsonProperty("no_consumer")
+    NO_CONSUMER(Scope.STREAM, Severity.NON_DEGRADING, "messages wait for a consumer"),
     @JsonProperty("not_heard")
     PARTIALLY_OBSERVED(Scope.STREAM, Severity.INCONCLUSIVE, "incomplete data"),
     @JsonProperty("leader_away")

@@ -2,16 +2,11 @@ package io.stretchc.cluster.status;
 
 import static io.stretchc.cluster.status.FindingCollector.text;
 import static io.stretchc.cluster.status.Invariant.IV209;
-import static io.stretchc.cluster.status.Invariant.IV211;
 import static io.stretchc.cluster.status.Invariant.IV301;
 import static io.stretchc.cluster.status.Invariant.IV302;
 import static io.stretchc.cluster.status.Invariant.IV303;
-import static io.stretchc.cluster.status.ProblemKind.AHEAD_OF_ORIGIN;
-import static io.stretchc.cluster.status.ProblemKind.COPYING_STALLED;
-import static io.stretchc.cluster.status.ProblemKind.LAGS_ORIGIN;
 import static io.stretchc.cluster.status.ProblemKind.LEADER_BEHIND;
 import static io.stretchc.cluster.status.ProblemKind.MESSAGES_LOST;
-import static io.stretchc.cluster.status.ProblemKind.ORIGIN_UNREACHABLE;
 import static io.stretchc.cluster.status.ProblemKind.REPLICAS_DIFFER;
 
 import io.stretchc.cluster.snapshot.Member;
@@ -25,7 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Checks the messages of a stream: against its other replicas, its origins, and the baseline snapshot. */
+/** Checks the messages of a stream: against its other replicas, and the baseline snapshot. */
 final class ReplicaChecks {
     private ReplicaChecks() {}
 
@@ -108,66 +103,6 @@ final class ReplicaChecks {
                 ? "no messages, last sequence " + replica.lastSequence()
                 : Messages.formatCount(replica.messages(), "message") + ", sequences " + replica.firstSequence()
                         + " to " + replica.lastSequence();
-    }
-
-    /**
-     * Checks that a stream receives the messages of its origins. If it has stalled although the origin has a leader,
-     * only a leader change makes it reconnect, and a stream with one replica must be scaled up for that.
-     */
-    static void checkOrigins(CheckContext context, StreamState stream, FindingCollector findings) {
-        boolean hasOneMember = stream.members().size() == 1;
-        String name = DisplayedArgument.quote(stream.name());
-        String scaleUpRemedy = ", run `nats stream edit --replicas=3 " + name
-                + "`, wait for the new replicas, then run `nats stream cluster step-down " + name + "`.";
-        for (StreamState.Origin origin : stream.now().origins()) {
-            String text = origin.describe();
-            boolean originHasLeader = context.snapshot().disconnectedOrigins(stream).stream()
-                    .anyMatch(o -> o.name().equals(origin.name()));
-            if (origin.isDisconnected()) {
-                findings.addStreamProblem(
-                        IV211, originHasLeader ? COPYING_STALLED : ORIGIN_UNREACHABLE, stream, List.of(), "%s", text);
-            } else if (origin.isLagging()) {
-                String remedy = hasOneMember ? " If the lag does not fall within 5 minutes" + scaleUpRemedy : "";
-                findings.addStreamProblem(IV211, LAGS_ORIGIN, stream, List.of(), "%s%s", text, remedy);
-            }
-        }
-    }
-
-    /**
-     * Checks that a mirror does not end after its origin. That happens when the origin was restored or recreated, and
-     * nothing is copied until it has passed the mirror. Under load, a mirror that is queried later seems slightly
-     * ahead. One that waits for the origin to reach its start sequence has copied nothing yet.
-     */
-    static void checkMirrorNotAhead(CheckContext context, StreamState stream, FindingCollector findings) {
-        StreamState origin = stream.config()
-                .parsed()
-                .mirror()
-                .filter(mirror -> !mirror.isExternal() && lastSequence(stream) >= mirror.startSequence())
-                .flatMap(mirror -> context.snapshot().stream(stream.account(), mirror.name()))
-                .orElse(null);
-        if (origin == null || origin.now().leader() == null) {
-            return;
-        }
-        long mirrorEnd = lastSequence(stream);
-        long originEnd = lastSequence(origin);
-        if (mirrorEnd > originEnd + StreamState.Origin.NORMAL_LAG_LIMIT
-                || (mirrorEnd > originEnd && context.isProvenIdle(origin))) {
-            findings.addStreamProblem(
-                    IV211, AHEAD_OF_ORIGIN, stream, List.of(), """
-                    The mirror is at sequence %s, but its origin `%s` is only at %s. The origin has lost messages,
-                    and nothing is mirrored until it passes sequence %s. Keep this mirror, and create a new one
-                    under another name.""", mirrorEnd, origin.name(), originEnd, mirrorEnd);
-        } else if (mirrorEnd > originEnd) {
-            findings.addUnconfirmed(IV211, context.subject(stream), """
-                The mirror is at sequence %s, but its origin `%s` is only at %s. This can be normal while messages
-                are being published.""", mirrorEnd, origin.name(), originEnd);
-        }
-    }
-
-    private static long lastSequence(StreamState stream) {
-        return stream.replicaOn(stream.now().leader())
-                .map(Replica::lastSequence)
-                .orElse(0L);
     }
 
     /**

@@ -84,6 +84,7 @@ public final class StatusReader {
                 collectNextSteps(inputs, survey, commandSuffix, guidance),
                 inputs.splitBrain(),
                 AccountStatus.of(context),
+                CopyStatus.of(context.snapshot()),
                 overview);
     }
 
@@ -284,6 +285,7 @@ public final class StatusReader {
         return Stream.of(
                         clusterProblems,
                         ConfinedStreams.of(inputs).warning().stream(),
+                        CopyStatus.describeUnconfirmed(CopyStatus.of(context.snapshot())).stream(),
                         DisplayedGaps.describe(context.snapshot(), gaps).stream()
                                 .map(g -> "Incomplete data for " + g))
                 .flatMap(lines -> lines)

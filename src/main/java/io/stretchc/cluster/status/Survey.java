@@ -5,6 +5,7 @@ import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +30,13 @@ public record Survey(
     /** Returns this survey together with a snapshot that was taken moments before it. */
     public Survey after(ClusterSnapshot earlier) {
         return new Survey(topology, partitions, unqueried, earlier);
+    }
+
+    /** Returns this survey with a later state of the partition to which the command connected. */
+    public Survey withConnected(ClusterSnapshot connected) {
+        var updated = new ArrayList<>(partitions);
+        updated.set(0, new Partition(connected));
+        return new Survey(topology, updated, unqueried, previous);
     }
 
     /**

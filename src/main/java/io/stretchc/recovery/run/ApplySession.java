@@ -54,6 +54,7 @@ final class ApplySession {
     final DeletedStreams deletedStreams;
     final ConsumerRepairs consumerRepairs;
     final ClusterPoller poller;
+    final CopyVerification copies;
     final FormerPeers formerPeers = new FormerPeers();
     /** The streams whose last update was rejected because they are being moved. The threads of calls update it. */
     final Set<StreamId> streamsBlockedByMove = ConcurrentHashMap.newKeySet();
@@ -74,7 +75,13 @@ final class ApplySession {
 
     private final AtomicInteger callsInFlight = new AtomicInteger();
 
-    ApplySession(Engine.Setup setup, Progress progress, Executor threads, Predicate<Step> hasSuccessor) {
+    ApplySession(
+            Engine.Setup setup,
+            Progress progress,
+            Executor threads,
+            Predicate<Step> hasSuccessor,
+            CopyVerification copies) {
+        this.copies = copies;
         this.hasSuccessor = hasSuccessor;
         this.setup = setup;
         this.progress = progress;

@@ -86,6 +86,7 @@ final class ClusterPoller {
         isLockChecked = false;
         previous = latest;
         latest = snapshot;
+        session.copies.recordSnapshot(snapshot);
         lastObservationTime = Duration.ofNanos(session.clock().nanos() - startNanos);
         sinceSnapshot.restart();
         recordActivity();

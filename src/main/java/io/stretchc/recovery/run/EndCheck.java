@@ -3,8 +3,10 @@ package io.stretchc.recovery.run;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Compares the cluster with the state that the plan should leave it in. */
@@ -16,6 +18,15 @@ public interface EndCheck {
      * @param without a site that is expected to be down, or null; {@link PlannedEnd} derives it from the plan instead
      */
     List<String> broken(ClusterSnapshot snapshot, @Nullable ClusterSnapshot earlier, @Nullable SiteName without);
+
+    /**
+     * Returns a check that does not blame the plan for mirrors and sources that were broken in the same way before it.
+     *
+     * @param verifiedCopies streams whose mirrors and sources the caller verifies itself
+     */
+    default EndCheck since(ClusterSnapshot start, Set<StreamId> verifiedCopies) {
+        return this;
+    }
 
     /** Describes how a server differs from its compiled configuration; empty if no difference is known. */
     default Optional<String> unlike(ServerName server, ClusterSnapshot snapshot) {

@@ -202,7 +202,7 @@ public final class Engine {
      * @param threads the executor on which calls are made; each running chain can occupy a thread for seconds
      */
     public Engine(Setup setup, Progress progress, Executor threads) {
-        this(setup, progress, threads, blocked -> false, new ElapsedTimer(setup.clock()));
+        this(setup, progress, threads, blocked -> false, new ElapsedTimer(setup.clock()), new CopyVerification(setup));
     }
 
     /**
@@ -211,10 +211,16 @@ public final class Engine {
      * @param hasSuccessor tells whether another plan gets past a blocked step; the engine then stops
      * @param sinceStart the time since the run began
      */
-    Engine(Setup setup, Progress progress, Executor threads, Predicate<Step> hasSuccessor, ElapsedTimer sinceStart) {
+    Engine(
+            Setup setup,
+            Progress progress,
+            Executor threads,
+            Predicate<Step> hasSuccessor,
+            ElapsedTimer sinceStart,
+            CopyVerification copies) {
         this.setup = setup;
         this.sinceStart = sinceStart;
-        this.session = new ApplySession(setup, progress, threads, hasSuccessor);
+        this.session = new ApplySession(setup, progress, threads, hasSuccessor, copies);
         this.splitBrainGuard =
                 new SplitBrainGuard(setup.plan(), setup.topology().backbone());
         this.poller = session.poller;

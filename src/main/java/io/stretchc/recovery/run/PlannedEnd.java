@@ -6,6 +6,8 @@ import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.status.CheckContext;
 import io.stretchc.cluster.status.ConfigComparison;
+import io.stretchc.cluster.status.Finding;
+import io.stretchc.cluster.status.Invariant;
 import io.stretchc.cluster.status.ReplacementResolver;
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ResolvedTopology;
@@ -24,6 +26,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -61,6 +64,25 @@ public record PlannedEnd(ResolvedTopology topology, Plan plan, Comparison compar
     @Override
     public List<String> broken(
             ClusterSnapshot snapshot, @Nullable ClusterSnapshot earlier, @Nullable SiteName without) {
+        return describeViolations(snapshot, earlier, finding -> false);
+    }
+
+    @Override
+    public EndCheck since(ClusterSnapshot start, Set<StreamId> verifiedCopies) {
+        var inherited = new InheritedCopyProblems(topology, plan, start);
+        return (snapshot, earlier, without) -> describeViolations(
+                snapshot,
+                earlier,
+                finding -> finding.invariant() == Invariant.IV211
+                        && (verifiedCopies.contains(streamOf(finding)) || inherited.contains(finding)));
+    }
+
+    private static StreamId streamOf(Finding finding) {
+        return new StreamId(finding.about().account(), finding.about().stream());
+    }
+
+    private List<String> describeViolations(
+            ClusterSnapshot snapshot, @Nullable ClusterSnapshot earlier, Predicate<Finding> isExempt) {
         ResolvedTopology current = ReplacementResolver.of(topology, snapshot).topology();
         Set<StreamId> unrepaired = findStreamsLeftUnrepaired(snapshot);
         snapshot.streams().stream()
@@ -78,7 +100,7 @@ public record PlannedEnd(ResolvedTopology topology, Plan plan, Comparison compar
                                 earlier,
                                 null,
                                 ConfigComparison.UNKNOWN),
-                        (account, stream) -> unrepaired.contains(new StreamId(account, stream)),
+                        finding -> unrepaired.contains(streamOf(finding)) || isExempt.test(finding),
                         server -> !isReturnedToService(server, current));
     }
 

@@ -111,9 +111,15 @@ public final class ReplanningEngine {
     /** Does what {@link Engine#run} does. No successor is used that lacks the step to pause after. */
     public Engine.End run(@Nullable StepId pauseAfter) throws ApplyFailure, RecorderFault {
         var sinceStart = new ElapsedTimer(approved.clock());
+        var copies = new CopyVerification(approved);
         while (true) {
             var engine = new Engine(
-                    currentSetup(), progress, threads, blocked -> findsSuccessor(blocked, pauseAfter), sinceStart);
+                    currentSetup(),
+                    progress,
+                    threads,
+                    blocked -> findsSuccessor(blocked, pauseAfter),
+                    sinceStart,
+                    copies);
             try {
                 Engine.End end = engine.run(pauseAfter);
                 explainFailedChecks(end);

@@ -395,9 +395,11 @@ final class StepExecution {
     /** Runs in the state VERIFYING. Violations that do not clear in time are the run's result, not a failure. */
     private void verifyInvariants(ClusterSnapshot snapshot, @Nullable ClusterSnapshot previous)
             throws ApplyFailure, RecorderFault {
-        var current = new ArrayList<>(session.setup
-                .endCheck()
+        var current = new ArrayList<>(session.copies
+                .narrow(session.setup.endCheck())
                 .broken(snapshot, previous, step.action().site()));
+        current.addAll(session.copies.findViolations(snapshot));
+        session.poller.recordActivity();
         session.unplannedStreams
                 .findUnmetConditions(step.action(), snapshot)
                 .forEach(condition -> current.add(Messages.format(
@@ -443,6 +445,7 @@ final class StepExecution {
         violations.stream().map(session.plan()::withAccountNames).forEach(session.brokenInvariants::add);
         incompleteReplicas.describeRemainingDamage().ifPresent(warnings::add);
         StalledMirrors.in(session.plan(), snapshot).describe().ifPresent(warnings::add);
+        warnings.addAll(session.copies.describeWarnings(snapshot));
         warnings.addAll(session.unplannedLosses.describeEmptyRecreations(snapshot));
         warnings.addAll(session.abandonedStreams.saveConfigurations(snapshot));
         for (String warning : warnings) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stretchc.cluster.snapshot.AccountState;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Gap;
+import io.stretchc.cluster.snapshot.MessageFlow;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
@@ -85,6 +86,11 @@ final class StatusAgreesWithVerifyTest {
                         .filter(status -> status != AccountState.Status.ACTIVE)
                         .<Consumer<World>>map(status -> w -> w.account("APP", "SHOP", status, null))
                         .toList();
+            case IV410 ->
+                List.of(w -> {
+                    w.stream("foo").retention = "workqueue";
+                    w.stream("foo").flow = new MessageFlow(List.of(), 2L);
+                });
             case IV108, IV404, IV408 -> throw new AssertionError("needs files, another topology, or hosts");
         };
     }

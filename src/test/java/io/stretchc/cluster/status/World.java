@@ -8,6 +8,7 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.snapshot.Member;
+import io.stretchc.cluster.snapshot.MessageFlow;
 import io.stretchc.cluster.snapshot.MetaGroup;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.ServerState.JetStream;
@@ -138,6 +139,7 @@ public final class World {
         public @Nullable String refused;
 
         public List<StreamState.Origin> origins = new ArrayList<>();
+        public @Nullable MessageFlow flow;
 
         public Stream(String leader, String... others) {
             this.leader = leader;
@@ -383,7 +385,8 @@ public final class World {
                 config,
                 members,
                 consumers,
-                new StreamState.Now(s.listed, leader, copies, s.refused, s.origins));
+                new StreamState.Now(
+                        s.listed, leader, copies, s.refused, s.origins, null, /* unassigned= */ false, s.flow));
     }
 
     public Census census() {

@@ -266,8 +266,9 @@ class ReplanningEngineTest {
     @ParameterizedTest
     @CsvSource({"2.12.15, 0", "2.15.3, 3"})
     void theNameOfAStandInIsNotThatOfAPermanentlyLostServer(String version, int lostServers) {
-        var session = new ApplySession(
-                SimulatedRun.of("recover", version).setup(), new Progress(), Runnable::run, blocked -> false);
+        Engine.Setup setup = SimulatedRun.of("recover", version).setup();
+        var session =
+                new ApplySession(setup, new Progress(), Runnable::run, blocked -> false, new CopyVerification(setup));
 
         assertThat(session.permanentlyLostServers()).hasSize(lostServers);
     }

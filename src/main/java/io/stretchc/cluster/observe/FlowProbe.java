@@ -1,0 +1,129 @@
+package io.stretchc.cluster.observe;
+
+import io.stretchc.cluster.observe.StreamReadings.Detail;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.MessageFlow;
+import io.stretchc.cluster.snapshot.StreamState;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds the {@link MessageFlow} to a snapshot. It reads mirrors, sources and work queues in rounds, each until it is seen
+ * to work. Only one that seems stuck or is far behind is watched for the full five seconds.
+ *
+ * @param accounts connections to the accounts that have credentials, by name
+ */
+public record FlowProbe(ClusterQuery system, Map<String, ClusterQuery> accounts, Timeouts timeouts) {
+    private static final List<Duration> PAUSES =
+            Stream.of(200, 500, 1000, 1500, 1800).map(Duration::ofMillis).toList();
+
+    private static final int PARALLEL_WATCHES = 16;
+
+    /** Something that is read again until its state is clear. */
+    interface Watch {
+        /** Returns the streams that each round must read. */
+        List<StreamState> streams();
+
+        /** Returns how much the next round must read about them. */
+        Detail detail();
+
+        void observe(StreamReadings readings);
+
+        boolean isSettled();
+    }
+
+    private record WatchedStream(
+            StreamState stream,
+            List<CopyWatch> copies,
+            @Nullable QueueWatch queue) {
+        StreamState conclude() {
+            if (copies.isEmpty() && queue == null) {
+                return stream;
+            }
+            var flow = new MessageFlow(
+                    copies.stream().map(CopyWatch::conclude).toList(), queue == null ? null : queue.conclude());
+            return stream.with(
+                    stream.members(), stream.consumers(), stream.now().withFlow(flow));
+        }
+    }
+
+    /** Probes all streams. Without a meta leader it probes none, because an outage must not be prolonged. */
+    public ClusterSnapshot probe(ClusterSnapshot snapshot) throws QueryFault {
+        if (snapshot.meta().now().leader() == null && !snapshot.hasNoMetaGroup()) {
+            return snapshot;
+        }
+        return probe(
+                snapshot, (stream, origin) -> true, stream -> stream.config().isWorkQueue());
+    }
+
+    /** Probes only some mirrors and sources, which are selected by their stream and the name of their origin. */
+    public ClusterSnapshot probeCopies(ClusterSnapshot snapshot, BiPredicate<StreamState, String> isSelected)
+            throws QueryFault {
+        return probe(snapshot, isSelected, stream -> false);
+    }
+
+    private ClusterSnapshot probe(
+            ClusterSnapshot snapshot,
+            BiPredicate<StreamState, String> isSelectedCopy,
+            Predicate<StreamState> isSelectedQueue)
+            throws QueryFault {
+        var locator = new StreamLocator(system, accounts, timeouts, snapshot);
+        var streams = new ArrayList<WatchedStream>();
+        var open = new ArrayList<Watch>();
+        for (StreamState stream : snapshot.streams()) {
+            var copies = new ArrayList<CopyWatch>();
+            for (CopyLink link : CopyLink.of(stream)) {
+                if (isSelectedCopy.test(stream, link.originName())) {
+                    copies.add(new CopyWatch(stream, link, locator, snapshot));
+                }
+            }
+            open.addAll(copies);
+            QueueWatch queue = isSelectedQueue.test(stream) ? new QueueWatch(stream, locator.readerOf(stream)) : null;
+            if (queue != null && !queue.isSettled()) {
+                open.add(queue);
+            }
+            streams.add(new WatchedStream(stream, copies, queue));
+        }
+        watch(snapshot, open);
+        return snapshot.with(
+                snapshot.servers(),
+                snapshot.meta(),
+                streams.stream().map(WatchedStream::conclude).toList());
+    }
+
+    private void watch(ClusterSnapshot snapshot, List<Watch> watches) throws QueryFault {
+
+        List<Watch> open = watches.isEmpty() ? watches : runRound(snapshot, watches);
+        for (int i = 0; i < PAUSES.size() && !open.isEmpty(); i++) {
+            system.pause(PAUSES.get(i));
+            open = runRound(snapshot, open);
+        }
+    }
+
+    /** Returns the watches that need another round. */
+    private List<Watch> runRound(ClusterSnapshot snapshot, List<Watch> watches) throws QueryFault {
+        Detail detail = watches.stream()
+                .map(Watch::detail)
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+        List<StreamState> streams =
+                watches.stream().flatMap(watch -> watch.streams().stream()).toList();
+        StreamReadings readings = StreamReadings.read(system, timeouts, snapshot, streams, detail);
+        var tasks = new ArrayList<Callable<Watch>>();
+        watches.forEach(watch -> tasks.add(() -> {
+            watch.observe(readings);
+            return watch;
+        }));
+        return JetStreamReader.runInParallel(tasks, PARALLEL_WATCHES).stream()
+                .filter(watch -> !watch.isSettled())
+                .toList();
+    }
+}

@@ -1,0 +1,189 @@
+package io.stretchc.recovery.run;
+
+import io.stretchc.cluster.observe.ClusterQuery;
+import io.stretchc.cluster.observe.FlowProbe;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.observe.Timeouts;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.OriginProgress;
+import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.cluster.status.Invariant;
+import io.stretchc.compiler.compile.StreamSettingChange;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.builder.CopyingStreams;
+import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.StreamAction;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Verifies that the mirrors and sources that the approved plan creates or changes copy messages. It serves all plans of
+ * a run, because a successor lacks the steps that are done. A failover verifies none: an origin may be in the lost site.
+ */
+final class CopyVerification {
+    private final Engine.Setup approved;
+
+    /** For each stream, selects its new or changed origins by name. */
+    private final Map<StreamId, Predicate<String>> changedOrigins = new LinkedHashMap<>();
+
+    private @Nullable ClusterSnapshot start;
+    private List<String> unverified = List.of();
+
+    private record Copy(StreamId stream, OriginProgress progress) {
+        boolean isBroken() {
+            return switch (progress.state()) {
+                case STALLED, RECONNECTING, DISCONNECTED, AHEAD, ORIGIN_REPLACED -> true;
+                case CURRENT, CATCHING_UP, FALLING_BEHIND, UNKNOWN ->
+                    progress.reported().missesHeartbeats();
+            };
+        }
+
+        boolean isComplete() {
+            return Objects.equals(progress.missing(), 0L);
+        }
+
+        String explain() {
+            StreamState.Origin origin = progress.reported();
+            return origin.missesHeartbeats() && origin.error() == null
+                    ? Messages.format(
+                            "Not even heartbeats arrive from `%s`. Check that its consumer API and the delivery subjects are reachable.",
+                            origin.name())
+                    : progress.evidence();
+        }
+
+        /** The text has no changing numbers, so that the wait for an unchanged violation ends. */
+        String describeDefect() {
+            return switch (progress.state()) {
+                case AHEAD, ORIGIN_REPLACED ->
+                    Messages.format(
+                            "The stream skips messages of its origin `%s`, which was replaced.",
+                            progress.reported().name());
+                default ->
+                    Messages.format(
+                            "The stream does not copy from its origin `%s`.",
+                            progress.reported().name());
+            };
+        }
+    }
+
+    CopyVerification(Engine.Setup approved) {
+        this.approved = approved;
+        Scenario scenario = approved.plan().scenario();
+        if (!(scenario instanceof Scenario.Recover || scenario instanceof Scenario.Bridge)) {
+            approved.plan().steps().forEach(step -> addChanges(step.action()));
+        }
+    }
+
+    private void addChanges(Action action) {
+        if (action instanceof StreamAction.CreateStream create) {
+            changedOrigins.put(create.stream(), origin -> true);
+        } else if (action instanceof StreamAction.EditStream edit
+                && edit.settings().contains("sources")) {
+            List<String> settings = edit.settingChanges().stream()
+                    .map(StreamSettingChange::setting)
+                    .toList();
+            changedOrigins.merge(
+                    edit.stream(),
+                    origin -> settings.isEmpty() || settings.contains("sources." + origin),
+                    Predicate::or);
+        }
+    }
+
+    /** Keeps the first snapshot of the run. */
+    void recordSnapshot(ClusterSnapshot snapshot) {
+        start = Objects.requireNonNullElse(start, snapshot);
+    }
+
+    /** Returns the check of everything else. */
+    EndCheck narrow(EndCheck endCheck) {
+        return start == null ? endCheck : endCheck.since(start, changedOrigins.keySet());
+    }
+
+    /**
+     * Returns a sentence for each mirror or source that does not copy. One that lacks flow control or its delivery
+     * subjects starts well, so an incomplete or external one is probed again when that must have shown.
+     */
+    List<String> findViolations(ClusterSnapshot snapshot) {
+        List<StreamState> streams = changedOrigins.keySet().stream()
+                .flatMap(id -> id.in(snapshot).stream())
+                .filter(stream -> !CopyingStreams.originsOf(stream).isEmpty())
+                .toList();
+        if (streams.isEmpty()) {
+            return List.of();
+        }
+        try {
+            List<Copy> copies = probe(snapshot, streams);
+            boolean mayStop = !copies.stream().allMatch(Copy::isComplete)
+                    || streams.stream()
+                            .anyMatch(stream -> stream.config().parsed().hasExternalOrigin());
+            if (mayStop && copies.stream().noneMatch(Copy::isBroken)) {
+                approved.cluster().system().pause(StreamState.Origin.HEARTBEAT_TIMEOUT);
+                copies = probe(snapshot, streams);
+            }
+            unverified = copies.stream()
+                    .filter(copy -> copy.isBroken() || copy.progress().state() != OriginProgress.State.CURRENT)
+                    .map(copy -> "Warning: " + approved.plan().displayName(copy.stream()) + ": " + copy.explain())
+                    .toList();
+            return copies.stream()
+                    .filter(Copy::isBroken)
+                    .map(copy -> Invariant.IV211.describeViolation(
+                            "stream " + approved.plan().displayName(copy.stream()), copy.describeDefect()))
+                    .distinct()
+                    .toList();
+        } catch (QueryFault e) {
+            return List.of(Invariant.IV211.describeViolation("not verified", Messages.toOneLine(e.getMessage())));
+        }
+    }
+
+    private List<Copy> probe(ClusterSnapshot snapshot, List<StreamState> streams) throws QueryFault {
+        var accounts = new TreeMap<String, ClusterQuery>();
+        for (StreamState stream : streams) {
+            approved.cluster()
+                    .account(stream.account())
+                    .ifPresent(connection -> accounts.put(stream.account(), connection));
+        }
+        return new FlowProbe(approved.cluster().system(), accounts, Timeouts.DEFAULT)
+                .probeCopies(snapshot, this::isChanged).streams().stream()
+                        .flatMap(stream -> stream.now().originProgress().stream()
+                                .map(progress -> new Copy(StreamId.of(stream), progress)))
+                        .toList();
+    }
+
+    private boolean isChanged(StreamState stream, String origin) {
+        return changedOrigins.getOrDefault(StreamId.of(stream), name -> false).test(origin);
+    }
+
+    /** Describes the changed copies that are not current, and the others that were behind before the run and still are. */
+    List<String> describeWarnings(ClusterSnapshot snapshot) {
+        var warnings = new ArrayList<>(unverified);
+        List<String> inherited = Stream.ofNullable(start)
+                .flatMap(before -> before.streams().stream())
+                .filter(this::hasUnchangedBrokenOrigin)
+                .map(StreamId::of)
+                .filter(id ->
+                        id.in(snapshot).filter(this::hasUnchangedBrokenOrigin).isPresent())
+                .map(approved.plan()::displayName)
+                .toList();
+        if (!inherited.isEmpty()) {
+            warnings.add(Messages.format("""
+                    Warning: %s [does not keep up with its origin|do not keep up with their origins], as before this
+                    run. `stretchc status` shows why.""", inherited));
+        }
+        return warnings;
+    }
+
+    private boolean hasUnchangedBrokenOrigin(StreamState stream) {
+        return stream.now().origins().stream()
+                .anyMatch(
+                        origin -> (origin.isDisconnected() || origin.isLagging()) && !isChanged(stream, origin.name()));
+    }
+}

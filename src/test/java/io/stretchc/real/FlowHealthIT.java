@@ -1,0 +1,296 @@
+package io.stretchc.real;
+
+import static io.stretchc.real.FlowCluster.Access.ALL_ACCOUNTS;
+import static io.stretchc.real.FlowCluster.EXTERNAL;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.nats.client.impl.Headers;
+import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.real.FlowCluster.Access;
+import io.stretchc.release.ServerFact;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Checks that {@code status}, {@code verify} and {@code apply} see whether messages flow. The system properties {@code
+ * versions} and {@code servers} select other versions of nats-server, and the size of the cluster.
+ */
+final class FlowHealthIT {
+    private static final int SERVERS = Integer.getInteger("servers", 3);
+
+    @TempDir
+    private Path home = Path.of("");
+
+    static List<String> versions() {
+        return List.of(System.getProperty("versions", "2.10.27,2.12.15,2.15.4").split(",", -1));
+    }
+
+    @ParameterizedTest
+    @MethodSource("versions")
+    void stuckMessagesAreReported(String version) throws Exception {
+        try (var cluster = new FlowCluster(version, SERVERS, home)) {
+            cluster.create("APP", "BIG", "");
+            cluster.publish("BIG", 200, 20_000);
+            for (String account : List.of("FULL", "NOFC")) {
+                cluster.create(account, "BIG", "mirror: { name: BIG, " + EXTERNAL + " }");
+                cluster.create(account, "SUM", "sources: [{ name: BIG, " + EXTERNAL + " }]");
+            }
+            cluster.create("APP", "TWO", "");
+            cluster.publish("TWO", 1, 1);
+            cluster.publish("TWO", 1, 2000);
+            cluster.create("APP", "ONE_SHORT", "mirror: { name: TWO }, max_msgs: 1, discard: new");
+            strandMessages(cluster);
+            await().until(() ->
+                    cluster.lastSequence("FULL", "SUM") == 200 && cluster.lastSequence("FULL", "BIG") == 200);
+
+            for (Access access : Access.values()) {
+                JsonNode status = status(cluster, access);
+
+                assertThat(troubles(status))
+                        .as("%s: %s", access, status.path("mirrors_and_sources"))
+                        .containsExactlyInAnyOrder(
+                                "NOFC/BIG copying_stalled",
+                                "NOFC/SUM copying_stalled",
+                                "APP/ONE_SHORT copying_stalled",
+                                "APP/WIDENED messages_stranded",
+                                "APP/UNMATCHED messages_stranded",
+                                "APP/UNUSED no_consumer");
+                assertThat(states(status)).contains("FULL/BIG current", "FULL/SUM current");
+            }
+            var report = new VerifyReport(cluster.stretchc(ALL_ACCOUNTS, "verify", "--format", "json"));
+            assertThat(report.broken()).contains("IV211", "IV410");
+            assertThat(report.evidence("IV410")).contains("4 messages");
+        }
+    }
+
+    private static void strandMessages(FlowCluster cluster) {
+        for (String queue : List.of("WIDENED", "UNMATCHED", "UNUSED")) {
+            cluster.create("APP", queue, "retention: workqueue, subjects: [" + queue + ".*]");
+            cluster.publish(queue + ".scan", 4, 1);
+            cluster.publish(queue + ".print", 1, 1);
+        }
+        cluster.putConsumer("UNMATCHED", "crew", "filter_subject: UNMATCHED.print");
+        cluster.putConsumer("WIDENED", "crew", "filter_subject: WIDENED.print");
+        cluster.consume("WIDENED", "crew");
+        cluster.putConsumer("WIDENED", "crew", "filter_subject: WIDENED.*");
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("versions")
+    void busyClusterGivesNoAlarm(String version) throws Exception {
+        try (var cluster = new FlowCluster(version, SERVERS, home)) {
+            createHealthyStreams(cluster);
+            var isBusy = new AtomicBoolean(true);
+            CompletableFuture<Void> load = CompletableFuture.runAsync(() -> {
+                while (isBusy.get()) {
+                    Stream.of("a.hot", "KEYS.one", "QUEUE", "INTEREST", "JOBS")
+                            .forEach(subject -> cluster.publish(subject, 1, 10));
+                    cluster.consume("JOBS", "crew");
+                }
+            });
+            try {
+                for (int i = 0; i < 3; i++) {
+                    assertNoAlarm(cluster);
+                }
+            } finally {
+                isBusy.set(false);
+            }
+            load.join();
+            assertNoAlarm(cluster);
+            assertThat(states(status(cluster, ALL_ACCOUNTS)))
+                    .filteredOn(state -> !state.endsWith(" current"))
+                    .containsOnly("APP/DEDUPLICATED unknown");
+
+            if (SERVERS > 1) {
+                cluster.request("APP", "$JS.API.STREAM.LEADER.STEPDOWN.A", "");
+                await().untilAsserted(() -> cluster.publish("a.hot", 1, 1));
+                while (cluster.lastSequence("APP", "MIRROR") < cluster.lastSequence("APP", "A")) {
+                    assertNoAlarm(cluster);
+                }
+            }
+        }
+    }
+
+    private static void createHealthyStreams(FlowCluster cluster) throws Exception {
+        cluster.create("APP", "A", "subjects: [a.*]");
+        cluster.create("APP", "KEYS", "subjects: [KEYS.*], max_msgs_per_subject: 1");
+        cluster.create("APP", "QUEUE", "retention: workqueue");
+        cluster.create("APP", "INTEREST", "retention: interest");
+        cluster.create("APP", "JOBS", "retention: workqueue");
+        cluster.putConsumer("JOBS", "crew", "");
+        for (String origin : List.of("LEFT", "RIGHT", "CUT")) {
+            cluster.create("APP", origin, "");
+            cluster.connection("APP")
+                    .jetStream()
+                    .publish(origin, new Headers().put("Nats-Msg-Id", "same"), new byte[1]);
+        }
+        Stream.of("a.rare", "KEYS.two", "JOBS", "CUT").forEach(subject -> cluster.publish(subject, 3, 1));
+        cluster.request("APP", "$JS.API.STREAM.MSG.DELETE.CUT", "seq: 4");
+        cluster.create("FULL", "A", "mirror: { name: A, " + EXTERNAL + " }");
+        """
+        MIRROR mirror: { name: A }
+        RARE mirror: { name: A, filter_subject: a.rare }
+        NEVER sources: [{ name: A, filter_subject: a.none }]
+        LATE sources: [{ name: LEFT, opt_start_seq: 1000000 }]
+        LATE_MIRROR mirror: { name: LEFT, opt_start_seq: 1000000 }
+        FUTURE mirror: { name: LEFT, opt_start_time: "2100-01-01T00:00:00Z" }
+        WITHOUT_TAIL mirror: { name: CUT }
+        LATEST sources: [{ name: KEYS }], max_msgs_per_subject: 1
+        SUM sources: [{ name: A, filter_subject: a.rare }, { name: A, filter_subject: a.hot }, { name: CUT }]
+        RENAMED sources: [{ name: A, subject_transforms: [{ src: a.*, dest: "b.{{wildcard(1)}}" }] }, { name: LEFT }]
+        DRAIN sources: [{ name: QUEUE }, { name: INTEREST }]
+        DEDUPLICATED sources: [{ name: LEFT }, { name: RIGHT }], duplicate_window: 120000000000
+        """.lines().map(line -> line.split(" ", 2)).forEach(words -> cluster.create("APP", words[0], words[1]));
+    }
+
+    private static void assertNoAlarm(FlowCluster cluster) {
+        for (Access access : Access.values()) {
+            JsonNode status = status(cluster, access);
+            System.out.println("DBG " + access
+                    + states(status).stream()
+                            .filter(x -> !x.endsWith("current"))
+                            .toList());
+            assertThat(troubles(status))
+                    .as("%s: %s", access, status.path("troubles"))
+                    .isEmpty();
+        }
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("versions")
+    void replacedOriginIsReportedAlsoAfterItHasPassedItsCopies(String version) throws Exception {
+        try (var cluster = new FlowCluster(version, SERVERS, home)) {
+            Map<String, Integer> newLengths = Map.of("SHORT", 2, "SAME", 5, "LONG", 8);
+            newLengths.forEach((origin, length) -> {
+                cluster.create("APP", origin, "");
+                cluster.publish(origin, 5, 1);
+                cluster.create("APP", origin + "_M", "mirror: { name: " + origin + " }");
+                cluster.create("APP", origin + "_S", "sources: [{ name: " + origin + " }]");
+                await().until(() ->
+                        cluster.lastSequence("APP", origin + "_M") + cluster.lastSequence("APP", origin + "_S") == 10);
+                cluster.request("APP", "$JS.API.STREAM.DELETE." + origin, "");
+                cluster.create("APP", origin, "");
+                cluster.publish(origin, length, 1);
+            });
+            await().until(() ->
+                    cluster.lastSequence("APP", "LONG_M") == 8 && cluster.lastSequence("APP", "LONG_S") >= 8);
+            boolean sourcesRestart = ServerFact.RESTORED_SOURCES_TAKEN_AGAIN.isTrueFor(
+                    ServerVersion.parse(version).orElseThrow());
+            if (sourcesRestart) {
+                newLengths.forEach((origin, length) ->
+                        await().until(() -> cluster.lastSequence("APP", origin + "_S") == 5 + length));
+            }
+
+            for (Access access : Access.values()) {
+                List<String> states = states(status(cluster, access));
+                System.out.println("DBG " + access + states);
+
+                assertThat(states)
+                        .contains("APP/SHORT_M ahead", "APP/SAME_M origin_replaced", "APP/LONG_M origin_replaced");
+                if (sourcesRestart) {
+                    assertThat(states).contains("APP/SHORT_S current", "APP/SAME_S current", "APP/LONG_S current");
+                } else {
+                    assertThat(states)
+                            .contains("APP/SAME_S origin_replaced", "APP/LONG_S origin_replaced")
+                            .contains(access == ALL_ACCOUNTS ? "APP/SHORT_S ahead" : "APP/SHORT_S origin_replaced");
+                }
+            }
+        }
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("versions")
+    void originInAnotherDomainIsComparedWhileItCanBeReached(String version) throws Exception {
+        try (var cluster = new FlowCluster(version, SERVERS, home)) {
+            RealServer edge = cluster.startEdge();
+            await().untilAsserted(() -> cluster.request("APP", "$JS.edge.API.STREAM.CREATE.FAR", "name: FAR"));
+            await().untilAsserted(() -> cluster.publish("FAR", 2, 1));
+            cluster.create("APP", "FAR", "mirror: { name: FAR, external: { api: $JS.edge.API } }");
+            await().until(() -> cluster.lastSequence("APP", "FAR") == 2);
+
+            assertThat(states(status(cluster, ALL_ACCOUNTS))).containsExactly("APP/FAR current");
+            assertThat(states(status(cluster, Access.SYSTEM_ACCOUNT))).containsExactly("APP/FAR unknown");
+
+            cluster.request("APP", "$JS.edge.API.STREAM.DELETE.FAR", "");
+            cluster.request("APP", "$JS.edge.API.STREAM.CREATE.FAR", "name: FAR");
+            assertThat(states(status(cluster, ALL_ACCOUNTS))).containsExactly("APP/FAR ahead");
+
+            edge.kill();
+            assertThat(status(cluster, ALL_ACCOUNTS)
+                            .at("/mirrors_and_sources/0/lag")
+                            .isNull())
+                    .isTrue();
+            await().untilAsserted(() ->
+                    assertThat(troubles(status(cluster, ALL_ACCOUNTS))).containsExactly("APP/FAR origin_silent"));
+        }
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("versions")
+    void applyAnswersOnlyForTheCopiesThatItChanges(String version) throws Exception {
+        try (var cluster = new FlowCluster(version, SERVERS, home)) {
+            cluster.create("APP", "BIG", "");
+            cluster.create("APP", "EMPTY", "");
+            cluster.publish("BIG", 200, 20_000);
+            cluster.create("APP", "ORPHAN", "mirror: { name: GONE }");
+            cluster.create("NOFC", "SUM", "");
+            strandMessages(cluster);
+            String mirror =
+                    "{ name: COPY, account: %s, replicas: " + SERVERS + ", mirror: { name: %s, " + EXTERNAL + " } },";
+            String working = mirror.formatted("FULL", "BIG");
+
+            cluster.declare(working);
+            CommandRun unrelated = cluster.planAndApply();
+            StreamCluster.assertSucceeds(unrelated);
+            assertThat(unrelated.err()).contains("APP/ORPHAN");
+
+            cluster.declare(working + mirror.formatted("NOFC", "BIG") + mirror.formatted("DEAF", "EMPTY")
+                    + "{ name: SUM, account: NOFC, subjects: [SUM], replicas: " + SERVERS + ", sources: [{ name: BIG, "
+                    + EXTERNAL + " }] }");
+            CommandRun broken = cluster.planAndApply();
+            System.out.println("DBG " + broken.err() + broken.out()
+                    + cluster.stretchc(ALL_ACCOUNTS, "status").out());
+
+            assertThat(broken.code()).as(broken.err()).isEqualTo(3);
+            assertThat((broken.out() + broken.err()).replaceAll("\\s+", " "))
+                    .contains("stream NOFC/COPY:", "stream NOFC/SUM:", "stream DEAF/COPY:")
+                    .doesNotContain("stream APP/ORPHAN:", "IV410");
+        }
+    }
+
+    private static JsonNode status(FlowCluster cluster, Access access) {
+        return cluster.stretchc(access, "status", "--format", "json").json();
+    }
+
+    /** Leaves out the problems of replicas and limits. */
+    private static List<String> troubles(JsonNode status) {
+        return describe(status.path("troubles"), "reason").stream()
+                .filter(trouble -> !trouble.matches(".* (catching_up|limit_near)"))
+                .toList();
+    }
+
+    private static List<String> states(JsonNode status) {
+        return describe(status.path("mirrors_and_sources"), "state");
+    }
+
+    private static List<String> describe(JsonNode items, String field) {
+        return items.valueStream()
+                .map(item -> item.path("account").asText() + "/"
+                        + item.path("stream").asText() + " " + item.path(field).asText())
+                .toList();
+    }
+}
