@@ -117,11 +117,18 @@ groups:
           description: A lagging replica adds no fault tolerance. `stretchc status --since SNAPSHOT` shows which ones make no progress.
 
       - alert: JetStreamMirrorStalled
-        expr: sum by (cluster) (stretchc_streams_in_trouble{trouble=~"origin_silent|copying_stalled|origin_ahead|origin_behind"}) > 0
+        expr: sum by (cluster) (stretchc_streams_in_trouble{trouble=~"origin_silent|copying_stalled|origin_ahead|origin_behind|origin_replaced"}) > 0
         for: 5m
         labels: { severity: warning }
         annotations:
           summary: "{{ $value }} mirrors or sourcing streams of {{ $labels.cluster }} are out of sync with their origins"
+
+      - alert: JetStreamMessagesStranded
+        expr: sum by (cluster) (stretchc_streams_in_trouble{trouble="messages_stranded"}) > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $value }} work queues of {{ $labels.cluster }} hold messages that no consumer will receive"
 
       - alert: JetStreamStreamNearLimit
         expr: sum by (cluster) (stretchc_streams_in_trouble{trouble="limit_near"}) > 0

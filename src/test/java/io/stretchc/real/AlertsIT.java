@@ -130,6 +130,7 @@ final class AlertsIT {
         assertTroubleAlerts("A stream is near a limit that rejects writes", "streams", "limit_near");
         assertTroubleAlerts("A stream exceeds a threshold in its metadata", "streams", "beyond_threshold");
         assertTroubleAlerts("Messages were removed before delivery", "streams", "consumer_overtaken");
+        assertTroubleAlerts("A work queue has stranded messages", "streams", "messages_stranded");
         assertAlerts(
                 "The round-trip time between sites has doubled",
                 "stretchc_site_round_trip_seconds{site=\"emea\",to=\"us\"} 0.04+0x5 0.09");

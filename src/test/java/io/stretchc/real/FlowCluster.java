@@ -126,7 +126,13 @@ final class FlowCluster implements AutoCloseable {
         String plan =
                 Files.createTempDirectory(home, "plan").resolve("plan.yaml").toString();
         StreamCluster.assertSucceeds(stretchc(Access.ALL_ACCOUNTS, "plan", "-o", plan));
-        return CommandRun.run(environment(Access.ALL_ACCOUNTS), "apply", plan, "--yes");
+        return CommandRun.run(
+                environment(Access.ALL_ACCOUNTS),
+                "apply",
+                plan,
+                "--yes",
+                "--topology",
+                home.resolve("t.yaml").toString());
     }
 
     Connection connection(String account) {
@@ -171,6 +177,22 @@ final class FlowCluster implements AutoCloseable {
         } catch (Exception e) {
             throw new AssertionError(e);
         }
+    }
+
+    /** Runs the nats CLI in the account {@code APP}. */
+    void runNats(String... arguments) throws IOException, InterruptedException {
+        var command = new ArrayList<>(List.of(
+                NatsCli.find().orElseThrow().toAbsolutePath().toString(),
+                "--no-context",
+                "-s",
+                "nats://APP:" + PASSWORD + "@127.0.0.1:" + FIRST_PORT));
+        command.addAll(List.of(arguments));
+        Process process = new ProcessBuilder(command)
+                .directory(home.toFile())
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
     }
 
     long lastSequence(String account, String stream) {

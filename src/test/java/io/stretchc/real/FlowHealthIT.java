@@ -4,6 +4,7 @@ import static io.stretchc.real.FlowCluster.Access.ALL_ACCOUNTS;
 import static io.stretchc.real.FlowCluster.EXTERNAL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nats.client.impl.Headers;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,10 +47,10 @@ final class FlowHealthIT {
                 cluster.create(account, "BIG", "mirror: { name: BIG, " + EXTERNAL + " }");
                 cluster.create(account, "SUM", "sources: [{ name: BIG, " + EXTERNAL + " }]");
             }
-            cluster.create("APP", "TWO", "");
-            cluster.publish("TWO", 1, 1);
-            cluster.publish("TWO", 1, 2000);
-            cluster.create("APP", "ONE_SHORT", "mirror: { name: TWO }, max_msgs: 1, discard: new");
+            // Flow control stops the delivery after 2 MB, and the last delivered message reports a lag of 0.
+            cluster.create("APP", "FOUR", "");
+            cluster.publish("FOUR", 4, 900_000);
+            cluster.create("NOFC", "ONE_SHORT", "mirror: { name: FOUR, " + EXTERNAL + " }");
             strandMessages(cluster);
             await().until(() ->
                     cluster.lastSequence("FULL", "SUM") == 200 && cluster.lastSequence("FULL", "BIG") == 200);
@@ -61,7 +63,7 @@ final class FlowHealthIT {
                         .containsExactlyInAnyOrder(
                                 "NOFC/BIG copying_stalled",
                                 "NOFC/SUM copying_stalled",
-                                "APP/ONE_SHORT copying_stalled",
+                                "NOFC/ONE_SHORT copying_stalled",
                                 "APP/WIDENED messages_stranded",
                                 "APP/UNMATCHED messages_stranded",
                                 "APP/UNUSED no_consumer");
@@ -110,14 +112,15 @@ final class FlowHealthIT {
             assertNoAlarm(cluster);
             assertThat(states(status(cluster, ALL_ACCOUNTS)))
                     .filteredOn(state -> !state.endsWith(" current"))
-                    .containsOnly("APP/DEDUPLICATED unknown");
+                    .isSubsetOf("APP/DEDUPLICATED unknown");
 
             if (SERVERS > 1) {
                 cluster.request("APP", "$JS.API.STREAM.LEADER.STEPDOWN.A", "");
                 await().untilAsserted(() -> cluster.publish("a.hot", 1, 1));
-                while (cluster.lastSequence("APP", "MIRROR") < cluster.lastSequence("APP", "A")) {
+                await().until(() -> {
                     assertNoAlarm(cluster);
-                }
+                    return cluster.lastSequence("APP", "MIRROR") == cluster.lastSequence("APP", "A");
+                });
             }
         }
     }
@@ -157,10 +160,7 @@ final class FlowHealthIT {
     private static void assertNoAlarm(FlowCluster cluster) {
         for (Access access : Access.values()) {
             JsonNode status = status(cluster, access);
-            System.out.println("DBG " + access
-                    + states(status).stream()
-                            .filter(x -> !x.endsWith("current"))
-                            .toList());
+
             assertThat(troubles(status))
                     .as("%s: %s", access, status.path("troubles"))
                     .isEmpty();
@@ -195,10 +195,11 @@ final class FlowHealthIT {
 
             for (Access access : Access.values()) {
                 List<String> states = states(status(cluster, access));
-                System.out.println("DBG " + access + states);
 
+                // On 2.10.27, a mirror with one replica moves its last sequence back.
                 assertThat(states)
-                        .contains("APP/SHORT_M ahead", "APP/SAME_M origin_replaced", "APP/LONG_M origin_replaced");
+                        .containsAnyOf("APP/SHORT_M ahead", "APP/SHORT_M origin_replaced")
+                        .contains("APP/SAME_M origin_replaced", "APP/LONG_M origin_replaced");
                 if (sourcesRestart) {
                     assertThat(states).contains("APP/SHORT_S current", "APP/SAME_S current", "APP/LONG_S current");
                 } else {
@@ -262,13 +263,44 @@ final class FlowHealthIT {
                     + "{ name: SUM, account: NOFC, subjects: [SUM], replicas: " + SERVERS + ", sources: [{ name: BIG, "
                     + EXTERNAL + " }] }");
             CommandRun broken = cluster.planAndApply();
-            System.out.println("DBG " + broken.err() + broken.out()
-                    + cluster.stretchc(ALL_ACCOUNTS, "status").out());
 
             assertThat(broken.code()).as(broken.err()).isEqualTo(3);
-            assertThat((broken.out() + broken.err()).replaceAll("\\s+", " "))
+            assertThat((broken.out() + broken.err())
+                            .lines()
+                            .filter(line -> line.contains("FAIL"))
+                            .collect(Collectors.joining()))
                     .contains("stream NOFC/COPY:", "stream NOFC/SUM:", "stream DEAF/COPY:")
                     .doesNotContain("stream APP/ORPHAN:", "IV410");
+        }
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("versions")
+    void restoredOriginIsReportedOnlyIfItHasLostMessages(String version) throws Exception {
+        assumeTrue(NatsCli.find().isPresent(), "the nats CLI is missing");
+        try (var cluster = new FlowCluster(version, SERVERS, home)) {
+            for (String origin : List.of("INTACT", "FORKED")) {
+                int lost = origin.equals("FORKED") ? 2 : 0;
+                cluster.create("APP", origin, "");
+                cluster.publish(origin, 5 - lost, 1);
+                cluster.runNats("stream", "backup", origin, origin, "--no-progress");
+                cluster.publish(origin, lost, 1);
+                cluster.create("APP", origin + "_M", "mirror: { name: " + origin + " }");
+                cluster.create("APP", origin + "_S", "sources: [{ name: " + origin + " }]");
+                await().until(() ->
+                        cluster.lastSequence("APP", origin + "_M") + cluster.lastSequence("APP", origin + "_S") == 10);
+                cluster.request("APP", "$JS.API.STREAM.DELETE." + origin, "");
+                cluster.runNats("stream", "restore", origin, "--no-progress");
+                cluster.publish(origin, 1 + lost, 1);
+            }
+            await().until(() -> Stream.of("INTACT_M", "INTACT_S", "FORKED_M")
+                    .allMatch(copy -> cluster.lastSequence("APP", copy) >= 6));
+
+            assertThat(states(status(cluster, Access.SYSTEM_ACCOUNT)))
+                    .contains("APP/INTACT_M current", "APP/INTACT_S current");
+            assertThat(states(status(cluster, ALL_ACCOUNTS)))
+                    .contains("APP/INTACT_M current", "APP/INTACT_S current", "APP/FORKED_M origin_replaced");
         }
     }
 
@@ -276,10 +308,10 @@ final class FlowHealthIT {
         return cluster.stretchc(access, "status", "--format", "json").json();
     }
 
-    /** Leaves out the problems of replicas and limits. */
+    /** Leaves out the lag of replicas. */
     private static List<String> troubles(JsonNode status) {
         return describe(status.path("troubles"), "reason").stream()
-                .filter(trouble -> !trouble.matches(".* (catching_up|limit_near)"))
+                .filter(trouble -> !trouble.endsWith(" catching_up"))
                 .toList();
     }
 

@@ -120,6 +120,29 @@ final class StatusRemediesIT {
         }
     }
 
+    /** Servers that share the directory of their resolver lose a JWT without noticing it. */
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("versions")
+    void accountThatSomeServersStillRunIsReportedAsDeleted(String version) throws Exception {
+        try (var cluster = new TenantCluster(version, home)) {
+            cluster.push("OLD", Map.of());
+            cluster.createStream("OLD", "ORDERS", 1);
+            awaitHealthy(cluster);
+            cluster.stop("n3");
+            for (String server : TenantCluster.SERVERS) {
+                Files.delete(home.resolve(server).resolve("accounts").resolve(cluster.id("OLD") + ".jwt"));
+            }
+            cluster.start("n3");
+
+            JsonNode status = awaitHeadline(cluster, "account deleted");
+
+            assertThat(status.path("troubles")).isEmpty();
+            cluster.runAs("SYS", commandWith(status, "PURGE"));
+            awaitHealthy(cluster);
+        }
+    }
+
     @Tag("long")
     @ParameterizedTest
     @MethodSource("versions")

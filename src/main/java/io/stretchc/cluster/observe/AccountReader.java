@@ -93,7 +93,7 @@ final class AccountReader {
 
     /**
      * Finds the deleted accounts whose streams some servers still run. Those were away, or share the directory of their
-     * resolver, in which case only the server that removes the file notices (2.10.27, 2.12.15, 2.15.4).
+     * resolver, in which case only the server that removes the file notices  (2.12.15).
      */
     private Set<String> findPartlyDeleted(Map<String, Set<String>> membersWithoutReplica) throws QueryFault {
         var requests = new ArrayList<Request>();

@@ -161,13 +161,15 @@ record MessageSearch(CopyLink link, StreamReading copy, StreamReading origin) {
         }
         long oldPosition = link.originSequenceOf(older.get());
         Optional<StoredMessage> reused = findSelected(original, findLastSequenceBefore(original, origin, start) + 1)
-                .filter(message -> message.sequence() <= oldPosition);
+                .filter(message ->
+                        message.sequence() <= oldPosition && !message.time().isBefore(link.startTime()));
         if (reused.isEmpty() || link.isMirror() || lastOlder >= copy.last()) {
             return Optional.of(reused.isPresent());
         }
-        // A source that has started again has skipped nothing.
+        // A source that has started again has skipped nothing. A stream with gaps may have removed the proof of that.
         return findCopiedFrom(copied, lastOlder + 1)
-                .map(next -> link.originSequenceOf(next) > reused.get().sequence());
+                .map(next -> link.originSequenceOf(next) > reused.get().sequence())
+                .filter(hasSkipped -> !hasSkipped || copy.isContiguous());
     }
 
     private Optional<StoredMessage> findCopiedFrom(MessageReader copied, long first) throws QueryFault {

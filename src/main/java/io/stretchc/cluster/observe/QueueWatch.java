@@ -85,7 +85,7 @@ final class QueueWatch implements FlowProbe.Watch {
         }
     }
 
-    void add(StreamReading queue, List<ConsumerReading> consumers) {
+    private void add(StreamReading queue, List<ConsumerReading> consumers) {
         Sample sample = sample(queue.messages(), queue.first(), queue.last(), consumers);
         var leftBehind = new TreeSet<>(sample.leftBehind());
         if (reader != null && sample.isSuspect() && !consumers.isEmpty()) {
@@ -137,7 +137,10 @@ final class QueueWatch implements FlowProbe.Watch {
         }
         var alwaysLeft = new TreeSet<>(samples.get(0).leftBehind());
         samples.forEach(sample -> alwaysLeft.retainAll(sample.leftBehind()));
-        if (alwaysLeft.isEmpty() && samples.stream().distinct().count() > 1) {
+        boolean isExplainedByLoad =
+                alwaysLeft.isEmpty() && samples.stream().distinct().count() > 1;
+        // A schedule is a message that is meant to stay.
+        if (isExplainedByLoad || stream.config().parsed().allowsSchedules()) {
             return null;
         }
         return Math.max(

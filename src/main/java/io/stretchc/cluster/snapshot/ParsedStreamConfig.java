@@ -86,6 +86,10 @@ public final class ParsedStreamConfig {
                 || limit("subject_delete_marker_ttl") > 0;
     }
 
+    public boolean allowsSchedules() {
+        return fields.path("allow_msg_schedules").asBoolean();
+    }
+
     public boolean allowsDirect() {
         return fields.path("allow_direct").asBoolean();
     }

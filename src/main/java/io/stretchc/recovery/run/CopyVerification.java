@@ -8,13 +8,11 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.OriginProgress;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.status.Invariant;
-import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.plan.builder.CopyingStreams;
 import io.stretchc.recovery.steps.Action;
-import io.stretchc.recovery.steps.StreamAction;
 import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.recovery.steps.Trait;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -84,18 +83,17 @@ final class CopyVerification {
     }
 
     private void addChanges(Action action) {
-        if (action instanceof StreamAction.CreateStream create) {
-            changedOrigins.put(create.stream(), origin -> true);
-        } else if (action instanceof StreamAction.EditStream edit
-                && edit.settings().contains("sources")) {
-            List<String> settings = edit.settingChanges().stream()
-                    .map(StreamSettingChange::setting)
-                    .toList();
-            changedOrigins.merge(
-                    edit.stream(),
-                    origin -> settings.isEmpty() || settings.contains("sources." + origin),
-                    Predicate::or);
+        StreamId stream = action.stream();
+        if (stream == null) {
+            return;
         }
+        if (action.is(Trait.CREATES_STREAM) && !action.is(Trait.RECREATES_STREAM)) {
+            changedOrigins.put(stream, origin -> true);
+        }
+        action.settingChanges().stream()
+                .filter(change -> change.field().equals("sources"))
+                .forEach(change -> changedOrigins.merge(
+                        stream, origin -> change.setting().equals("sources." + origin), Predicate::or));
     }
 
     /** Keeps the first snapshot of the run. */
@@ -115,7 +113,8 @@ final class CopyVerification {
     List<String> findViolations(ClusterSnapshot snapshot) {
         List<StreamState> streams = changedOrigins.keySet().stream()
                 .flatMap(id -> id.in(snapshot).stream())
-                .filter(stream -> !CopyingStreams.originsOf(stream).isEmpty())
+                .filter(stream -> stream.config().mirror().isPresent()
+                        || !stream.config().sources().isEmpty())
                 .toList();
         if (streams.isEmpty()) {
             return List.of();
@@ -125,9 +124,9 @@ final class CopyVerification {
             boolean mayStop = !copies.stream().allMatch(Copy::isComplete)
                     || streams.stream()
                             .anyMatch(stream -> stream.config().parsed().hasExternalOrigin());
-            if (mayStop && copies.stream().noneMatch(Copy::isBroken)) {
+            if (mayStop && !copies.stream().allMatch(Copy::isBroken)) {
                 approved.cluster().system().pause(StreamState.Origin.HEARTBEAT_TIMEOUT);
-                copies = probe(snapshot, streams);
+                copies = keepBroken(copies, probe(snapshot, streams));
             }
             unverified = copies.stream()
                     .filter(copy -> copy.isBroken() || copy.progress().state() != OriginProgress.State.CURRENT)
@@ -142,6 +141,13 @@ final class CopyVerification {
         } catch (QueryFault e) {
             return List.of(Invariant.IV211.describeViolation("not verified", Messages.toOneLine(e.getMessage())));
         }
+    }
+
+    /** Each attempt to reconnect counts as contact, so a broken link looks well for a moment. */
+    private static List<Copy> keepBroken(List<Copy> first, List<Copy> second) {
+        return IntStream.range(0, first.size())
+                .mapToObj(i -> first.get(i).isBroken() ? first.get(i) : second.get(i))
+                .toList();
     }
 
     private List<Copy> probe(ClusterSnapshot snapshot, List<StreamState> streams) throws QueryFault {
