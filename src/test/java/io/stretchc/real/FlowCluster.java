@@ -146,11 +146,15 @@ final class FlowCluster implements AutoCloseable {
 
     /** Creates a stream from the members of a YAML mapping. */
     void create(String account, String name, String settings) {
+        create(account, name, size, settings);
+    }
+
+    void create(String account, String name, int replicas, String settings) {
         await().pollDelay(Duration.ZERO)
                 .untilAsserted(() -> request(
                         account,
                         "$JS.API.STREAM.CREATE." + name,
-                        "name: %s, num_replicas: %s, %s".formatted(name, size, settings)));
+                        "name: %s, num_replicas: %s, %s".formatted(name, replicas, settings)));
     }
 
     void putConsumer(String stream, String name, String settings) {

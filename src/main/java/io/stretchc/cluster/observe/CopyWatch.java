@@ -37,6 +37,11 @@ final class CopyWatch implements FlowProbe.Watch {
         return origin.observed() == null ? List.of(stream) : List.of(stream, origin.observed());
     }
 
+    /** Returns the origin, if it is in the observed cluster. */
+    Optional<StreamState> observedOrigin() {
+        return Optional.ofNullable(origin.observed());
+    }
+
     /** Most links are settled by their sequences in the first round. */
     @Override
     public StreamReadings.Detail detail() {
@@ -83,7 +88,8 @@ final class CopyWatch implements FlowProbe.Watch {
             return Optional.of(new StreamReading(
                             info,
                             info.path("config"),
-                            StreamReading.parseTime(info.path("ts")).orElse(null)))
+                            StreamReading.parseTime(info.path("ts")).orElse(null),
+                            null))
                     .filter(reading -> isFromLeader);
         } catch (QueryFault e) {
             return Optional.empty();

@@ -9,9 +9,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -92,6 +94,14 @@ public record FlowProbe(ClusterQuery system, Map<String, ClusterQuery> accounts,
             }
             streams.add(new WatchedStream(stream, copies, queue));
         }
+        Set<StreamState> origins = streams.stream()
+                .flatMap(watched -> watched.copies().stream())
+                .flatMap(copy -> copy.observedOrigin().stream())
+                .collect(Collectors.toSet());
+        streams.stream()
+                .filter(watched -> origins.contains(watched.stream()))
+                .flatMap(watched -> Stream.ofNullable(watched.queue()))
+                .forEach(QueueWatch::markAsCopied);
         watch(snapshot, open);
         return snapshot.with(
                 snapshot.servers(),

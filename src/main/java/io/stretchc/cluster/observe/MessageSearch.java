@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.cluster.snapshot.SourceIdentity;
 import io.stretchc.cluster.snapshot.StoredMessage;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -20,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 record MessageSearch(CopyLink link, StreamReading copy, StreamReading origin) {
     /** How many sequences are searched for a message of one source among those of others. */
     private static final int SCAN_LENGTH = 64;
+
+    /** A replacement interrupts the copying. Without that, times that contradict each other are due to the clocks. */
+    private static final Duration MIN_INTERRUPTION = Duration.ofSeconds(1);
 
     private static final Comparator<StoredMessage> BY_SEQUENCE = Comparator.comparingLong(StoredMessage::sequence);
 
@@ -166,9 +170,11 @@ record MessageSearch(CopyLink link, StreamReading copy, StreamReading origin) {
         if (reused.isEmpty() || link.isMirror() || lastOlder >= copy.last()) {
             return Optional.of(reused.isPresent());
         }
+        Instant earliestResumption = older.get().time().plus(MIN_INTERRUPTION);
         // A source that has started again has skipped nothing. A stream with gaps may have removed the proof of that.
         return findCopiedFrom(copied, lastOlder + 1)
-                .map(next -> link.originSequenceOf(next) > reused.get().sequence())
+                .map(next -> link.originSequenceOf(next) > reused.get().sequence()
+                        && next.time().isAfter(earliestResumption))
                 .filter(hasSkipped -> !hasSkipped || copy.isContiguous());
     }
 

@@ -23,6 +23,7 @@ final class QueueWatch implements FlowProbe.Watch {
     private final @Nullable MessageReader reader;
     private final List<Sample> samples = new ArrayList<>();
     private boolean isReadable;
+    private boolean isCopied;
 
     /**
      * The queue at one moment.
@@ -78,6 +79,7 @@ final class QueueWatch implements FlowProbe.Watch {
         Optional<List<ConsumerReading>> consumers = readings.findConsumers(stream);
         isReadable = queue.isPresent() && consumers.isPresent();
         if (isReadable) {
+
             add(
                     queue.get(),
                     Stream.concat(consumers.get().stream(), queue.get().directConsumers().stream())
@@ -126,6 +128,11 @@ final class QueueWatch implements FlowProbe.Watch {
         return !isReadable || hasNoConsumer || !samples.stream().allMatch(Sample::isSuspect);
     }
 
+    /** A replicated queue keeps messages that a mirror or source has received (2.10.27), so a surplus proves nothing. */
+    void markAsCopied() {
+        isCopied = true;
+    }
+
     /** Returns how many messages are stranded at least; null if that is unknown. */
     @Nullable
     Long conclude() {
@@ -140,7 +147,7 @@ final class QueueWatch implements FlowProbe.Watch {
         boolean isExplainedByLoad =
                 alwaysLeft.isEmpty() && samples.stream().distinct().count() > 1;
         // A schedule is a message that is meant to stay.
-        if (isExplainedByLoad || stream.config().parsed().allowsSchedules()) {
+        if (isExplainedByLoad || isCopied || stream.config().parsed().allowsSchedules()) {
             return null;
         }
         return Math.max(

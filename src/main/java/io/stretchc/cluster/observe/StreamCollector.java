@@ -10,6 +10,7 @@ import io.stretchc.cluster.snapshot.StreamSource;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.compile.JsonRedaction;
 import io.stretchc.language.topology.ServerName;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -206,6 +207,7 @@ final class StreamCollector {
         private final List<StreamState.Replica> replicas = new ArrayList<>();
         private final TreeMap<String, ConsumerReport> consumers = new TreeMap<>();
         private final SortedSet<ServerName> serversWithoutAssignment = new TreeSet<>();
+        private final SortedSet<Instant> creationTimes = new TreeSet<>();
         private StreamReport bestReport;
         private @Nullable StreamReport bestReportWithAssignment;
         private boolean unassigned;
@@ -220,6 +222,7 @@ final class StreamCollector {
             if (!replicas.contains(report.replica())) {
                 replicas.add(report.replica());
             }
+            Optional.ofNullable(report.created()).ifPresent(creationTimes::add);
             if (report.isLeader()) {
                 leaders.add(report.server());
                 origins = report.origins();
@@ -259,6 +262,10 @@ final class StreamCollector {
                     : Optional.empty();
         }
 
+        private @Nullable Instant findLatestCreation() {
+            return creationTimes.size() > 1 ? creationTimes.last() : null;
+        }
+
         boolean containsSecret() {
             return JsonRedaction.containsSecret(bestReport.config().json())
                     || consumers.values().stream()
@@ -286,7 +293,15 @@ final class StreamCollector {
                     .toList();
             List<StreamState.Origin> leaderOrigins = leader == null ? List.of() : reportedOrigins;
             var now = new StreamState.Now(
-                    listed.isListed(account, name), leader, replicas, null, leaderOrigins, pendingChange, unassigned);
+                    listed.isListed(account, name),
+                    leader,
+                    replicas,
+                    null,
+                    leaderOrigins,
+                    pendingChange,
+                    unassigned,
+                    findLatestCreation(),
+                    null);
             return new StreamState(account, name, bestReport.config(), members(), all, now);
         }
     }

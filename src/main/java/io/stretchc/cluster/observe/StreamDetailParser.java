@@ -45,7 +45,8 @@ final class StreamDetailParser {
                 replica,
                 consumers,
                 parseOrigins(stream),
-                pendingChange);
+                pendingChange,
+                StreamReading.parseTime(stream.path("created")).orElse(null));
     }
 
     /**

@@ -15,9 +15,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param info a {@code stream_detail} of JSZ, or a response to STREAM.INFO
  * @param time by the clock of that leader; null if it does not tell
+ * @param latestCreation that of the other replicas, if it is known to differ
  */
 record StreamReading(
-        JsonNode info, JsonNode config, @Nullable Instant time) {
+        JsonNode info,
+        JsonNode config,
+        @Nullable Instant time,
+        @Nullable Instant latestCreation) {
     /** How far the clocks of two servers are assumed to differ at most. */
     private static final Duration MAX_CLOCK_SKEW = Duration.ofSeconds(5);
 
@@ -63,7 +67,9 @@ record StreamReading(
      * stream that has lost all its data keeps its creation time, and starts again at sequence 1.
      */
     Instant incarnationStart() {
-        Instant created = parseTime(info.path("created")).orElse(Instant.EPOCH);
+        Instant created = Optional.ofNullable(latestCreation)
+                .or(() -> parseTime(info.path("created")))
+                .orElse(Instant.EPOCH);
         return firstTime()
                 .map(oldest -> oldest.minus(MAX_CLOCK_SKEW))
                 .filter(start -> first() == 1 && start.isAfter(created))

@@ -106,7 +106,10 @@ final class StreamReadings {
         List<StreamReading> ofLeaders = reportsOf(stream).stream()
                 .filter(report -> report.leads(report.stream()))
                 .map(report -> new StreamReading(
-                        report.stream(), JsonText.parseOrMissing(stream.config().json()), report.time()))
+                        report.stream(),
+                        JsonText.parseOrMissing(stream.config().json()),
+                        report.time(),
+                        stream.now().latestCreation()))
                 .toList();
         return ofLeaders.size() == 1 ? Optional.of(ofLeaders.get(0)) : Optional.empty();
     }

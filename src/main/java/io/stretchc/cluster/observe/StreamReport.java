@@ -5,6 +5,7 @@ import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.StreamConfig;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +29,8 @@ record StreamReport(
         StreamState.Replica replica,
         List<ConsumerReport> consumers,
         List<StreamState.Origin> origins,
-        @Nullable String pendingChange) {
+        @Nullable String pendingChange,
+        @Nullable Instant created) {
     ServerName server() {
         return replica.server();
     }

@@ -5,6 +5,7 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.Stored;
 import io.stretchc.platform.text.Messages;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -137,6 +138,8 @@ public record StreamState(
      *     with a replica. A server that is killed forgets that the last entry of its meta log was committed, unless it
      *     had written a Raft snapshot since. If that entry created the stream, the server applies it again only when
      *     there is a meta leader (2.10.27, 2.12.15, 2.14.11)
+     * @param latestCreation the latest time of creation that a replica reports; null if all report the same. The replica
+     *     that received a backup has the time from that backup, and the others that of the restore (2.10.27, 2.12.15)
      * @param flow null if it was not observed, or if the stream has no origin and is no work queue
      */
     public record Now(
@@ -153,6 +156,7 @@ public record StreamState(
             @JsonProperty("unassigned") @Stored(optional = true)
             boolean unassigned,
 
+            @JsonProperty("latest_creation") @Nullable Instant latestCreation,
             @JsonProperty("flow") @Nullable MessageFlow flow) {
         public Now {
             replicas = replicas.stream()
@@ -197,11 +201,20 @@ public record StreamState(
                 List<Origin> origins,
                 @Nullable String pendingChange,
                 boolean unassigned) {
-            this(listed, leader, copies, refused, origins, pendingChange, unassigned, null);
+            this(listed, leader, copies, refused, origins, pendingChange, unassigned, null, null);
         }
 
         public Now withFlow(MessageFlow observed) {
-            return new Now(listed, leader, replicas, offlineReason, origins, pendingChange, unassigned, observed);
+            return new Now(
+                    listed,
+                    leader,
+                    replicas,
+                    offlineReason,
+                    origins,
+                    pendingChange,
+                    unassigned,
+                    latestCreation,
+                    observed);
         }
 
         /** Returns the progress of the mirror or of each source; empty if it was not observed. */

@@ -386,7 +386,7 @@ public final class World {
                 members,
                 consumers,
                 new StreamState.Now(
-                        s.listed, leader, copies, s.refused, s.origins, null, /* unassigned= */ false, s.flow));
+                        s.listed, leader, copies, s.refused, s.origins, null, /* unassigned= */ false, null, s.flow));
     }
 
     public Census census() {
