@@ -64,7 +64,8 @@ final class FlowCluster implements AutoCloseable {
     private final int size;
     private final Path home;
     private final String topology;
-    private final List<RealServer> servers = new ArrayList<>();
+    private final RealCluster cluster;
+    private final List<RealServer> leafNodes = new ArrayList<>();
     private final Map<String, TestClient> clients = new ConcurrentHashMap<>();
 
     FlowCluster(String version, int size, Path home) throws IOException {
@@ -84,9 +85,16 @@ final class FlowCluster implements AutoCloseable {
         Path compiled =
                 CompiledTopologies.compileText("flow.yaml", topology, home).resolve("FLOW");
         declare("");
-        for (int i = 0; i < size; i++) {
-            servers.add(RealServer.start(
-                    Binaries.of(version), compiled, "servers/n" + i + ".conf", home, environment(Access.ALL_ACCOUNTS)));
+        cluster = RealCluster.boot(Binaries.of(version), compiled, home, environment(Access.ALL_ACCOUNTS));
+        if (size > 1) {
+            try (var view = SystemView.connect(RealCluster.clientOptions("nats://127.0.0.1:" + FIRST_PORT)
+                    .userInfo("SYS", PASSWORD)
+                    .build())) {
+                cluster.awaitMetaGroup(view, cluster.names());
+            } catch (RuntimeException | AssertionError e) {
+                cluster.close();
+                throw e;
+            }
         }
     }
 
@@ -98,7 +106,7 @@ final class FlowCluster implements AutoCloseable {
                 leafnodes { remotes: [{ url: "nats://APP:%s@127.0.0.1:%s" }] }
                 """.formatted(EDGE_PORT, PASSWORD, FIRST_PORT + 20));
         RealServer edge = RealServer.start(Binaries.of(version), home, "edge.conf", home, Map.of());
-        servers.add(edge);
+        leafNodes.add(edge);
         return edge;
     }
 
@@ -234,6 +242,7 @@ final class FlowCluster implements AutoCloseable {
     @Override
     public void close() {
         clients.values().forEach(TestClient::close);
-        servers.forEach(RealServer::close);
+        leafNodes.forEach(RealServer::close);
+        cluster.close();
     }
 }
