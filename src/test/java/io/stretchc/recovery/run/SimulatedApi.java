@@ -2,9 +2,11 @@ package io.stretchc.recovery.run;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.cluster.observe.ClusterQuery.Reply;
+import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
@@ -107,6 +109,31 @@ final class SimulatedApi {
             }
             default -> throw new IllegalArgumentException("The simulated servers do not know " + subject);
         };
+    }
+
+    /** Responds to JSZ. Copying is not simulated: each stream is empty, and has contact with its origins. */
+    static Reply reportIdleStreams(List<StreamState> streams, String subject, String payload) {
+        ObjectNode reply = JsonNodeFactory.instance.objectNode();
+        ArrayNode details =
+                reply.putObject("data").putArray("account_details").addObject().putArray("stream_detail");
+        for (StreamState stream : streams) {
+            if (stream.account().equals(parse(payload).path("account").asText())
+                    && subject.equals("$SYS.REQ.SERVER.N"
+                            + String.valueOf(stream.now().leader()).replace('-', '_') + ".JSZ")) {
+                ObjectNode detail = details.addObject().put("name", stream.name());
+                stream.config()
+                        .mirror()
+                        .ifPresent(origin ->
+                                detail.putObject("mirror").put("name", origin).put("active", 0));
+                stream.config()
+                        .sources()
+                        .forEach(origin -> detail.withArray("sources")
+                                .addObject()
+                                .put("name", origin)
+                                .put("active", 0));
+            }
+        }
+        return new Reply.Answer(reply.toString());
     }
 
     /** Returns whether a request changes nothing. */

@@ -102,6 +102,7 @@ public final class SimulatedCluster implements Cluster, Clock {
     boolean removesAnotherServer;
 
     private final SimulatedApi api;
+    private volatile List<StreamState> latestStreams = List.of();
     private final List<String> calls = new ArrayList<>();
     private final List<Supplier<String>> log = new ArrayList<>();
     private int points;
@@ -328,6 +329,12 @@ public final class SimulatedCluster implements Cluster, Clock {
 
     @Override
     public ClusterSnapshot look() {
+        ClusterSnapshot snapshot = takeSnapshot();
+        latestStreams = snapshot.streams();
+        return snapshot;
+    }
+
+    private ClusterSnapshot takeSnapshot() {
         passKillPoint();
         pause(SNAPSHOT_TIME);
         backgroundActivity.run();
@@ -441,6 +448,9 @@ public final class SimulatedCluster implements Cluster, Clock {
 
         @Override
         public Reply ask(String subject, String payload, Duration deadline) {
+            if (subject.endsWith(".JSZ")) { // sent from several threads, so it must not use the seeded network
+                return SimulatedApi.reportIdleStreams(latestStreams, subject, payload);
+            }
             if (SimulatedApi.onlyReads(subject)) { // no call
                 network.transmit();
                 return api.respond(account, subject, payload);
