@@ -13,7 +13,7 @@ import java.util.List;
  * @param destinations what each filter is transformed to
  */
 public record SourceIdentity(String origin, List<String> filters, List<String> destinations) {
-    /** Reads a {@code mirror}, or an item of {@code sources}. */
+    /** Reads the configuration of a mirror, or of one source. */
     public static SourceIdentity of(JsonNode source) {
         String origin = source.path("name").asText();
         if (source.hasNonNull("external")) {
