@@ -207,7 +207,7 @@ final class StreamCollector {
         private final List<StreamState.Replica> replicas = new ArrayList<>();
         private final TreeMap<String, ConsumerReport> consumers = new TreeMap<>();
         private final SortedSet<ServerName> serversWithoutAssignment = new TreeSet<>();
-        private final SortedSet<Instant> creationTimes = new TreeSet<>();
+        private final TreeSet<Instant> creationTimes = new TreeSet<>();
         private StreamReport bestReport;
         private @Nullable StreamReport bestReportWithAssignment;
         private boolean unassigned;
