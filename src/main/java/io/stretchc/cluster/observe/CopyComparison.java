@@ -51,7 +51,7 @@ record CopyComparison(
                 && !sourcesRestart
                 && copy.holdsMessageBefore(origin.incarnationStart())
                 && !origin.holdsMessageBefore(origin.incarnationStart());
-        return distance instanceof Level && mayBeReplaced
+        return (distance instanceof Level && mayBeReplaced)
                 ? unknown("the origin is newer than the oldest message of this stream, and may have been replaced")
                 : distance;
     }
@@ -126,7 +126,7 @@ record CopyComparison(
                 && newest.or(origin::lastTime)
                         .filter(time -> !isAfterLastStored(time))
                         .isPresent();
-        return isAllDelivered || hasStoredSince
+        return (isAllDelivered || hasStoredSince)
                 ? new Level()
                 : unknown("the servers do not report whether the origin has messages left to copy");
     }

@@ -38,8 +38,8 @@ record MessageSearch(CopyLink link, StreamReading copy, StreamReading origin) {
             @Nullable MessageReader copied, @Nullable MessageReader original, OptionalLong reportedPosition)
             throws QueryFault {
         boolean isComplete = origin.messages() == 0 || reportedPosition.orElse(0) >= origin.last();
-        Optional<StoredMessage> newest = original == null || isComplete ? Optional.empty() : findNewest(original);
-        Position position = copied == null || reportedPosition.isPresent()
+        Optional<StoredMessage> newest = (original == null || isComplete) ? Optional.empty() : findNewest(original);
+        Position position = (copied == null || reportedPosition.isPresent())
                 ? new Position(null, /* isExact= */ false)
                 : findPosition(copied, newest);
         StoredMessage lastCopied = position.lastCopied();
@@ -48,7 +48,7 @@ record MessageSearch(CopyLink link, StreamReading copy, StreamReading origin) {
                 lastCopied,
                 position.isExact(),
                 original == null ? null : findWaiting(original, sequence, newest),
-                copied == null || original == null
+                (copied == null || original == null)
                         ? null
                         : findReplacement(copied, original).orElse(null));
     }

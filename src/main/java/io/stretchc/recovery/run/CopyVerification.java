@@ -52,7 +52,7 @@ final class CopyVerification {
 
         String explain() {
             StreamState.Origin origin = progress.reported();
-            return origin.missesHeartbeats() && origin.error() == null
+            return (origin.missesHeartbeats() && origin.error() == null)
                     ? Messages.format(
                             "Not even heartbeats arrive from `%s`. Check that its consumer API and the delivery subjects are reachable.",
                             origin.name())
