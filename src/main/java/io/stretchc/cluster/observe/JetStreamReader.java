@@ -21,12 +21,13 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,10 +48,6 @@ record JetStreamReader(
         @Nullable String domain,
         Collection<Gap> gaps,
         ReadWriteLock requestLock) {
-    /** nats-server (2.9 to 2.15) pages JSZ by account, so a reply is at least as large as its largest account. */
-    private static final int ACCOUNTS_PER_PAGE = 20;
-
-    private static final int MAX_PAGING_RESTARTS = 2;
     private static final JsonNode MISSING = MissingNode.getInstance();
 
     /** How much a JSZ request asks for. Thousands of streams make large replies. */
@@ -124,17 +121,13 @@ record JetStreamReader(
 
     private ServerReport readServer(
             ServerState server, Detail detail, StreamCollector streams, List<ServerName> responding) throws QueryFault {
-        JsonNode jsz = readPage(server, 0, detail, streams, gaps);
+        JszPager.Result pages = readJsz(server, detail, streams);
+        JsonNode jsz = pages.firstPage();
         if (jsz.isMissingNode()) {
             // The short reply about the meta group may get through a link that the full one did not.
-            JsonNode metaOnly = detail == Detail.FULL
-                    ? readPage(server, 0, Detail.META_GROUP, streams, new ArrayList<>())
-                    : MISSING;
+            JsonNode metaOnly = detail == Detail.FULL ? readMetaGroup(server, new ArrayList<>()) : MISSING;
             return ServerReplies.withoutStreams(server, metaOnly).toReport();
         }
-        var jetStreamAccounts = new TreeSet<>(JszParser.accountNames(jsz));
-        boolean hasAllStreams =
-                detail == Detail.META_GROUP || readRemainingPages(server, jsz, detail, jetStreamAccounts, streams);
         if (detail == Detail.REPLICAS) {
             return new ServerReport(server, MISSING);
         }
@@ -144,7 +137,7 @@ record JetStreamReader(
         var accounts = new TreeMap<String, Boolean>();
         if (!varz.isEmpty() && !ReportedSettings.isOperatorMode(varz)) {
             JsonNode names = requestData(server, "ACCOUNTZ", "{}", deadline).path("accounts");
-            names.forEach(name -> accounts.put(name.asText(), jetStreamAccounts.contains(name.asText())));
+            names.forEach(name -> accounts.put(name.asText(), pages.accounts().contains(name.asText())));
             if (names.isMissingNode()) {
                 varz = MISSING; // settings without accounts would suggest that the accounts were removed
             }
@@ -157,7 +150,14 @@ record JetStreamReader(
         JsonNode raftGroup = readMetaRaftGroup(server, meta, responding, deadline);
         RaftGroupParser.addPeersFromRaftz(meta, raftGroup);
         return new ServerReplies(
-                        server, hasAllStreams, jsz, varz, accounts, leafNodes, routes, parseMetaLog(server, raftGroup))
+                        server,
+                        pages.isComplete(),
+                        jsz,
+                        varz,
+                        accounts,
+                        leafNodes,
+                        routes,
+                        parseMetaLog(server, raftGroup))
                 .toReport();
     }
 
@@ -174,51 +174,32 @@ record JetStreamReader(
         return leafz.isEmpty() ? null : ServerReplyParser.connectionNames(leafz.path("leafs"));
     }
 
-    /**
-     * Reads the pages after the first. Accounts that are created or deleted meanwhile shift the pages, so paging
-     * restarts if accounts are missing at the end.
-     *
-     * @param accounts the accounts read so far, to which the others are added
-     * @return whether all accounts were read
-     */
-    private boolean readRemainingPages(
-            ServerState server, JsonNode firstPage, Detail detail, SortedSet<String> accounts, StreamCollector streams)
-            throws QueryFault {
-        JsonNode page = firstPage;
-        int restarts = 0;
-        int offset = ACCOUNTS_PER_PAGE;
-        while (accounts.size() < totalAccounts(page) && restarts < MAX_PAGING_RESTARTS) {
-            if (JszParser.accountNames(page).size() < ACCOUNTS_PER_PAGE) {
-                offset = 0;
-                restarts++;
-            }
-            page = readPage(server, offset, detail, streams, gaps);
-            if (page.isMissingNode()) {
-                return false;
-            }
-            accounts.addAll(JszParser.accountNames(page));
-            offset += ACCOUNTS_PER_PAGE;
+    private JszPager.Result readJsz(ServerState server, Detail detail, StreamCollector streams) throws QueryFault {
+        if (detail == Detail.META_GROUP) {
+            return new JszPager.Result(readMetaGroup(server, gaps), Set.of(), /* isComplete= */ true);
         }
-        if (accounts.size() < totalAccounts(page)) {
-            gaps.add(Gap.ofServer(
-                    server.name(),
-                    "reported only " + accounts.size() + " of its " + totalAccounts(page)
-                            + " accounts, despite retries"));
-            return false;
+        ObjectNode details = JsonNodeFactory.instance.objectNode().put("streams", true);
+        if (detail == Detail.FULL) {
+            details.put("consumer", true).put("config", true).put("raft", true);
         }
-        return true;
+        JszPager.Endpoint endpoint =
+                (options, found) -> readPage(server, JsonText.toLine(options), timeouts.request(), found, gaps);
+        return new JszPager(endpoint, details, streams::add, reason -> gaps.add(Gap.ofServer(server.name(), reason)))
+                .read();
     }
 
-    private static int totalAccounts(JsonNode page) {
-        return page.path("data").path("accounts").asInt();
+    private JsonNode readMetaGroup(ServerState server, Collection<Gap> failures) throws QueryFault {
+        return readPage(server, "{}", timeouts.shortRequest(), stream -> {}, failures);
     }
 
-    /** Reads one page of JSZ. On failure, adds the reason to {@code failures} and returns a missing node. */
+    /** Reads one reply of JSZ. On failure, adds the reason to {@code failures} and returns a node without data. */
     private JsonNode readPage(
-            ServerState server, int offset, Detail detail, StreamCollector streams, Collection<Gap> failures)
+            ServerState server,
+            String payload,
+            Duration timeout,
+            Consumer<StreamReport> streams,
+            Collection<Gap> failures)
             throws QueryFault {
-        String payload = jszRequest(detail, offset);
-        Duration timeout = detail == Detail.META_GROUP ? timeouts.shortRequest() : timeouts.request();
         Reply reply = requestJsz(requestLock.readLock(), server, payload, timeout);
         if (reply instanceof Reply.Lost) {
             reply = requestJsz(requestLock.writeLock(), server, payload, timeout);
@@ -234,23 +215,11 @@ record JetStreamReader(
         return MISSING;
     }
 
-    private static String jszRequest(Detail detail, int offset) {
-        if (detail == Detail.META_GROUP) {
-            return "{}";
-        }
-        ObjectNode request =
-                JsonNodeFactory.instance.objectNode().put("accounts", true).put("streams", true);
-        if (detail == Detail.FULL) {
-            request.put("consumer", true).put("config", true).put("raft", true);
-        }
-        return JsonText.toLine(request.put("offset", offset).put("limit", ACCOUNTS_PER_PAGE));
-    }
-
     private static JsonNode parsePage(
-            ServerState server, String text, StreamCollector streams, Collection<Gap> failures) {
+            ServerState server, String text, Consumer<StreamReport> streams, Collection<Gap> failures) {
         JsonNode page;
         try {
-            page = JszParser.parse(new StringReader(text), server.name(), streams::add);
+            page = JszParser.parse(new StringReader(text), server.name(), streams);
         } catch (IOException e) {
             failures.add(Gap.ofServer(server.name(), "its JSZ response is truncated or is not from a nats-server"));
             return MISSING;

@@ -29,8 +29,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -506,41 +504,6 @@ final class ObserverTest {
         return catchThrowableOfType(QueryFault.class, () -> Snapshots.of(cluster));
     }
 
-    /**
-     * Forty-five accounts, returned by offset and limit; before the second page, another account appears at the front.
-     */
-    private static final class Paged implements Snapshots.Answers {
-        private final List<String> accounts = new ArrayList<>(
-                IntStream.range(0, 45).mapToObj(i -> "acc" + (100 + i)).toList());
-
-        @Override
-        public List<String> ping() {
-            return List.of(ObserverTest.ping("a"));
-        }
-
-        @Override
-        public String answer(String server, String what, String payload) {
-            if (what.equals("VARZ")) {
-                return "{}";
-            }
-            int offset = number(payload, "offset");
-            if (offset == 20 && !accounts.contains("acc000")) {
-                accounts.add(0, "acc000");
-            }
-            String details = accounts.stream()
-                    .skip(offset)
-                    .limit(number(payload, "limit"))
-                    .map(a -> "{\"id\":\"" + a + "\",\"stream_detail\":[{\"name\":\"S\",\"config\":{}}]}")
-                    .collect(Collectors.joining(","));
-            return "{\"server\":" + ObserverTest.server("a", "2.10.27") + ",\"data\":{\"accounts\":" + accounts.size()
-                    + ",\"account_details\":[" + details + "]}}";
-        }
-
-        private static int number(String payload, String key) {
-            return Integer.parseInt(payload.replaceFirst(".*\"" + key + "\":(\\d+).*", "$1"));
-        }
-    }
-
     /** 2.10.27 reports no origin for a mirror that has stopped copying. */
     @Test
     void mirrorWithoutReportedOriginHasNoContactWithIt() throws QueryFault {
@@ -575,18 +538,6 @@ final class ObserverTest {
     private static String singleReplicaStream(String name, int messages, String config) {
         return "{\"name\":\"" + name + "\",\"cluster\":{\"leader\":\"a\"},\"config\":{\"num_replicas\":1" + config
                 + "},\"state\":{\"messages\":" + messages + ",\"last_seq\":" + messages + "}}";
-    }
-
-    @Test
-    void accountCreatedBetweenPagesIsObservedOnce() throws QueryFault {
-        ClusterSnapshot snapshot = Snapshots.of(new Paged());
-
-        assertThat(snapshot.streams())
-                .hasSize(46)
-                .allMatch(s -> s.now().replicas().size() == 1)
-                .extracting(StreamState::account)
-                .contains("acc000", "acc144");
-        assertThat(snapshot.gaps()).noneMatch(g -> g.isAboutServer(new ServerName("a")));
     }
 
     /** Two replicas of a stream. The follower is queried after further messages have arrived. */

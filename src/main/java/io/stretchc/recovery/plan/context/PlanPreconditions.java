@@ -148,7 +148,8 @@ public final class PlanPreconditions {
                 always(streams::checkNamesAreValid),
                 always(metaGroup::checkJetStreamIsEnabled),
                 always(streams::checkAllAreServed),
-                onlyFor(snapshot::checkServersReportedStreams, DIAGNOSIS));
+                onlyFor(snapshot::checkServersReportedStreams, DIAGNOSIS),
+                exceptFor(snapshot::checkNoStreamIsMisjudged, DIAGNOSIS, RECOVER, BRIDGE));
         List<Check> streamLeadersAreSound = List.of(
                 exceptFor(streams::checkNoLeaderIsBehind, DIAGNOSIS, NO_STREAM_MOVES, RECOVER, BRIDGE),
                 onlyFor(

@@ -1,6 +1,7 @@
 package io.stretchc.recovery.plan.context;
 
 import io.stretchc.cluster.snapshot.Census;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.status.ReachabilityText;
 import io.stretchc.cluster.status.ReplacementResolver;
@@ -222,6 +223,20 @@ final class SnapshotPreconditions {
                 The server names in the topology are out of date.
 
                 %s Then run this command again.""", String.join(" ", renames)));
+    }
+
+    /**
+     * A replica that a running server has not reported would be taken for lost. A server that only the meta leader has
+     * heard from may just have stopped, so it counts only if a stream seems to have lost its quorum.
+     */
+    List<Refusal> checkNoStreamIsMisjudged() {
+        ClusterSnapshot snapshot = context.snapshot();
+        boolean hasIncompleteReport = snapshot.partiallyObservedServers().stream()
+                .flatMap(name -> snapshot.server(name).stream())
+                .anyMatch(server -> !server.isGreetingOnly());
+        boolean seemsToHaveLosses =
+                context.streams(stream -> !stream.hasQuorum()).findAny().isPresent();
+        return hasIncompleteReport || seemsToHaveLosses ? checkServersReportedStreams() : List.of();
     }
 
     List<Refusal> checkServersReportedStreams() {
