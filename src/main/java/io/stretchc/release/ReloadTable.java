@@ -9,11 +9,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which configuration changes nats-server applies on a reload, and which need a restart. {@code ReloadTableIT} measures
- * this on real servers and writes {@code reload.txt}.
+ * Which configuration changes nats-server applies on a reload, and which need a restart. {@code ReloadTableIT} and
+ * {@code AccountReloadIT} measure this on real servers and write {@code reload.txt}.
  *
  * @param versions the measured versions, in ascending order
  * @param rows the result for each measured version, by setting and kind of change
@@ -27,6 +28,9 @@ public record ReloadTable(List<ServerVersion> versions, Map<String, List<String>
 
     /** The result if the reload makes the server panic. */
     public static final String CRASH = "crash";
+
+    /** The result if the server accepts the reload, but messages do not flow as they do after a restart. */
+    public static final String INERT = "inert";
 
     /**
      * Parses the table. After comments and a header, each line has a setting, the kind of change, the result for each
@@ -92,11 +96,21 @@ public record ReloadTable(List<ServerVersion> versions, Map<String, List<String>
         if (versionsByResult.containsKey(RESTART)) {
             return Verdict.restart("needs a restart on " + versionsByResult.get(RESTART));
         }
+        if (versionsByResult.containsKey(INERT)) {
+            return Verdict.restart("a reload does not fully apply it on " + versionsByResult.get(INERT));
+        }
         if (versionsByResult.containsKey(RELOAD)) {
             return Verdict.reload("needs only a reload on " + versionsByResult.get(RELOAD));
         }
         return Verdict.restart(
                 "needs a restart, because no reload of it has been tested on " + Objects.requireNonNull(version));
+    }
+
+    /** Returns whether a server may accept a reload of this change without acting on it. */
+    public boolean isInert(String setting, String change, @Nullable ServerVersion version) {
+        List<String> results = Objects.requireNonNullElse(findResults(setting, change), List.of());
+        return IntStream.range(0, results.size())
+                .anyMatch(column -> results.get(column).equals(INERT) && isRelevant(column, version));
     }
 
     /** Returns whether the table has results for this change of a setting, or for any change of it. */

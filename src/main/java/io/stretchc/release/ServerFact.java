@@ -101,6 +101,8 @@ public enum ServerFact {
     CONFIG_DIGEST,
     /** A request in the system account makes a server reload its configuration. */
     RELOAD_BY_REQUEST,
+    /** After a reload, new subscriptions still get imported messages from other servers. */
+    STREAM_IMPORTS_SURVIVE_RELOAD,
     /** HEALTHZ can check one account, and lists every stream that fails. */
     HEALTH_CHECK_BY_ACCOUNT,
     /** HEALTHZ only reports. Before, it restarts or resets the streams and consumers that it finds inconsistent. */

@@ -35,6 +35,7 @@ final class AccountVariants {
         for (String imports : List.of(SERVICE_IMPORT, STREAM_IMPORT)) {
             all.add(List.of(own(NAMED, ""), other(EXPORTS) + own(NAMED, imports)));
         }
+        all.add(List.of("", other(EXPORTS) + own(NAMED, STREAM_IMPORT)));
         all.add(List.of("  - { name: B# }\n", other("")));
         return all;
     }
@@ -115,6 +116,14 @@ final class AccountVariants {
         return all;
     }
 
+    /** The permission to reply, which does not apply to leaf nodes. */
+    static List<List<String>> responses(String account) {
+        String[] rules = {"{ publish: { allow: [sync] } }", "{ publish: { allow: [sync] }, allow_responses: true }"};
+        return List.of(
+                variants(rule -> own(account, "permissions: " + rule, ""), rules),
+                variants(rule -> own(account, "default_permissions: " + rule), rules));
+    }
+
     private static List<List<String>> permissions(Function<String, String> declare) {
         var all = new ArrayList<List<String>>();
         for (String action : List.of("publish", "subscribe")) {
@@ -128,7 +137,7 @@ final class AccountVariants {
                     list -> rules.apply("deny: [unused], " + list), "", "allow: [sync, t.a]", "allow: [sync, t.b]"));
             all.add(variants(list -> rules.apply("allow: ['>'], " + list), "", "deny: [t.a]", "deny: [t.b]"));
         }
-        all.add(variants(rule -> declare.apply("publish: { allow: [sync] }, " + rule), "", "allow_responses: true"));
+
         return all;
     }
 

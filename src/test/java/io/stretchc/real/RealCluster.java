@@ -66,10 +66,15 @@ final class RealCluster implements AutoCloseable {
 
     /** Makes every server read its files again. */
     void reload() throws IOException, InterruptedException {
-        for (RealServer server : running.values()) {
-            Process kill = new ProcessBuilder("kill", "-HUP", Long.toString(server.pid())).start();
-            assertThat(kill.waitFor()).as("reload of %s", server.name()).isZero();
+        for (String name : names()) {
+            reload(name);
         }
+    }
+
+    void reload(String name) throws IOException, InterruptedException {
+        long pid = Objects.requireNonNull(running.get(name), name).pid();
+        Process kill = new ProcessBuilder("kill", "-HUP", Long.toString(pid)).start();
+        assertThat(kill.waitFor()).as("reload of %s", name).isZero();
     }
 
     /** Restarts a server with another binary, keeping its store. */

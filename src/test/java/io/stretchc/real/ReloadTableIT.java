@@ -1,5 +1,6 @@
 package io.stretchc.real;
 
+import static io.stretchc.real.ReloadTableFile.VERSIONS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -7,7 +8,6 @@ import static org.awaitility.Awaitility.await;
 import io.stretchc.Topologies;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.SettingChanges;
-import io.stretchc.golden.GoldenFile;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.release.ReloadTable;
 import java.io.IOException;
@@ -31,15 +31,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Changes each setting of a running nats-server and reloads it, on each version. The results are the table on which
- * {@code diff} relies; {@code -Dgolden=write} rewrites it.
+ * {@code diff} relies; {@code -Dgolden=write} rewrites it. {@link AccountReloadIT} measures the settings of accounts.
  */
 @Tag("long")
 final class ReloadTableIT {
-    private static final List<String> VERSIONS =
-            List.of("2.9.10", "2.10.27", "2.12.15", "2.14.10", "2.14.11", "2.15.3", "2.15.4");
-
-    private static final Path TABLE = Path.of("src/main/resources/io/stretchc/release/reload.txt");
-
     private static final Map<String, String> ENVIRONMENT =
             Map.of("ADMIN_PASSWORD", "admin-secret", "APP_PASSWORD", "app-secret");
 
@@ -90,7 +85,7 @@ final class ReloadTableIT {
             }
         }
 
-        new GoldenFile(TABLE).assertMatches(formatTable(answers));
+        new ReloadTableFile().assertServerRows(answers);
     }
 
     /**
@@ -104,7 +99,7 @@ final class ReloadTableIT {
         var mismatches = new ArrayList<String>();
         for (Map.Entry<String, Change> change : changes().entrySet()) {
             String[] key = change.getKey().split(" ", 2);
-            boolean reloads = ReloadTable.parse(Files.readString(TABLE))
+            boolean reloads = ReloadTable.parse(Files.readString(ReloadTableFile.PATH))
                     .verdict(key[0], key[1], ServerVersion.parse(version).orElseThrow())
                     .isReloadable();
             String server = "servers/" + change.getValue().server + ".conf";
@@ -141,33 +136,6 @@ final class ReloadTableIT {
         Files.createDirectories(home.resolve("servers"));
         Files.writeString(home.resolve("servers/" + server + ".conf"), texts.get(0));
         Files.writeString(home.resolve("accounts.conf"), texts.get(1));
-    }
-
-    private static String formatTable(Map<String, List<String>> answers) {
-        var text = new StringBuilder("""
-            # What a running nats-server answers when it is told to reload a configuration in which one setting was
-            # changed: it takes the change, or it refuses it and needs a restart, or it crashes; - where the release
-            # has no such setting. Measured by ReloadTableIT, which writes this file.
-
-            """);
-        String line = "%-46s %-8s" + " %-8s".repeat(VERSIONS.size()) + " %s%n";
-        text.append(formatRow(line, "setting", "change", VERSIONS, "what the newest of those that do not reload says"));
-        answers.forEach((key, cells) -> {
-            String reason = cells.stream()
-                    .filter(c -> c.contains(" "))
-                    .reduce("", (a, b) -> b)
-                    .replaceFirst("^\\S+ ", "");
-            List<String> words = cells.stream().map(c -> c.split(" ", 2)[0]).toList();
-            text.append(formatRow(line, key.split(" ", 2)[0], key.split(" ", 2)[1], words, reason));
-        });
-        return text.toString();
-    }
-
-    private static String formatRow(String form, String setting, String change, List<String> cells, String reason) {
-        var words = new ArrayList<Object>(List.of(setting, change));
-        words.addAll(cells);
-        words.add(reason);
-        return form.formatted(words.toArray()).stripTrailing() + "\n";
     }
 
     private String compiledFile(String file) {
@@ -261,7 +229,8 @@ final class ReloadTableIT {
             String text = extractBlock(compiledFile("ALL/servers/a_1.conf"), "\n" + block + " {", "");
             all.add(inServerFile("", text, ""));
         }
-        addAccountSettings(all);
+        all.add(inAccountsFile("", "system_account: \"SYS\"\n", "system_account: \"BILL\"\n", ""));
+        all.add(inAccountsFile("", "no_auth_user: \"bill\"\n", "no_auth_user: \"edge\"\n", ""));
         addLeafRemotes(all);
         addExtraSettings(all);
         return all;
@@ -299,36 +268,6 @@ final class ReloadTableIT {
                     innerIndent + "verify_and_map: true\n",
                     innerIndent + "verify_and_map: false\n"));
         }
-    }
-
-    private void addAccountSettings(List<SettingLocation> all) {
-        String app = "\"APP\" {";
-        String text = compiledFile("ALL/accounts.conf");
-        all.add(inAccountsFile(app, extractBlock(text, "    default_permissions {", "    "), ""));
-        all.add(inAccountsFile(app, extractBlock(text, "        permissions {", "        "), ""));
-        all.add(inAccountsFile("", "system_account: \"SYS\"\n", "system_account: \"BILL\"\n", ""));
-        all.add(inAccountsFile("", "no_auth_user: \"bill\"\n", "no_auth_user: \"edge\"\n", ""));
-        all.add(inAccountsFile(
-                "accounts {",
-                "accounts {\n",
-                "accounts {\n  \"NEW\" { users: [ { user: \"new\", password: $APP_PASSWORD } ] }\n"));
-        all.add(inAccountsFile(app, "      max_memory: 8388608\n", "      max_memory: 16777216\n", ""));
-        all.add(inAccountsFile(app, "      max_file: 67108864\n", "      max_file: 134217728\n", ""));
-        all.add(inAccountsFile(app, "      max_streams: 10\n", "      max_streams: 20\n", ""));
-        all.add(inAccountsFile(app, "      max_consumers: 100\n", "      max_consumers: 200\n", ""));
-        all.add(inAccountsFile("\"BILL\" {", "    jetstream: enabled\n", "    jetstream { max_file: 1048576 }\n", ""));
-        all.add(inAccountsFile(
-                app, "    users: [\n", "    users: [\n      { user: \"more\", password: $APP_PASSWORD }\n"));
-        all.add(inAccountsFile(app, "        password: $APP_PASSWORD\n", "        password: $ADMIN_PASSWORD\n"));
-        all.add(inAccountsFile(app, "          allow: [\"app.>\"]\n", "          allow: [\"more.>\"]\n", ""));
-        all.add(inAccountsFile(app, "          deny: [\"app.no\"]\n", "          deny: [\"app.more\"]\n", ""));
-        all.add(inAccountsFile(app, "          allow: [\">\"]\n", "          allow: [\"more.>\"]\n", ""));
-        all.add(inAccountsFile(app, "          deny: [\"app.off\"]\n", "          deny: [\"app.more\"]\n", ""));
-        all.add(inAccountsFile(app, "        allow_responses: true\n", "        allow_responses: false\n", ""));
-        all.add(inAccountsFile(app, "        deny: [\"no.>\"]\n", "        deny: [\"more.>\"]\n"));
-        all.add(inAccountsFile(
-                app, "{ stream: \"status.>\" }\n", "{ stream: \"status.>\" }\n      { stream: \"more.>\" }\n"));
-        all.add(inAccountsFile("\"BILL\" {", ", to: \"from.app.>\"", ", to: \"from.more.>\"", ""));
     }
 
     /** Adds the remotes of a leaf cluster, whose URLs change with each server of the backbone. */

@@ -61,6 +61,7 @@ class ServerFactTest {
         STEP_DOWN_NAMES_SUCCESSOR    2.10.99 | 2.11.0
         CONFIG_DIGEST                2.10.99 | 2.11.0
         RELOAD_BY_REQUEST            2.9.99  | 2.10.0
+        STREAM_IMPORTS_SURVIVE_RELOAD 2.9.16 | 2.9.17
         HEALTH_CHECK_BY_ACCOUNT      2.10.26 | 2.10.27
         HEALTH_CHECK_CHANGES_NOTHING 2.11.16 | 2.11.17
         STREAMS_SURVIVE_EXPIRY       2.11.16 | 2.11.17

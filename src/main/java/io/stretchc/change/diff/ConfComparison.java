@@ -198,8 +198,8 @@ public final class ConfComparison {
 
     private ServerChange compareServer(
             ClusterModel cluster, ServerModel server, ServerConf running, ConfBlock compiled, RouteMatch routes) {
-        var settings = new ArrayList<>(ClassifiedChange.classifyAll(
-                settingChanges(server, running, compiled, routes), reloads, cluster.version()));
+        var classifier = new ReloadClassifier(reloads, cluster.version(), cluster, running.settings(), compiled);
+        var settings = new ArrayList<>(classifier.classifyAll(settingChanges(server, running, compiled, routes)));
         if (!settings.isEmpty()) {
             EncryptionChanges.between(running.settings(), compiled).ifPresent(settings::add);
         }

@@ -65,8 +65,8 @@ public final class ImportComparison {
             var reader = new ConfReader(path -> findFile(path, accounts), environmentOf(server));
             ConfBlock compiled = ConfNormalizer.normalize(
                     reader.read(model.configPath(), Objects.requireNonNull(texts.get(model.name()))));
-            List<ClassifiedChange> settings =
-                    ClassifiedChange.classifyAll(compare(server, model, compiled, routes), reloads, cluster.version());
+            var classifier = new ReloadClassifier(reloads, cluster.version(), cluster, server.settings(), compiled);
+            List<ClassifiedChange> settings = classifier.classifyAll(compare(server, model, compiled, routes));
             changes.add(ServerChange.ofSettings(model.name(), cluster.name(), settings, List.of()));
         }
         return changes;

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param cluster the name of its cluster
  * @param settings the settings that differ, except for those of accounts, which all servers share
- * @param accountsChange whether the settings of accounts change too
+ * @param accountSettings the settings of accounts that differ
  * @param former the server of which it seems to be a new name; null if there is none
  */
 public record ServerChange(
@@ -24,7 +24,7 @@ public record ServerChange(
         String cluster,
         Effect effect,
         List<ClassifiedChange> settings,
-        boolean accountsChange,
+        List<ClassifiedChange> accountSettings,
         @Nullable Former former) {
     /** No running cluster can change this setting: servers reload it, and then belong to other Raft groups. */
     private static final String CLUSTER_NAME = "cluster.name";
@@ -70,8 +70,20 @@ public record ServerChange(
         }
     }
 
+    /** For whom a change does not work after a reload that the server has accepted. */
+    public enum ReloadGap {
+        NONE,
+        /** The leaf nodes that are connected during the reload. */
+        LEAF_NODES,
+        ALL_CLIENTS
+    }
+
     /** A setting that differs, and whether a running server can reload it. */
-    public record ClassifiedChange(SettingChange change, ReloadTable.Verdict verdict) {
+    public record ClassifiedChange(SettingChange change, ReloadTable.Verdict verdict, ReloadGap gap) {
+        public ClassifiedChange(SettingChange change, ReloadTable.Verdict verdict) {
+            this(change, verdict, ReloadGap.NONE);
+        }
+
         static ClassifiedChange versionChange(ServerVersion before, ServerVersion after) {
             return new ClassifiedChange(
                     SettingChange.changed("server_version", before.toString(), after.toString()),
@@ -89,11 +101,6 @@ public record ServerChange(
         public static ClassifiedChange ofInstalled(SettingChange change, boolean needsRestart) {
             String basis = needsRestart ? "a server reads it only at startup" : "a reload reads the file again";
             return new ClassifiedChange(change, new ReloadTable.Verdict(!needsRestart, basis));
-        }
-
-        static List<ClassifiedChange> classifyAll(
-                List<SettingChange> changes, ReloadTable reloads, @Nullable ServerVersion version) {
-            return changes.stream().map(c -> classify(c, reloads, version)).toList();
         }
 
         /** Looks up whether a server of this version can reload a setting. */
@@ -117,13 +124,13 @@ public record ServerChange(
 
     /** Creates the change of a server that is added or removed. */
     static ServerChange membershipChange(ServerName name, String cluster, Effect effect) {
-        return new ServerChange(name, cluster, effect, List.of(), /* accountsChange= */ false, null);
+        return new ServerChange(name, cluster, effect, List.of(), List.of(), null);
     }
 
     /** Creates the change of a server that stays, from its own changed settings and those of the accounts. */
     static ServerChange ofSettings(
             ServerName name, String cluster, List<ClassifiedChange> settings, List<ClassifiedChange> accounts) {
-        return new ServerChange(name, cluster, effectOf(settings, accounts), settings, !accounts.isEmpty(), null);
+        return new ServerChange(name, cluster, effectOf(settings, accounts), settings, accounts, null);
     }
 
     private static Effect effectOf(List<ClassifiedChange> settings, List<ClassifiedChange> accounts) {
@@ -144,7 +151,7 @@ public record ServerChange(
         Effect combined = effect == Effect.NONE || effect == Effect.RELOAD ? required : effect;
         List<ClassifiedChange> all =
                 Stream.concat(settings.stream(), Stream.of(setting)).toList();
-        return new ServerChange(name, cluster, combined, all, accountsChange, former);
+        return new ServerChange(name, cluster, combined, all, accountSettings, former);
     }
 
     /** Adds those of these changed settings that this change does not have yet. */
@@ -156,6 +163,23 @@ public record ServerChange(
             }
         }
         return merged;
+    }
+
+    /** Returns whether the settings of accounts change too. */
+    public boolean accountsChange() {
+        return !accountSettings.isEmpty();
+    }
+
+    /** Returns the changes of the server and of the accounts after which a reload leaves this gap. */
+    public Stream<ClassifiedChange> settingsWith(ReloadGap gap) {
+        return Stream.concat(settings.stream(), accountSettings.stream()).filter(setting -> setting.gap() == gap);
+    }
+
+    /** Returns this change with a restart in place of a reload. */
+    public ServerChange withRestart() {
+        return effect == Effect.RELOAD
+                ? new ServerChange(name, cluster, Effect.RESTART, settings, accountSettings, former)
+                : this;
     }
 
     /** Returns the former server whose address this one takes, so that both cannot run at the same time. */
@@ -178,7 +202,7 @@ public record ServerChange(
      */
     public boolean changesOnlyRoutes() {
         return effect == Effect.RELOAD
-                && !accountsChange
+                && !accountsChange()
                 && settings.stream().allMatch(s -> s.change().kind().equals("cluster.routes"));
     }
 

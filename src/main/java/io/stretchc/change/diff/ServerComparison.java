@@ -8,12 +8,14 @@ import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.SettingChange.How;
 import io.stretchc.compiler.compile.SettingChanges;
 import io.stretchc.compiler.conf.ConfBlock;
+import io.stretchc.compiler.conf.ConfNormalizer;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.HostPort;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.release.ReloadTable;
 import io.stretchc.release.ServerFact;
@@ -31,7 +33,9 @@ import org.jspecify.annotations.Nullable;
 /** Compares the compiled configurations of one cluster before and after a change. */
 final class ServerComparison {
     private final ConfigCompiler compiler;
-    private final ReloadTable reloads;
+    private final ReloadClassifier classifier;
+    private final String oldAccounts;
+    private final String newAccounts;
     private final ClusterModel before;
     private final ClusterModel after;
     private final BiFunction<ConfBlock, ConfBlock, List<SettingChange>> differences;
@@ -69,13 +73,15 @@ final class ServerComparison {
             BiFunction<ConfBlock, ConfBlock, List<SettingChange>> differences) {
         this.differences = differences;
         this.compiler = compiler;
-        this.reloads = reloads;
         this.before = before;
         this.after = after;
-        ConfBlock old = SettingChanges.read(compiler.accounts(before).text(), "");
-        ConfBlock now = SettingChanges.read(compiler.accounts(after).text(), "");
-        this.accountChanges =
-                new ArrayList<>(ClassifiedChange.classifyAll(differences.apply(old, now), reloads, before.version()));
+        oldAccounts = compiler.accounts(before).text();
+        newAccounts = compiler.accounts(after).text();
+        ConfBlock old = SettingChanges.read(oldAccounts, "");
+        ConfBlock now = SettingChanges.read(newAccounts, "");
+        classifier = new ReloadClassifier(
+                reloads, before.version(), after, ConfNormalizer.normalize(old), ConfNormalizer.normalize(now));
+        this.accountChanges = new ArrayList<>(classifier.classifyAll(differences.apply(old, now)));
         accountChanges.addAll(newVariables(now, SettingChanges.environmentVariables(old)));
         permissionChanges = PermissionComparison.between(old, now);
         accountVariables = SettingChanges.environmentVariables(old);
@@ -112,7 +118,7 @@ final class ServerComparison {
                 renamed.add(former.name());
             }
             Effect effect = former == null ? Effect.NEW : Effect.RENAMED;
-            changes.add(new ServerChange(name, after.name(), effect, List.of(), /* accountsChange= */ false, former));
+            changes.add(new ServerChange(name, after.name(), effect, List.of(), List.of(), former));
         });
         old.keySet().stream()
                 .filter(server -> after.server(server).isEmpty() && !renamed.contains(server))
@@ -162,8 +168,9 @@ final class ServerComparison {
             settings.add(ClassifiedChange.versionChange(version, after.version()));
         }
         if (!oldText.equals(text)) {
-            ConfBlock old = SettingChanges.read(oldText, "");
-            ConfBlock now = SettingChanges.read(text, "");
+            boolean movesAccounts = hasOwnAccounts(before, name) != hasOwnAccounts(after, name);
+            ConfBlock old = SettingChanges.read(oldText, movesAccounts ? oldAccounts : "");
+            ConfBlock now = SettingChanges.read(text, movesAccounts ? newAccounts : "");
             settings.addAll(compareSettings(
                     ConfComparison.withRouteAddresses(old, before), ConfComparison.withRouteAddresses(now, after)));
             EncryptionChanges.between(old, now).ifPresent(settings::add);
@@ -174,6 +181,16 @@ final class ServerComparison {
         return ServerChange.ofSettings(name, after.name(), settings, accountChanges);
     }
 
+    /** The servers of a site with subject mappings have the accounts in their own files. */
+    private static boolean hasOwnAccounts(ClusterModel cluster, ServerName name) {
+        Set<SiteName> sites = cluster.access().sitesWithMappings();
+        return !sites.isEmpty()
+                && cluster.server(name)
+                        .map(ServerModel::site)
+                        .filter(sites::contains)
+                        .isPresent();
+    }
+
     private List<ClassifiedChange> compareSettings(ConfBlock old, ConfBlock now) {
         List<SettingChange> changes = differences.apply(old, now);
         if (!changes.isEmpty() && Respelling.isOnlyDifference(old, now)) {
@@ -182,7 +199,7 @@ final class ServerComparison {
                     .map(change -> new ClassifiedChange(change, reload))
                     .toList();
         }
-        return ClassifiedChange.classifyAll(changes, reloads, before.version());
+        return classifier.classifyAll(changes);
     }
 
     /**

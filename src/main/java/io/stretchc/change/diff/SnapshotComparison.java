@@ -143,8 +143,9 @@ final class SnapshotComparison {
         String digest = digest(text, accounts);
         if (runningDigest == null || !runningDigest.equals(digest)) {
             ServerConf reported = reportedConfiguration(state, compiled);
-            settings.addAll(ClassifiedChange.classifyAll(
-                    ConfComparison.settingChanges(server, reported, compiled), comparison.reloads(), state.version()));
+            settings.addAll(new ReloadClassifier(
+                            comparison.reloads(), state.version(), after.backbone(), reported.settings(), compiled)
+                    .classifyAll(ConfComparison.settingChanges(server, reported, compiled)));
             List<String> routes = missingRoutes(reported, compiled);
             if (runningDigest == null || digest == null || !settings.isEmpty()) {
                 partiallyCompared.add(server.name());

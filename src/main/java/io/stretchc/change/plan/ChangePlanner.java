@@ -12,6 +12,8 @@ import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.cluster.status.MembershipView;
 import io.stretchc.cluster.status.ReplacementResolver;
 import io.stretchc.cluster.status.RunningStandbys;
+import io.stretchc.compiler.compile.SettingChanges;
+import io.stretchc.compiler.conf.ConfNormalizer;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ResolvedTopology;
@@ -148,8 +150,10 @@ public final class ChangePlanner {
         List<ServerChange> allChanges = installed.addSecretChanges(differences.servers()).stream()
                 .filter(change -> !removed.contains(change.name()))
                 .toList();
+        var reloads = new InsufficientReloads(findLeafNodes());
         List<ServerChange> changes = allChanges.stream()
                 .filter(change -> scope.includes(change.name()))
+                .map(reloads::restartIfNeeded)
                 .toList();
         if (restarts == Restarts.HOSTS && !canRebootHosts()) {
             return resultOf(new PlanResult.Refused(List.of(Refusal.of(Refusal.Reason.UNSUPPORTED_CHANGE, """
@@ -169,6 +173,9 @@ public final class ChangePlanner {
                 input,
                 scenario.expecting(observed)
                         .withConfigurationChanges(findConfigurationChanges(changes, observed, previousTopology)));
+        if (result instanceof PlanResult.Planned) {
+            notices.addAll(reloads.notices());
+        }
         if (hosting == Hosting.LOCAL) {
             return resultOf(result);
         }
@@ -221,6 +228,11 @@ public final class ChangePlanner {
                         .isEmpty())
                 .filter(name -> snapshot.meta().mayHaveMember(name) || previousVoters.contains(name))
                 .toList();
+    }
+
+    private ConnectedLeafNodes findLeafNodes() {
+        String accounts = comparison.compiler().accounts(target.backbone()).text();
+        return new ConnectedLeafNodes(target, snapshot, ConfNormalizer.normalize(SettingChanges.read(accounts, "")));
     }
 
     private boolean canRebootHosts() {

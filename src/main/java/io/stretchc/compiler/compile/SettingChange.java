@@ -45,6 +45,11 @@ public record SettingChange(
         return new SettingChange(name, name, after.isEmpty() ? How.REMOVED : How.CHANGED, before, after);
     }
 
+    /** Returns whether this changes the permissions of a user, or the default ones of an account. */
+    public boolean isOfPermissions() {
+        return kind.contains(".users.*.permissions") || kind.contains(".default_permissions");
+    }
+
     /** Formats the old or new value as a topology would: a size or duration in its largest exact unit. */
     public String formatValue(String value) {
         boolean number = NUMBER.matcher(value).matches();

@@ -160,12 +160,25 @@ public final class SettingChanges {
         return map;
     }
 
-    /** Of the blocks in a list, only certificates have a text to show. */
     private static String itemsOnlyIn(List<?> items, List<?> others) {
         return items.stream()
                 .filter(i -> !others.contains(i))
-                .map(i -> displayText(i instanceof Map<?, ?> block ? block.get("cert_file") : i, ""))
+                .map(i -> displayText(i instanceof Map<?, ?> block ? summarize(block) : i, ""))
                 .collect(Collectors.joining(", "));
+    }
+
+    /** Of the blocks in a list, only imports, exports and certificates have a text to show. */
+    private static @Nullable Object summarize(Map<?, ?> block) {
+        String type = block.containsKey("stream") ? "stream" : "service";
+        Object shared = block.get(type);
+        if (shared instanceof Map<?, ?> imported) {
+            String renaming = block.containsKey("to") ? " as " + block.get("to") : "";
+            return type + " " + imported.get("subject") + " of " + imported.get("account") + renaming;
+        }
+        if (shared != null) {
+            return type + " " + shared + (block.containsKey("accounts") ? " for " + block.get("accounts") : "");
+        }
+        return block.get("cert_file");
     }
 
     private static String displayText(@Nullable Object value, String name) {

@@ -43,7 +43,7 @@ class ConfigurationDriftTest {
     private static List<String> drift(String digest, Verdict verdict, Set<ServerName> configuredEarlier) {
         World cluster = World.healthy();
         cluster.server(SERVER.text()).digest = digest;
-        var unchanged = new ServerChange(SERVER, "STRETCH", ServerChange.Effect.NONE, List.of(), false, null);
+        var unchanged = new ServerChange(SERVER, "STRETCH", ServerChange.Effect.NONE, List.of(), List.of(), null);
         return new ConfigurationDrift(
                         cluster.snapshot(), Map.of(SERVER, new LiveMatch(verdict, unchanged)), configuredEarlier)
                 .findChanges(List.of(new ObservedConfiguration(SERVER, "old", List.of())));

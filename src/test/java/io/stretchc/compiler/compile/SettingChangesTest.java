@@ -67,4 +67,16 @@ class SettingChangesTest {
     private static List<SettingChange> between(String before, String after) {
         return SettingChanges.between(SettingChanges.read(before, ""), SettingChanges.read(after, ""));
     }
+
+    @Test
+    void aChangedImportIsShownWithItsSubject() {
+        String account = "accounts { A { imports: [{ %s }] } }";
+
+        List<SettingChange> changes = SettingChanges.between(
+                SettingChanges.read(account.formatted("service: { account: B, subject: ask }"), ""),
+                SettingChanges.read(account.formatted("stream: { account: B, subject: news }, to: own"), ""));
+
+        assertThat(changes).extracting(SettingChange::before).containsExactly("service ask of B");
+        assertThat(changes).extracting(SettingChange::after).containsExactly("stream news of B as own");
+    }
 }
