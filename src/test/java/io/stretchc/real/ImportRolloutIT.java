@@ -33,7 +33,7 @@ final class ImportRolloutIT {
             { service: "$JS.FC.>", account: APP }, { stream: scans, account: APP }""";
 
     private final Path home;
-    private final Map<String, String> environment = new TreeMap<>();
+    private final Map<String, String> environment = new TreeMap<>(System.getenv());
     private int published;
 
     ImportRolloutIT(@TempDir Path home) {
@@ -89,13 +89,13 @@ final class ImportRolloutIT {
     }
 
     private Scenario.Converge rollOut(String topology, String... options) throws IOException {
-        CompiledTopologies.compileText("target.yaml", topology, home);
+        Path out = CompiledTopologies.compileText("target.yaml", topology, home);
         Path plan = home.resolve("plan-" + published + ".yaml");
         var arguments =
                 new ArrayList<>(List.of("plan", home.resolve("target.yaml").toString(), "-o", plan.toString()));
         arguments.addAll(List.of(options));
         run(arguments.toArray(String[]::new));
-        run("apply", plan.toString(), "--yes");
+        run("apply", plan.toString(), "--yes", "--out", out.toString());
         return (Scenario.Converge) PlanFiles.read(plan).scenario();
     }
 
@@ -141,7 +141,7 @@ final class ImportRolloutIT {
 
     private static String account(String name, String imports) {
         return "  - { name: %s, users: [{ user: %s, %s }], imports: [%s] }\n"
-                .formatted(name, name, AccountVariants.PASSWORD, imports);
+                .formatted(name, name, credentials(name), imports);
     }
 
     private String topology(String version) {
@@ -159,6 +159,14 @@ final class ImportRolloutIT {
                   - name: APP
                     users: [{ user: APP, %s }]
                     exports: [{ service: "$JS.API.CONSUMER.>" }, { stream: "feed.>" }, { service: "$JS.FC.>" }, { stream: scans }]
-                %s""".formatted(version, home, home, servers, AccountVariants.PASSWORD, AccountVariants.SYSTEM);
+                  - { name: SYS, system: true, users: [{ user: sys, %s }] }
+                """.formatted(version, home, home, servers, credentials("APP"), credentials("SYS"));
+    }
+
+    /** A hash, because a server that {@code apply} restarts has only the environment of this JVM. */
+    private static String credentials(String account) {
+        return """
+            password: { bcrypt: "$2a$04$YKk85I5oo/jsVK6ieacyEumh39Afq0Cs5wx6J3YFkg0WHb52kUUVW" }, \
+            context: { name: of-%s, password_env: PROBE_PASSWORD }""".formatted(account);
     }
 }

@@ -21,7 +21,7 @@ import org.awaitility.core.ConditionFactory;
  * for it, so a test can tell without waiting that a message was not delivered.
  */
 final class ProbeClient implements AutoCloseable {
-    static final String PASSWORD = "probe-password";
+    static final String PASSWORD = "stretch";
     private static final int TIMEOUT_MILLIS = 60_000;
     private static final String INBOX = "response";
 
