@@ -146,7 +146,8 @@ final class AccountReloadIT {
 
     /** The opposite experiment was started with the files that this one reloads. */
     private static Set<String> expected(Experiment experiment, Map<Experiment, Outcome> outcomes) {
-        return Objects.requireNonNull(outcomes.get(new Experiment(experiment.after(), experiment.before())))
+        return Objects.requireNonNull(outcomes.get(
+                        new Experiment(/* before= */ experiment.after(), /* after= */ experiment.before())))
                 .started();
     }
 
