@@ -9,10 +9,12 @@ import io.stretchc.application.plan.PlanRequest;
 import io.stretchc.application.plan.RecommendationPresenter;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
+import io.stretchc.application.session.FileArgument;
 import io.stretchc.application.session.PlanFile;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.compiler.resolve.FailureScope;
+import io.stretchc.importer.InputKind;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.codec.PlanCodec;
@@ -165,7 +167,7 @@ final class ApplyCommand extends AbstractCommand {
     @Override
     ExitCode run(Console console) throws QueryFault, CredentialsException, RecorderFault {
         checkUsage();
-        if (!PlanFile.isTopology(planFile)) {
+        if (FileArgument.kindOf(planFile) != InputKind.TOPOLOGY) {
             return apply(console, planFile, topologyFile);
         }
         ExitCode planning = createPlan(console, planFile);

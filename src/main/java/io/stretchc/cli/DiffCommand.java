@@ -1,12 +1,12 @@
 package io.stretchc.cli;
 
-import io.stretchc.application.importer.ConfFileKind;
 import io.stretchc.application.importer.ConfFiles;
 import io.stretchc.application.plan.Comparisons;
 import io.stretchc.application.session.CommandExitException;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.DiagnosticReporter;
 import io.stretchc.application.session.ExitCode;
+import io.stretchc.application.session.FileArgument;
 import io.stretchc.application.session.GitFile;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.SnapshotFile;
@@ -20,6 +20,7 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.check.CheckedTopology;
 import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.importer.InputKind;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.system.InputFile;
 import io.stretchc.platform.text.Messages;
@@ -66,7 +67,7 @@ final class DiffCommand extends AbstractCommand {
             index = "0",
             paramLabel = "OLD",
             description =
-                    "The state before the change: a topology file, git:REV:path, a snapshot from `observe` (.json), or a file or directory that `import` reads.")
+                    "The state before the change: a topology file, git:REV:path, a snapshot from `observe`, or a file or directory that `import` reads.")
     private String oldFile;
 
     @Parameters(
@@ -139,9 +140,9 @@ final class DiffCommand extends AbstractCommand {
     }
 
     private Result compare(Console console) throws ConfException {
-        boolean isConfiguration = ConfFileKind.namesConfigurations(oldFile);
-        boolean isSnapshot = !isConfiguration && oldFile.endsWith(".json");
-        if (!isSnapshot && !isConfiguration) {
+        InputKind kind = FileArgument.kindOf(oldFile);
+        boolean isSnapshot = kind == InputKind.SNAPSHOT;
+        if (!isSnapshot && !kind.describesServers()) {
             return compareTopologies(console);
         }
         if (failsOnCritical || format == Format.github) {

@@ -56,7 +56,10 @@ final class ImportCommand extends AbstractCommand {
                     "Write the extracted secrets to this new directory. Copy it to the server hosts, and keep it out of version control.")
     private @Nullable String secretsDirectory;
 
-    @Option(names = "--cluster", paramLabel = "NAME", description = "Import only the servers of this cluster.")
+    @Option(
+            names = "--cluster",
+            paramLabel = "NAME",
+            description = "Import only the servers and streams of this cluster.")
     private @Nullable String cluster;
 
     @Option(

@@ -2,8 +2,10 @@ package io.stretchc.cli;
 
 import io.stretchc.application.lab.LabCatalog;
 import io.stretchc.application.session.Console;
+import io.stretchc.application.session.FileArgument;
 import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.driver.process.LocalServerException;
+import io.stretchc.importer.InputKind;
 import io.stretchc.lab.process.LabState;
 import io.stretchc.platform.text.Messages;
 import java.nio.file.Files;
@@ -40,7 +42,7 @@ final class LabSelection {
     SelectedLab select(Console console, List<String> arguments) throws LocalServerException {
         LabCatalog catalog = LabCatalog.of(console.environment());
         Optional<String> topologyFile =
-                arguments.stream().filter(LabSelection::isYamlFileName).findFirst();
+                arguments.stream().filter(LabSelection::namesTopology).findFirst();
         if (topologyFile.isPresent() && !Files.exists(Path.of(topologyFile.get()))) {
             throw LocalServerException.invalid("topology file " + Messages.quote(topologyFile.get()) + " not found");
         }
@@ -52,8 +54,10 @@ final class LabSelection {
         return new SelectedLab(catalog.home(), state, otherArguments);
     }
 
-    private static boolean isYamlFileName(String argument) {
-        return argument.endsWith(".yaml") || argument.endsWith(".yml");
+    private static boolean namesTopology(String argument) {
+        return argument.endsWith(".yaml")
+                || argument.endsWith(".yml")
+                || FileArgument.kindOf(argument) == InputKind.TOPOLOGY;
     }
 
     private static LabState selectByTopologyFile(LabCatalog catalog, Path file) throws LocalServerException {

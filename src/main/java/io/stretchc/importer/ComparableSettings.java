@@ -3,6 +3,7 @@ package io.stretchc.importer;
 import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.conf.ConfBlock.UnresolvedVariable;
 import io.stretchc.compiler.conf.ConfNormalizer;
+import io.stretchc.language.topology.AccountName;
 import io.stretchc.platform.template.PackagedText;
 import java.util.List;
 import java.util.Map;
@@ -122,7 +123,7 @@ public final class ComparableSettings {
         if (value instanceof ConfBlock accounts) {
             var names = new ConfBlock();
             accounts.keySet().stream()
-                    .filter(n -> !n.startsWith("$"))
+                    .filter(n -> !AccountName.isBuiltIn(n))
                     .forEach(n -> names.put(n, new ConfBlock(), null));
             return names;
         }

@@ -10,10 +10,12 @@ import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -30,6 +32,7 @@ public final class StreamDefinitions {
             List.of(ConsumerSpec.DURABLE_NAME, "ack_policy", "deliver_policy");
 
     private static final int MAX_LISTED = 5;
+    private static final String UNKNOWN_CLUSTER = "";
 
     private static final Pattern SIGN_OF_DEFINITION =
             Pattern.compile("apiVersion:\\W*jetstream\\.nats\\.io/|\"(retention|durable_name)\"\\s*:");
@@ -38,19 +41,28 @@ public final class StreamDefinitions {
      * A consumer and the file that has it.
      *
      * @param stream the name of its stream; empty if the document does not say
+     * @param cluster the cluster in which it ran; empty if the document does not say
      */
-    private record ConsumerDefinition(String file, String stream, JsonNode config) {
+    private record ConsumerDefinition(String file, String stream, String cluster, JsonNode config) {
         String name() {
             return config.path(ConsumerSpec.DURABLE_NAME).asText();
         }
     }
 
-    private final Map<String, JsonNode> streams = new LinkedHashMap<>();
+    private record StreamDefinition(String file, String cluster, JsonNode config) {
+        String name() {
+            return config.path("name").asText();
+        }
+    }
+
+    private final List<StreamDefinition> definitions = new ArrayList<>();
     private final List<ConsumerDefinition> consumers = new ArrayList<>();
     private final List<String> omissions = new ArrayList<>();
 
     /** The first NACK resource with each way to connect. */
     private final Map<Map<String, JsonNode>, String> resourcesByConnection = new LinkedHashMap<>();
+
+    private boolean hasDroppedStreams;
 
     /**
      * The streams with their consumers.
@@ -78,14 +90,15 @@ public final class StreamDefinitions {
             return true;
         }
         JsonNode config = document.path("config").isObject() ? document.path("config") : document;
+        String cluster = document.path("cluster").path("name").asText("");
         if (CONSUMER_FIELDS.stream().anyMatch(config::has)) {
-            addConsumer(file, document.path("stream_name").asText(), config);
+            addConsumer(file, document.path("stream_name").asText(), cluster, config);
             return true;
         }
         boolean isStream =
                 config.path("name").isTextual() && STREAM_FIELDS.stream().anyMatch(config::has);
         if (isStream) {
-            addStream(file, config);
+            addStream(file, cluster, config);
         } else if (hasNestedDefinition(document)) {
             omit(
                     file,
@@ -125,19 +138,19 @@ public final class StreamDefinitions {
         }
         resourcesByConnection.putIfAbsent(resource.connection(), resource.describe());
         switch (resource.kind()) {
-            case "Stream" -> addStream(file, resource.toStream());
-            case "KeyValue" -> addStream(file, resource.toKeyValueBucket());
-            case "ObjectStore" -> addStream(file, resource.toObjectStore());
-            case "Consumer" -> addConsumer(file, resource.streamName(), resource.toConsumer());
+            case "Stream" -> addStream(file, UNKNOWN_CLUSTER, resource.toStream());
+            case "KeyValue" -> addStream(file, UNKNOWN_CLUSTER, resource.toKeyValueBucket());
+            case "ObjectStore" -> addStream(file, UNKNOWN_CLUSTER, resource.toObjectStore());
+            case "Consumer" -> addConsumer(file, resource.streamName(), UNKNOWN_CLUSTER, resource.toConsumer());
             default -> omit(file, Messages.format("a resource of kind `%s` cannot be declared", resource.kind()));
         }
     }
 
-    private void addConsumer(String file, String stream, JsonNode definition) {
+    private void addConsumer(String file, String stream, String cluster, JsonNode definition) {
         String subject = "consumer "
                 + Messages.quote(definition.path(ConsumerSpec.DURABLE_NAME).asText());
         consumers.add(new ConsumerDefinition(
-                file, stream, numbersOf(file, subject).convert(definition, SettingTable.CONSUMER)));
+                file, stream, cluster, numbersOf(file, subject).convert(definition, SettingTable.CONSUMER)));
     }
 
     private ApiNumbers numbersOf(String file, String subject) {
@@ -148,16 +161,56 @@ public final class StreamDefinitions {
                         value.isValueNode() ? value.asText() : JsonText.toLine(value), subject)));
     }
 
-    private void addStream(String file, JsonNode definition) {
+    private void addStream(String file, String cluster, JsonNode definition) {
         String name = definition.path("name").asText();
         JsonNode config = numbersOf(file, "stream " + Messages.quote(name)).convert(definition, SettingTable.STREAM);
-        JsonNode earlier = streams.putIfAbsent(name, config);
-        if (earlier != null && !earlier.equals(config)) {
-            omit(
-                    file,
-                    Messages.format(
-                            "stream `%s` has an earlier, different definition. Import each account separately", name));
+        definitions.add(new StreamDefinition(file, cluster, config));
+    }
+
+    /** Drops the streams of other clusters with their consumers, and returns notes about the choice. */
+    public List<String> retain(ClusterSelection selection) {
+        var notes = new ArrayList<String>();
+        var retained = new ArrayList<StreamDefinition>();
+        var dropped = new HashSet<String>();
+        for (StreamDefinition stream : definitions) {
+            String cluster = selection.clusterOf(stream.config(), stream.cluster());
+            if (selection.excludes(cluster)) {
+                dropped.add(stream.name());
+                // Without a choice by the user, nothing shows that the stream is unwanted.
+                List<String> report = selection.requested() == null ? omissions : notes;
+                report.add(Messages.format("Skipped stream `%s`: it belongs to cluster `%s`.", stream.name(), cluster));
+                continue;
+            }
+            retained.add(stream);
+            if (cluster.isEmpty() && selection.hasOtherClusters()) {
+                notes.add(Messages.format(
+                        "Warning: the files do not show the cluster of stream `%s`. Keep it in only one topology.",
+                        stream.name()));
+            }
         }
+        retained.forEach(stream -> dropped.remove(stream.name()));
+        consumers.removeIf(
+                consumer -> dropped.contains(consumer.stream()) || selection.excludesReported(consumer.cluster()));
+        hasDroppedStreams = retained.size() < definitions.size();
+        definitions.clear();
+        definitions.addAll(retained);
+        return notes;
+    }
+
+    /** Returns the first configuration of each stream, by name. */
+    private Map<String, JsonNode> groupStreams() {
+        var streams = new LinkedHashMap<String, JsonNode>();
+        for (StreamDefinition stream : definitions) {
+            JsonNode earlier = streams.putIfAbsent(stream.name(), stream.config());
+            if (earlier != null && !earlier.equals(stream.config())) {
+                omit(
+                        stream.file(),
+                        Messages.format(
+                                "stream `%s` has an earlier, different definition. Import each account separately",
+                                stream.name()));
+            }
+        }
+        return streams;
     }
 
     private void omit(String file, String clause) {
@@ -165,18 +218,19 @@ public final class StreamDefinitions {
     }
 
     public boolean isEmpty() {
-        return streams.isEmpty() && consumers.isEmpty() && omissions.isEmpty();
+        return definitions.isEmpty() && consumers.isEmpty() && omissions.isEmpty();
     }
 
     /** Joins the consumers with their streams, which all belong to one account. Call it once. */
     public Result toStreams(String account) {
+        Map<String, JsonNode> streams = groupStreams();
         if (resourcesByConnection.size() > 1) {
             omissions.add(Messages.format(
                     """
         All streams are declared in account `%s`, but these resources differ in their account, credentials or
         servers: %s. Import each account separately.""", account, Messages.joinAbbreviated(resourcesByConnection.values(), MAX_LISTED, MAX_LISTED)));
         }
-        Map<String, Map<String, JsonNode>> consumersByStream = groupConsumers();
+        Map<String, Map<String, JsonNode>> consumersByStream = groupConsumers(streams.keySet());
         List<StreamConf> result = streams.entrySet().stream()
                 .map(stream -> new StreamConf(
                         account,
@@ -190,10 +244,10 @@ public final class StreamDefinitions {
     }
 
     /** Returns the configurations of the consumers, by stream and by name. */
-    private Map<String, Map<String, JsonNode>> groupConsumers() {
+    private Map<String, Map<String, JsonNode>> groupConsumers(Set<String> streams) {
         Map<String, Map<String, JsonNode>> consumersByStream = new HashMap<>();
         for (ConsumerDefinition consumer : consumers) {
-            findStreamOf(consumer).ifPresent(stream -> {
+            findStreamOf(consumer, streams).ifPresent(stream -> {
                 JsonNode earlier = consumersByStream
                         .computeIfAbsent(stream, name -> new LinkedHashMap<>())
                         .putIfAbsent(consumer.name(), consumer.config());
@@ -209,10 +263,10 @@ public final class StreamDefinitions {
         return consumersByStream;
     }
 
-    private Optional<String> findStreamOf(ConsumerDefinition consumer) {
+    private Optional<String> findStreamOf(ConsumerDefinition consumer, Set<String> streams) {
         String name = consumer.name();
-        String stream = consumer.stream().isEmpty() && streams.size() == 1
-                ? streams.keySet().iterator().next()
+        String stream = consumer.stream().isEmpty() && streams.size() == 1 && !hasDroppedStreams
+                ? streams.iterator().next()
                 : consumer.stream();
         if (name.isEmpty()) {
             omit(consumer.file(), "a consumer without a durable name cannot be declared");
@@ -222,7 +276,7 @@ public final class StreamDefinitions {
                     Messages.format(
                             "consumer `%s` does not name its stream. Import it with only that stream, or use the output of `nats consumer info --json`",
                             name));
-        } else if (!streams.containsKey(stream)) {
+        } else if (!streams.contains(stream)) {
             omit(
                     consumer.file(),
                     Messages.format(

@@ -207,7 +207,7 @@ public final class TopologyImporter {
                 && Set.of("user", "password", "timeout").containsAll(authorization.keySet())
                 && authorization.get("user") instanceof String user
                 && !user.contains("{")
-                && authorization.get("password") instanceof YamlMap
+                && (!authorization.containsKey("password") || authorization.get("password") instanceof YamlMap)
                 && authorization.getOrDefault("timeout", 0) instanceof Number) {
             cluster.child("routes").put("authorization", block.remove("authorization"));
             extra.remove("cluster", Map.of());

@@ -9,6 +9,8 @@ import io.stretchc.compiler.conf.ConfReader;
 import io.stretchc.compiler.conf.ConflictingSettings;
 import io.stretchc.compiler.conf.InputLimit;
 import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.importer.InputKind;
+import io.stretchc.importer.InputKindDetector;
 import io.stretchc.importer.ServerConf;
 import io.stretchc.importer.deployment.DeployedServer;
 import io.stretchc.importer.deployment.Deployments;
@@ -19,6 +21,7 @@ import io.stretchc.platform.text.Messages;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,6 +55,9 @@ public final class ConfFiles {
 
     /** The files in directories that could not be parsed. */
     private final Map<String, ConfException> unparsable = new LinkedHashMap<>();
+
+    /** The named files that have the syntax of a configuration, but not its settings. */
+    private final List<String> withoutSettings = new ArrayList<>();
 
     private long valueCount;
 
@@ -97,6 +103,10 @@ public final class ConfFiles {
                 names.get(0), "no nats-server configuration found\n\nPass the configuration file itself.");
     }
 
+    private static ConfException notImportable(String file, InputKind kind) {
+        return new ConfException(file, "this is " + kind.describeInsteadOf(InputKind.SERVER_CONFIGURATION));
+    }
+
     private List<ParsedServer> readServers(List<String> names) throws ConfException {
         var namedDeployments = new LinkedHashMap<String, String>();
         for (String name : names) {
@@ -113,6 +123,7 @@ public final class ConfFiles {
         }
         readDeployedServers();
         rejectUnusedEnvFiles(names);
+        rejectUnknownFiles();
         reportUnparsableFiles();
         context.notes().forEach(console::say);
         List<ParsedServer> servers = candidates.dropFragments();
@@ -135,6 +146,15 @@ public final class ConfFiles {
         }
     }
 
+    /** A file that a configuration includes may hold nothing but variables. */
+    private void rejectUnknownFiles() throws ConfException {
+        for (String file : withoutSettings) {
+            if (!files.isReferenced(file)) {
+                throw notImportable(file, InputKind.UNKNOWN);
+            }
+        }
+    }
+
     private boolean isFirstVisit(String file) {
         return visited.add(LocalFiles.absolute(file));
     }
@@ -143,6 +163,10 @@ public final class ConfFiles {
         String text = LocalFiles.readText(file);
         if (text.isBlank()) {
             throw new ConfException(file, "the file is empty\n\nCopy it from the server's host again.");
+        }
+        Optional<InputKind> otherKind = InputKindDetector.findNotImportable(file, text);
+        if (otherKind.isPresent()) {
+            throw notImportable(file, otherKind.get());
         }
         if (!Deployments.hasDeploymentName(file)) {
             readConfiguration(file, text, Origin.NAMED_BY_USER);
@@ -160,7 +184,7 @@ public final class ConfFiles {
 
     /** nats-server can read JSON, and does not care about the name of its file. */
     private void readUnrecognized(String file, String text) throws ConfException {
-        if (!file.endsWith(".json") && !parsesAsServerConfiguration(file, text)) {
+        if (!file.endsWith(".json") && InputKindDetector.detect(file, text) != InputKind.SERVER_CONFIGURATION) {
             throw new ConfException(
                     file,
                     "no nats-server configuration found\n\nSupported deployment files are Kubernetes ConfigMaps and pods, values of the official Helm chart, Compose files and systemd units.");
@@ -168,15 +192,11 @@ public final class ConfFiles {
         readConfiguration(file, text, Origin.NAMED_BY_USER);
     }
 
-    private static boolean parsesAsServerConfiguration(String file, String text) {
-        try {
-            return ServerConf.isServerConfiguration(ConfReader.standalone().read(file, text));
-        } catch (ConfException e) {
-            return false;
-        }
-    }
-
     private void readDirectory(Path directory) throws ConfException {
+        if (!LocalFiles.findFiles(directory, InputKindDetector.TERRAFORM_NAME).isEmpty()) {
+            context.addNote("Skipped the Terraform files in " + Messages.sanitize(directory.toString()) + ". "
+                    + InputKind.TERRAFORM.alternative());
+        }
         for (String file : LocalFiles.findCandidates(directory)) {
             Matcher standby = STANDBY_FILE.matcher(file);
             if (standby.find()) {
@@ -192,7 +212,11 @@ public final class ConfFiles {
         String text = null;
         try {
             text = LocalFiles.readText(file);
-            if (Deployments.hasDeploymentName(file)) {
+            Optional<InputKind> otherKind = InputKindDetector.findNotImportable(file, text);
+            if (otherKind.isPresent()) {
+                context.addNote("Skipped " + Messages.sanitize(file) + ": it is "
+                        + otherKind.get().title() + ".");
+            } else if (Deployments.hasDeploymentName(file)) {
                 deployments.add(file, text, Origin.FOUND_IN_DIRECTORY);
             } else {
                 readConfiguration(file, text, Origin.FOUND_IN_DIRECTORY);
@@ -231,6 +255,9 @@ public final class ConfFiles {
         var reader = new ConfReader(files::read, context::useShellVariable);
         ConfBlock conf = reader.read(file, text);
         countValues(reader, file);
+        if (!InputKindDetector.isServerConfiguration(file, conf)) {
+            withoutSettings.add(file);
+        }
         ServerConf server = ServerConf.of(file, conf)
                 .withDigest(ConfigDigest.of(conf, reader).orElse(null));
         // What a missing include would add is unknown.

@@ -20,6 +20,7 @@ import io.stretchc.compiler.check.CheckedTopology;
 import io.stretchc.compiler.compile.ConfigCompiler;
 import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.importer.ClusterSelection;
 import io.stretchc.importer.SecretFiles;
 import io.stretchc.importer.ServerConf;
 import io.stretchc.importer.StreamDefinitions;
@@ -79,9 +80,14 @@ public record ImportRun(Console console) {
             }
             Optional<ServerInput> input = readServers(streamFiles, naming, observed);
             List<ServerConf> servers = input.map(ServerInput::servers).orElse(List.of());
+            var selection = new ClusterSelection(
+                    naming.cluster(),
+                    servers,
+                    input.map(ServerInput::otherServers).orElse(List.of()));
+            streamFiles.definitions().retain(selection).forEach(console::say);
             var streams = new ImportedStreams();
             if (observed != null) {
-                streams.addRunning(observed);
+                streams.addRunning(observed, selection);
             }
             streams.addDefined(streamFiles.definitions(), account, servers);
             if (input.isEmpty()) {

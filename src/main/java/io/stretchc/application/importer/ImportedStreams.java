@@ -5,6 +5,7 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.conf.ConfBlock;
+import io.stretchc.importer.ClusterSelection;
 import io.stretchc.importer.ServerConf;
 import io.stretchc.importer.StreamConf;
 import io.stretchc.importer.StreamDefinitions;
@@ -26,7 +27,13 @@ final class ImportedStreams {
     private final List<String> omissions = new ArrayList<>();
 
     /** Adds the streams of a cluster, except for those that nats-server creates for MQTT. */
-    void addRunning(ClusterSnapshot snapshot) {
+    void addRunning(ClusterSnapshot snapshot, ClusterSelection selection) {
+        if (selection.excludes(snapshot.cluster())) {
+            omissions.add(Messages.format(
+                    "The running streams are left out: only those of cluster `%s` were observed. Connect to the cluster to import, or pass a snapshot of it.",
+                    snapshot.cluster()));
+            return;
+        }
         for (StreamState stream : snapshot.streams()) {
             String path = StreamPath.of(stream.account(), stream.name());
             if (stream.name().startsWith("$")) {

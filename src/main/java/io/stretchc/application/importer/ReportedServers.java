@@ -10,6 +10,7 @@ import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.importer.ServerConf;
+import io.stretchc.language.topology.AccountName;
 import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +25,7 @@ public final class ReportedServers {
     static List<ServerConf> readForImport(ClusterSnapshot snapshot) {
         List<ServerConf> servers = readAll(snapshot);
         // Accounts such as $G exist on every server without being configured.
-        servers.forEach(s -> s.settings().block("accounts").keySet().removeIf(n -> n.startsWith("$")));
+        servers.forEach(s -> s.settings().block("accounts").keySet().removeIf(AccountName::isBuiltIn));
         if (servers.isEmpty()) {
             throw new CommandExitException(
                     ExitCode.INVALID,

@@ -126,7 +126,15 @@ final class ServerCandidates {
             }
         }
         return new ServerInput(
-                chosen, List.copyOf(unverified), unset, context.usedShellVariables(), context.assumedReleaseName());
+                chosen,
+                all.stream()
+                        .filter(server ->
+                                server.cluster() != null && cluster != null && !cluster.equals(server.cluster()))
+                        .toList(),
+                List.copyOf(unverified),
+                unset,
+                context.usedShellVariables(),
+                context.assumedReleaseName());
     }
 
     /** Without a choice by the user, nothing shows that the other servers are unwanted. */

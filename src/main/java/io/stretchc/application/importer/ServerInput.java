@@ -13,18 +13,20 @@ import org.jspecify.annotations.Nullable;
 /**
  * The servers that were read, with what is unknown about them.
  *
+ * @param otherServers those of the clusters that the user did not select
  * @param unsetVariables the environment variables without a value, each with its first use
  * @param shellVariables the variables whose values were taken from the environment of this process
  * @param assumedRelease the name that was assumed for a Helm release; null if none was needed
  */
 record ServerInput(
         List<ServerConf> servers,
+        List<ServerConf> otherServers,
         List<UnverifiedPart> unverified,
         Map<String, Location> unsetVariables,
         Set<String> shellVariables,
         @Nullable String assumedRelease) {
     static ServerInput ofReported(List<ServerConf> servers) {
-        return new ServerInput(servers, List.of(), Map.of(), Set.of(), null);
+        return new ServerInput(servers, List.of(), List.of(), Map.of(), Set.of(), null);
     }
 
     /**

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.stretchc.application.session.FileArgument;
 import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.importer.StreamDefinitions;
 import io.stretchc.importer.deployment.DeploymentYaml;
@@ -51,6 +52,9 @@ record StreamFiles(StreamDefinitions definitions, List<String> otherInputs) {
     /** Adds the definitions in a file. Returns whether it has some, and nothing that may describe a server. */
     @CanIgnoreReturnValue
     private boolean add(String file) {
+        if (!FileArgument.mayBeImported(file)) {
+            return false;
+        }
         boolean hasDefinitions = false;
         boolean mayHaveServers = false;
         for (JsonNode document : YAML_NAME.matcher(file).matches() ? readYaml(file) : readJson(file)) {

@@ -1,11 +1,11 @@
 package io.stretchc.application.plan;
 
-import io.stretchc.application.importer.ConfFileKind;
 import io.stretchc.application.importer.ConfFiles;
 import io.stretchc.application.importer.ReportedServers;
 import io.stretchc.application.session.CommandExitException;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
+import io.stretchc.application.session.FileArgument;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.LocalCluster;
 import io.stretchc.application.session.TopologyLoader;
@@ -121,7 +121,7 @@ public record ConfigChangeGoal(Console console, @Nullable String from, List<Stri
         if (from == null) {
             return new PreviousConfiguration.Unknown();
         }
-        if (ConfFileKind.namesConfigurations(from)) {
+        if (FileArgument.kindOf(from).describesServers()) {
             return readConfigurationFiles(from, snapshot, target);
         }
         ServerVersion version = target.backbone().version();

@@ -2,13 +2,13 @@ package io.stretchc.application.session;
 
 import io.stretchc.codec.FileLimits;
 import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.importer.InputKind;
 import io.stretchc.platform.system.InputFile;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.codec.PlanCodec;
 import io.stretchc.recovery.plan.Plan;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -16,34 +16,15 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Reads plan files. */
 public final class PlanFile {
-    private static final int DETECTION_BYTES = 1024 * 1024;
-
-    private static final Pattern SITES_KEY = Pattern.compile("^\"?sites\"?\\s*:", Pattern.MULTILINE);
-
     private PlanFile() {}
 
     /** Returns a name for one run of a plan, for use in file names: {@code 2026-12-18T03.45.10Z-3f2a9c1d07be}. */
     public static String runName(Instant at, String id) {
         return at.truncatedTo(ChronoUnit.SECONDS).toString().replace(':', '.') + "-" + Plan.shortId(id);
-    }
-
-    /** Returns whether the file is a topology rather than a plan, judged by its top-level key {@code sites}. */
-    public static boolean isTopology(String file) {
-        if (file.equals("-")) {
-            return false;
-        }
-        try (InputStream in = InputFile.open(file)) {
-            return SITES_KEY
-                    .matcher(new String(in.readNBytes(DETECTION_BYTES), StandardCharsets.UTF_8))
-                    .find();
-        } catch (IOException e) {
-            return false;
-        }
     }
 
     /**
@@ -86,6 +67,9 @@ public final class PlanFile {
                     ExitCode.INVALID,
                     "cannot read plan " + Messages.quote(file) + ": " + e.getMessage()
                             + "\n\nTo create a plan, run `stretchc plan TOPOLOGY -o FILE`.");
+        }
+        if (!(reading instanceof PlanCodec.Reading.Good)) {
+            FileArgument.rejectOtherKind(file, InputKind.PLAN);
         }
         if (reading instanceof PlanCodec.Reading.Bad bad) {
             throw new CommandExitException(

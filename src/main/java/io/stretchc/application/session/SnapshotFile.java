@@ -4,6 +4,7 @@ import io.stretchc.cluster.codec.SnapshotCodec;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.codec.FileLimits;
 import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.importer.InputKind;
 import io.stretchc.platform.system.AtomicFile;
 import io.stretchc.platform.system.InputFile;
 import io.stretchc.platform.text.Messages;
@@ -71,6 +72,7 @@ public final class SnapshotFile {
             if (reading instanceof SnapshotCodec.Reading.Good good) {
                 return good;
             }
+            FileArgument.rejectOtherKind(name, InputKind.SNAPSHOT);
             throw new CommandExitException(
                     ExitCode.INVALID,
                     "cannot use snapshot " + Messages.quote(name) + "\n\n"

@@ -63,7 +63,7 @@ public record SourceText(String name, @Nullable String text, List<Diagnostic> di
                     .newDecoder()
                     .decode(ByteBuffer.wrap(bytes))
                     .toString();
-            return new SourceText(name, text.startsWith("\uFEFF") ? text.substring(1) : text, List.of());
+            return new SourceText(name, withoutByteOrderMark(text), List.of());
         } catch (CharacterCodingException e) {
             return unreadable(name, "it is not UTF-8 text", "Save it as UTF-8.");
         }
@@ -73,7 +73,7 @@ public record SourceText(String name, @Nullable String text, List<Diagnostic> di
      * Detects UTF-16, which Windows PowerShell writes, and UTF-32 as YAML specifies: by the byte order mark, or by the
      * zeros in the first character.
      */
-    private static Charset detectEncoding(byte[] bytes) {
+    static Charset detectEncoding(byte[] bytes) {
         String start = HexFormat.of().formatHex(bytes, 0, Math.min(4, bytes.length));
         if (start.matches("0000feff|000000..")) {
             return Charset.forName("UTF-32BE");
@@ -85,6 +85,10 @@ public record SourceText(String name, @Nullable String text, List<Diagnostic> di
             return StandardCharsets.UTF_16BE;
         }
         return start.matches("(fffe|..00).*") ? StandardCharsets.UTF_16LE : StandardCharsets.UTF_8;
+    }
+
+    static String withoutByteOrderMark(String text) {
+        return text.startsWith("\uFEFF") ? text.substring(1) : text;
     }
 
     private static SourceText unreadable(String name, String reason, String remedy) {

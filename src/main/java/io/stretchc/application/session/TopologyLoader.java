@@ -2,6 +2,11 @@ package io.stretchc.application.session;
 
 import io.stretchc.compiler.check.CheckedTopology;
 import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.importer.InputKind;
+import io.stretchc.importer.InputKindDetector;
+import io.stretchc.language.diag.Code;
+import io.stretchc.language.diag.Diagnostic;
+import io.stretchc.language.diag.Span;
 import io.stretchc.language.topology.ServerVersion;
 import java.util.List;
 import java.util.Objects;
@@ -51,6 +56,16 @@ public final class TopologyLoader {
         if (text == null) {
             return new Loaded(source, CheckedTopology.unread(source.diagnostics()));
         }
-        return new Loaded(source, CheckedTopology.of(Resources::topologySchema, source.name(), text, version));
+        CheckedTopology checked = CheckedTopology.of(Resources::topologySchema, source.name(), text, version);
+        InputKind kind = checked.failed() ? InputKindDetector.detect(file, text) : InputKind.TOPOLOGY;
+        return kind.contradicts(InputKind.TOPOLOGY) ? ofOtherKind(file, kind) : new Loaded(source, checked);
+    }
+
+    /** The text is left out, because a finding shows its line, and other files may have secrets. */
+    private static Loaded ofOtherKind(String file, InputKind kind) {
+        String message = "This file is " + kind.title() + ", not a topology.";
+        List<Diagnostic> findings = List.of(new Diagnostic(
+                Code.FS105, Code.FS105.severity(), file, Span.START, message, kind.alternative(), List.of()));
+        return new Loaded(new SourceText(file, null, findings), CheckedTopology.unread(findings));
     }
 }

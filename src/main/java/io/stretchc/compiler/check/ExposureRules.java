@@ -2,11 +2,11 @@ package io.stretchc.compiler.check;
 
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.compiler.resolve.RouteAuthorization;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Path;
 import io.stretchc.language.syntax.Diagnostics;
-import io.stretchc.language.topology.Setting;
 import io.stretchc.language.topology.Tls;
 import io.stretchc.language.topology.TlsBlock;
 import java.util.ArrayList;
@@ -76,16 +76,14 @@ final class ExposureRules implements Rule {
             return List.of();
         }
         return servers.stream()
-                .filter(server -> server.extra().block(block).get(AUTHORIZATION) == null)
+                .filter(server -> !RouteAuthorization.requiresUser(server, block))
                 .filter(server -> !Machines.isLoopback(server.listenHostOf(block)))
                 .toList();
     }
 
     /** Routes and gateways always require a certificate, but without a {@code ca_file} that of any public CA will do. */
     private static boolean restrictsPeers(TlsBlock tls) {
-        return tls.caFile() != null
-                || tls.extra().get("pinned_certs") != null
-                || Setting.Literal.TRUE.equals(tls.extra().get("verify_cert_and_check_known_urls"));
+        return tls.caFile() != null || tls.extra().get("pinned_certs") != null || tls.authenticatesPeers();
     }
 
     private static String describeTrust(@Nullable TlsBlock tls) {
@@ -96,8 +94,8 @@ final class ExposureRules implements Rule {
             List<ServerModel> servers, String block, @Nullable TlsBlock tls, Path path, Diagnostics diagnostics) {
         if (tls == null
                 && servers.stream()
-                        .anyMatch(server -> isOnNetwork(server, block)
-                                && server.extra().block(block).get(AUTHORIZATION) != null)) {
+                        .anyMatch(server ->
+                                isOnNetwork(server, block) && RouteAuthorization.requiresUser(server, block))) {
             diagnostics.add(Code.NW202, path, """
                     Servers send the password of their %s in plaintext.
 

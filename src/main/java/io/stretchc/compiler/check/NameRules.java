@@ -8,6 +8,7 @@ import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Path;
 import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.syntax.Diagnostics.Link;
+import io.stretchc.language.topology.AccountName;
 import io.stretchc.language.topology.ConsumerSpec;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Topology;
@@ -25,8 +26,7 @@ final class NameRules implements Rule {
     private static final Pattern DOMAIN_NAME = Pattern.compile("[A-Za-z0-9_-]{1,255}");
     private static final Pattern SITE_NAME = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_-]{0,63}");
     private static final Pattern STREAM_NAME = Pattern.compile("[^\\s.*>/\\\\]{1,255}");
-    private static final Pattern ACCOUNT_NAME =
-            Pattern.compile("(?![.]{1,2}$)[^\\s*>\"'/\\\\$][^\\s*>\"'/\\\\]{0,254}");
+    private static final Pattern ACCOUNT_NAME = Pattern.compile("(?![.]{1,2}$)[^\\s*>\"'/\\\\]{1,255}");
     private static final Pattern RESERVED_DOMAIN = Pattern.compile("ACK|EVENT|FC|SNAPSHOT");
     private static final Pattern ANY_NAME = Pattern.compile("(?s).*");
     private static final String PLAIN_NAME_REMEDY = "Use letters, digits, `_` and `-`.";
@@ -144,8 +144,13 @@ final class NameRules implements Rule {
         cluster.settingsPath().child("accounts").forEachItem(cluster.access().accounts(), (account, accountPath) -> {
             String name = account.name().text();
             Path path = accountPath.child("name");
-            if (!(name.equals("$SYS") && account.system()) && !account.isGlobal()) {
-                names.checkSyntax(name, path);
+            names.checkSyntax(name, path);
+            if (account.name().equals(AccountName.DEFAULT_SYSTEM)
+                    && cluster.access().systemAccountName().isEmpty()) {
+                diagnostics.add(Code.TP102, path, """
+                        `$SYS` cannot be an ordinary account: nats-server makes it the system account if there is no other.
+
+                        Add `system: true`, or rename the account.""");
             }
             if (name.contains(".")) {
                 diagnostics.add(Code.TP103, path, """

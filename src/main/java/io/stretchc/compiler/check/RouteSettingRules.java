@@ -12,6 +12,7 @@ import io.stretchc.language.topology.RouteCredentials;
 import io.stretchc.language.topology.ServerSettings;
 import io.stretchc.language.topology.ServerSpec;
 import io.stretchc.language.topology.Setting;
+import io.stretchc.language.topology.TlsBlock;
 import io.stretchc.language.topology.Topology;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -63,7 +64,18 @@ final class RouteSettingRules implements Rule {
                     Remove it, or add servers.""", cluster.name());
         } else {
             declaredSettings.forEach((path, settings) -> checkDeclaredOnce(settings, path, key, diagnostics));
+            if (credentials.password() == null && !authenticatesByCertificate(cluster)) {
+                diagnostics.add(Code.TP109, key, """
+                        The servers of cluster `%s` cannot connect to each other: the route user has no password, and certificates are not mapped to users.
+
+                        Add `password: { env: VARIABLE }`, or set `verify_and_map: true` in `tls.cluster`.""", cluster.name());
+            }
         }
+    }
+
+    private static boolean authenticatesByCertificate(ClusterModel cluster) {
+        TlsBlock tls = cluster.tls().forKind("cluster");
+        return tls != null && tls.authenticatesPeers();
     }
 
     private static void checkDeclaredOnce(ServerSettings settings, Path path, Path key, Diagnostics diagnostics) {
@@ -91,6 +103,10 @@ final class RouteSettingRules implements Rule {
 
     /** Reports a server whose route authorization differs from that of the others; it would never join the cluster. */
     private static void checkExtraAuthorization(ClusterModel cluster, Diagnostics diagnostics) {
+        if (authenticatesByCertificate(cluster)
+                || cluster.all().noneMatch(server -> RouteAuthorization.requiresUser(server, "cluster"))) {
+            return;
+        }
         Stream<Setting.Block> authorizations = cluster.all().flatMap(s -> Stream.ofNullable(RouteAuthorization.of(s)));
         authorizations
                 .findFirst()

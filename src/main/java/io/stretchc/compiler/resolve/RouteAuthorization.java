@@ -28,8 +28,10 @@ public final class RouteAuthorization {
         }
         var entries = new ArrayList<Setting.Entry>();
         entries.add(new Setting.Entry("user", new Setting.Text(credentials.user())));
-        entries.add(new Setting.Entry(
-                "password", new Setting.Variable(credentials.password().variable())));
+        if (credentials.password() != null) {
+            entries.add(new Setting.Entry(
+                    "password", new Setting.Variable(credentials.password().variable())));
+        }
         if (credentials.timeoutSeconds() != null) {
             entries.add(new Setting.Entry(
                     "timeout", new Setting.Literal(credentials.timeoutSeconds().toString())));
@@ -47,6 +49,14 @@ public final class RouteAuthorization {
         return server.extra().block(block).get("authorization") instanceof Setting.Block authorization
                 ? authorization
                 : null;
+    }
+
+    /** Returns whether the listener {@code cluster} or {@code gateway} asks for a user. A timeout alone admits anyone. */
+    public static boolean requiresUser(ServerModel server, String block) {
+        Setting authorization = server.extra().block(block).get("authorization");
+        return authorization instanceof Setting.Block settings
+                ? Stream.of("user", "username", "include").anyMatch(name -> settings.get(name) != null)
+                : authorization != null;
     }
 
     /** Returns the value that the variable must have, with USER and PASSWORD as placeholders. */

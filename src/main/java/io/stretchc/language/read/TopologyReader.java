@@ -101,7 +101,7 @@ public final class TopologyReader {
     private static RouteCredentials readRouteCredentials(Fields fields) {
         return new RouteCredentials(
                 fields.getRequiredString("user"),
-                new Password.Environment(fields.child("password").getRequiredString("env")),
+                fields.getObject("password", password -> new Password.Environment(password.getRequiredString("env"))),
                 fields.getDecimal("timeout"));
     }
 

@@ -24,4 +24,9 @@ public record TlsBlock(
     public List<String> certFiles() {
         return certificates.stream().map(KeyPairFiles::certFile).toList();
     }
+
+    /** Returns whether a route or gateway is admitted by the names in its certificate, and needs no password. */
+    public boolean authenticatesPeers() {
+        return verifyAndMap || Setting.Literal.TRUE.equals(extra.get("verify_cert_and_check_known_urls"));
+    }
 }

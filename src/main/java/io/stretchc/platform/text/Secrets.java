@@ -10,6 +10,15 @@ public final class Secrets {
     private static final Pattern PUBLIC_NKEY = Pattern.compile("[A-RT-Z][A-Z2-7]{55}");
 
     private static final Pattern URL_WITH_CREDENTIALS = Pattern.compile("://[^/@\\s]++@");
+
+    /** The start of a URL whose user is only a login name. In those of NATS, HTTP and others, it may be a token. */
+    private static final Pattern URL_WITH_LOGIN_NAME = Pattern.compile(
+            "(?i)\\b(ssh|git|s?ftps?|scp|rsync|svn|smb|postgres(ql)?|mysql|mongodb|amqps?|abfss?|wasbs?)://[\\w.-]++@");
+
+    /** The start of the address from which some Git hosts offer a clone. A token is longer, or has digits. */
+    private static final Pattern CLONE_URL_WITH_LOGIN_NAME =
+            Pattern.compile("https://[a-z._-]{1,19}@(?=\\S{1,200}(\\.git\\b|/_git/))");
+
     private static final Pattern SECRET_KEY_NAME = Pattern.compile(
             "(.*_)?(password|passwd|pass|token|secret|seed|credential)s?|(prev_)?((encryption_)?key|ek)");
 
@@ -17,9 +26,17 @@ public final class Secrets {
 
     /** Returns whether the text contains a PEM block, an nkey seed, or a URL with credentials. */
     public static boolean looksLikeSecret(String text) {
-        return text.contains("-----BEGIN")
-                || NKEY_SEED.matcher(text).find()
-                || URL_WITH_CREDENTIALS.matcher(text).find();
+        return text.contains("-----BEGIN") || NKEY_SEED.matcher(text).find() || hasUrlWithCredentials(text);
+    }
+
+    private static boolean hasUrlWithCredentials(String text) {
+        if (!text.contains("@")) {
+            return false;
+        }
+        String withoutLogins = URL_WITH_LOGIN_NAME.matcher(text).replaceAll("://");
+        return URL_WITH_CREDENTIALS
+                .matcher(CLONE_URL_WITH_LOGIN_NAME.matcher(withoutLogins).replaceAll("://"))
+                .find();
     }
 
     /** Returns whether a value is public even if its key suggests a secret: a public nkey, or a credentials file. */
