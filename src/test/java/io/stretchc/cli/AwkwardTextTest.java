@@ -80,7 +80,7 @@ class AwkwardTextTest {
             assertThat(run("validate", after, "--format", format.name()).exit()).isIn(0, 1);
         }
         if (hasUnpairedSurrogate(after) || hasUnpairedSurrogate(other)) {
-            assertThat(run("validate", after, other).out()).contains("TP109");
+            assertThat(run("validate", after, other).out()).containsAnyOf("TP109", "TP120");
             return;
         }
 

@@ -64,7 +64,7 @@ class LargeFileTest {
             sites: [{ name: a, servers: [%s] }]                  | { name: s }  | 3001 | 3,000
             sites: [{ name: a, replacements: 9, servers: [%s] }] | { name: s }  | 301  | 3,000
             sites: [%s]                                          | { name: a }  | 101  | 100
-            defaults: { tags: [%s] }                             | t            | 1001 | 1,000
+            placements: [%s]                                     | { name: p }  | 1001 | 1,000
             streams: [{ subjects: [%s] }]                        | s            | 100001 | 100,000
             """)
     void aTopologyWithTooManyEntriesIsRefused(String template, String item, int count, String limit)

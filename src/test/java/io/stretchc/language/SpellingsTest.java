@@ -91,8 +91,6 @@ class SpellingsTest {
                 "max_msgs: 1e30",
                 "max_msgs: 1e999999999",
                 "max_msgs: 1_000",
-                "max_bytes: 9999999999TB",
-                "max_age: 300y",
                 "max_age: 60"
             })
     void numberThatCannotBeReadIsRefused(String setting) {

@@ -225,9 +225,9 @@ public record ImportRun(Console console) {
             console.say("Fix these errors in the topology before you compile it.");
             return ExitCode.DIFFERENT;
         }
-        // A limit that rejects every client is reproduced, but is hardly intended.
+        // A limit that rejects every client, or an invalid stream, is reproduced, but is hardly intended.
         checked.diagnostics().stream()
-                .filter(diagnostic -> diagnostic.code() == Code.TP117)
+                .filter(diagnostic -> diagnostic.code() == Code.TP117 || diagnostic.code() == Code.ST113)
                 .forEach(diagnostic -> console.say("Warning: " + diagnostic.message()));
         var compiler = new ConfigCompiler(Resources.templates());
         SecretFiles secretFiles = SecretFiles.of(imported, servers, topology.backbone(), compiler);

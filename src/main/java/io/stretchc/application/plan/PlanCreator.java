@@ -219,7 +219,7 @@ public final class PlanCreator {
     }
 
     private ExitCode report(Goal goal, LiveTopology topology, ClusterPlanning.Result planning) throws IOException {
-        PlanResult result = planning.result();
+        PlanResult result = RejectedStreams.refuseIfSent(planning.result(), topology.topology());
         if (goal.coversWholeTopology(result)) {
             result = mentionVersionDifference(result, topology, planning.input());
         }

@@ -27,8 +27,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param subject what has the settings, as the start of a sentence
  * @param path the mapping of the settings in the topology
+ * @param rejection the code for a setting that nats-server rejects
  */
-record ApiSettingChecks(String subject, DeclaredSettings settings, Path path, Diagnostics diagnostics) {
+record ApiSettingChecks(String subject, DeclaredSettings settings, Path path, Diagnostics diagnostics, Code rejection) {
     private static final int MAX_DESCRIPTION_BYTES = 4 * 1024;
     private static final int MAX_METADATA_BYTES = 128 * 1024;
     private static final Pattern FIELD_NAME = Pattern.compile("\\w{1,64}");
@@ -39,6 +40,15 @@ record ApiSettingChecks(String subject, DeclaredSettings settings, Path path, Di
 
     private static final Pattern RESERVED_SUBJECT =
             Pattern.compile("(_R_|_GR_|\\$GR)\\..+|\\$JS\\.(API|ACK|FC|SNAPSHOT|EVENT|[^.]+\\.API)(\\..+)?");
+
+    ApiSettingChecks(String subject, DeclaredSettings settings, Path path, Diagnostics diagnostics) {
+        this(subject, settings, path, diagnostics, Code.ST101);
+    }
+
+    /** Returns the checks for a rule that is newer than its keys: a topology that has compiled must not get an error. */
+    ApiSettingChecks asWarnings() {
+        return new ApiSettingChecks(subject, settings, path, diagnostics, Code.ST113);
+    }
 
     /** Returns the path of a setting, under the key with which it is written. */
     Path pathOf(String setting) {
@@ -66,7 +76,7 @@ record ApiSettingChecks(String subject, DeclaredSettings settings, Path path, Di
                         format(term), term.setting()))
                 .orElse("Remove one of the two.");
         String reported = settings.isImplied(second.setting()) ? first.setting() : second.setting();
-        diagnostics.add(Code.ST101, pathOf(reported), """
+        diagnostics.add(rejection, pathOf(reported), """
                 %s cannot have both `%s` and `%s`.
 
                 %s""", subject, format(first), format(second), fix);
@@ -74,7 +84,7 @@ record ApiSettingChecks(String subject, DeclaredSettings settings, Path path, Di
 
     private void reportRequirement(SettingConstraint.Term first, SettingConstraint.Term second) {
         diagnostics.add(
-                Code.ST101,
+                rejection,
                 pathOf(first.setting()),
                 """
                 %s cannot be created: `%s` requires `%s`.
@@ -93,10 +103,17 @@ record ApiSettingChecks(String subject, DeclaredSettings settings, Path path, Di
 
     /** Reports a setting that nats-server would reject, because of a clause such as "it must be positive". */
     void reject(String setting, String clause, String fix) {
-        diagnostics.add(Code.ST101, pathOf(setting), """
+        diagnostics.add(rejection, pathOf(setting), """
                 %s cannot be created: %s.
 
                 %s""", subject, clause, fix);
+    }
+
+    void rejectSubject(String setting, String invalid) {
+        reject(
+                setting,
+                Messages.format("`%s` is not a valid subject", invalid),
+                "Separate tokens with dots, without spaces.");
     }
 
     /** Checks a duration that must be either zero or at least the minimum, which is given as a topology writes it. */
@@ -115,10 +132,7 @@ record ApiSettingChecks(String subject, DeclaredSettings settings, Path path, Di
         String source = transform.path("src").asText(">");
         String destination = transform.path("dest").asText();
         if (!Subjects.isValid(source)) {
-            reject(
-                    setting,
-                    Messages.format("`%s` is not a valid subject", source),
-                    "Separate tokens with dots, without spaces.");
+            rejectSubject(setting, source);
         } else if (!destination.isEmpty()) {
             new SubjectTransform(source, destination)
                     .findMappingError(version)

@@ -96,9 +96,12 @@ final class ExtraBlockRules {
 
     /** The versions that support TLS to a proxy also reject its settings without a URL. Earlier ones ignore them. */
     private void checkProxy() {
-        requireTogether("username", "password");
+        if (has("url")) {
+            requireTogether("username", "password");
+        }
+        boolean hasTimeout = has("timeout") && !new Setting.Literal("0").equals(settings.get("timeout"));
         if (KnownSettings.has("proxy", "tls", version)
-                && Stream.of("username", "password", "timeout", "tls").anyMatch(this::has)) {
+                && (hasTimeout || Stream.of("username", "password", "tls").anyMatch(this::has))) {
             require("url");
         }
     }

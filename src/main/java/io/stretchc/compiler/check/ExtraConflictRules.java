@@ -219,7 +219,7 @@ record ExtraConflictRules(Access access, ServerModel server) {
     }
 
     private static boolean hasAny(Setting.Block block, String... names) {
-        return Stream.of(names).anyMatch(name -> block.get(name) != null);
+        return Stream.of(names).map(block::get).anyMatch(value -> value != null && !value.equals(new Setting.Text("")));
     }
 
     private static boolean hasText(@Nullable Setting value) {

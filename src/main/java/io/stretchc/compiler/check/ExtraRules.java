@@ -4,6 +4,7 @@ import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.diag.Code;
+import io.stretchc.language.diag.Diagnostic;
 import io.stretchc.language.diag.Path;
 import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.topology.Access;
@@ -84,7 +85,7 @@ record ExtraRules(
                     .child("clusters")
                     .forEachItem(source.gateway().clusters(), (other, path) -> {
                         if (other.tls() != null) {
-                            checkTls(other.tls(), path.child("tls"));
+                            checkTls(other.tls(), ExtraUsage.allUsed(other.tls().extra()), path.child("tls"));
                         }
                     });
         }
@@ -104,7 +105,11 @@ record ExtraRules(
     private void checkCluster(ClusterModel cluster, ServerSettings defaults, Access access, Tls tls, Path path) {
         checkServerExtra(defaults, path.child("defaults"));
         checkAccounts(access, path);
-        tls.blocks().forEach((name, block) -> checkTls(block, path.child("tls").child(name)));
+        tls.blocks()
+                .forEach((name, block) -> checkTls(
+                        block,
+                        ExtraUsage.ofTls(block.extra(), name, cluster),
+                        path.child("tls").child(name)));
         PORT_BY_BLOCK.forEach(
                 (block, port) -> checkListenerExists(cluster, defaults, path.child("defaults"), block, port));
     }
@@ -115,27 +120,35 @@ record ExtraRules(
 
     private void checkAccounts(Access access, Path base) {
         if (access.operator() != null) {
-            checkOwnedExtra(KnownSettings.TOP, access.operator().extra(), Set.of(), base.child("operator"));
+            checkOwnedExtra(
+                    KnownSettings.TOP, ExtraUsage.allUsed(access.operator().extra()), Set.of(), base.child("operator"));
         }
         base.child("accounts").forEachItem(access.accounts(), (account, path) -> {
             Set<String> generated = generatedSettings(account);
 
-            checkOwnedExtra(account.isGlobal() ? "authorization" : "account", account.extra(), generated, path);
+            checkOwnedExtra(
+                    account.isGlobal() ? "authorization" : "account", ExtraUsage.ofAccount(account), generated, path);
             path.child("users").forEachItem(account.users(), (user, userPath) -> {
-                checkOwnedExtra("user", user.extra(), generatedSettings(user), userPath);
+                checkOwnedExtra("user", ExtraUsage.allUsed(user.extra()), generatedSettings(user), userPath);
             });
         });
     }
 
-    private void checkTls(TlsBlock block, Path path) {
-        var generated = new HashSet<>(
-                Set.of("cert_file", "key_file", "certs", "ca_file", "verify", "verify_and_map", "timeout"));
+    private void checkTls(TlsBlock block, ExtraUsage usage, Path path) {
+        var generated =
+                new HashSet<>(Set.of("cert_file", "key_file", "ca_file", "verify", "verify_and_map", "timeout"));
+        if (block.listsCertificates()
+                || !KnownSettings.withCanonicalNames("tls", usage.used())
+                        .list("certs")
+                        .isEmpty()) {
+            generated.add("certs");
+        }
         if (block.handshakeFirst()) {
             generated.add("handshake_first");
         }
-        checkOwnedExtra("tls", block.extra(), generated, path);
+        checkOwnedExtra("tls", usage, generated, path);
         if (CLIENT_TLS_KINDS.contains(path.segment())
-                && Setting.Literal.TRUE.equals(block.extra().get(KNOWN_URLS))) {
+                && Setting.Literal.TRUE.equals(usage.used().get(KNOWN_URLS))) {
             diagnostics.add(Code.TP109, path.child("extra").child(KNOWN_URLS), """
                     nats-server will not start: `%s` applies only to routes and gateways.
 
@@ -176,29 +189,46 @@ record ExtraRules(
      *
      * @param generated the settings that the compiler writes into the same block
      */
-    private void checkOwnedExtra(String block, Setting.Block extra, Set<String> generated, Path owner) {
+    private void checkOwnedExtra(String block, ExtraUsage extra, Set<String> generated, Path owner) {
         Path path = owner.child("extra");
         checkReadable(block, extra, path);
         if (version != null) {
-            ExtraBlockRules.findConflicts(block, extra, version)
+            ExtraBlockRules.findConflicts(block, extra.used(), version)
                     .forEach(conflict -> conflict.report("nats-server", path, diagnostics));
         }
-        extra.entries().stream()
+        extra.used().entries().stream()
                 .filter(entry -> generated.contains(KnownSettings.canonicalName(block, entry)))
                 .forEach(entry -> reportCollision(entry.name(), path.child(entry.name())));
     }
 
-    private void checkReadable(String block, Setting.Block extra, Path path) {
-        new ExtraSyntaxRules(diagnostics).checkSyntax(extra, path);
+    private void checkReadable(String block, ExtraUsage extra, Path path) {
+        var syntax = new ExtraSyntaxRules(diagnostics);
+        syntax.checkSyntax(extra.used(), path);
+        syntax.checkSyntax(extra.unused(), path);
+        checkValues(block, extra.used(), path, diagnostics);
+        var ofUnused = new Diagnostics(diagnostics.document());
+        checkValues(block, extra.unused(), path, ofUnused);
+        ofUnused.sorted()
+                .forEach(finding -> diagnostics.add(new Diagnostic(
+                        Code.TP120,
+                        Code.TP120.severity(),
+                        finding.file(),
+                        finding.span(),
+                        "This setting is invalid, but no server uses it.",
+                        finding.fix(),
+                        finding.related())));
+    }
+
+    private void checkValues(String block, Setting.Block extra, Path path, Diagnostics findings) {
         if (version != null) {
-            new ExtraTypeRules(diagnostics, version).checkBlock(block, extra, path);
-            new MappingRules(version, diagnostics).checkExtra(block, extra, path);
+            new ExtraTypeRules(findings, version).checkBlock(block, extra, path);
+            new MappingRules(version, findings).checkExtra(block, extra, path);
         }
     }
 
     private void checkServerExtra(ServerSettings settings, Path path) {
         Path extra = path.child("extra");
-        checkReadable(KnownSettings.TOP, settings.extra(), extra);
+        checkReadable(KnownSettings.TOP, ExtraUsage.ofServers(settings.extra(), servers), extra);
         for (Setting.Entry entry : settings.extra().entries()) {
             String name = KnownSettings.canonicalName(KnownSettings.TOP, entry);
             if (GeneratedSettings.isGenerated(KnownSettings.TOP, name)

@@ -10,6 +10,7 @@ import io.stretchc.language.topology.Setting;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.release.KnownSettings;
+import io.stretchc.release.ServerFact;
 import io.stretchc.release.ValueType;
 import java.util.List;
 import java.util.Locale;
@@ -28,12 +29,51 @@ record ExtraTypeRules(Diagnostics diagnostics, ServerVersion version) {
                 continue; // ExtraSyntaxRules checks these
             }
             if (KnownSettings.has(block, name, version)) {
-                KnownSettings.typeOf(block, name)
-                        .ifPresent(type -> checkValue(type, entry.value(), entry.name(), entryPath));
+                KnownSettings.typeOf(block, name).ifPresent(type -> {
+                    if (isIgnoredIfInvalid(block, type, entry, settings) && !isValid(type, entry.value())) {
+                        diagnostics.add(Code.TP120, entryPath, """
+                                `%s` is ignored: its value is invalid.
+
+                                Use %s.""", entry.name(), type.describe(version));
+                    } else {
+                        checkValue(type, entry.value(), entry.name(), entryPath);
+                    }
+                });
+            } else if (block.equals("server_authorization")
+                    && name.equals("proxy_required")
+                    && KnownSettings.has("authorization", name, version)) {
+                diagnostics.add(Code.TP120, entryPath.key(), """
+                        `proxy_required` is ignored: it does not apply to routes and gateways.
+
+                        Remove it.""");
             } else {
                 reportUnknown(block, name, entryPath);
             }
         }
+    }
+
+    /** Returns whether nats-server skips a value that it cannot use, or the compiler never passes it on. */
+    private boolean isIgnoredIfInvalid(String block, ValueType type, Setting.Entry entry, Setting.Block siblings) {
+        boolean isText = entry.value() instanceof Setting.Text;
+        boolean isEmptyText = entry.value().equals(new Setting.Text(""));
+        return switch (KnownSettings.canonicalName(block, entry)) {
+            case "consumer_replicas", "ca_certs_match" -> true;
+            case "jetstream_cluster_migrate" -> !ServerFact.API_LEVEL_1.isTrueFor(version);
+            case "cluster_traffic" -> isEmptyText;
+            case "host" -> GeneratedSettings.isGeneratedBlock(block);
+            case "port" -> block.equals("cluster") && !(entry.value() instanceof Setting.Literal);
+            // The versions that accept any string for the timeout of an authorization accept any value.
+            case "timeout" -> block.equals("simple_authorization") || isValid(type, new Setting.Text(""));
+            case "compression" -> isEmptyText && !block.equals("websocket");
+            case "mode" -> isEmptyText && block.equals("compression");
+            case "prefix" -> isText && siblings.get("service") != null;
+            default -> false;
+        };
+    }
+
+    private boolean isValid(ValueType type, Setting value) {
+        return value instanceof Setting.Variable
+                || type.match(withoutPlaceholders(value), version).isPresent();
     }
 
     private void checkValue(ValueType type, Setting value, String name, Path path) {

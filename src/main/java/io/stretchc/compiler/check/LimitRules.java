@@ -40,10 +40,15 @@ final class LimitRules implements Rule {
         for (ServerModel server : servers) {
             Path path = server.path().child("limits").child("max_payload");
             if (maxPending(server) < 0) {
-                diagnostics.add(Code.TP115, server.path().child("limits").child("max_pending"), """
+                boolean starts = maxPayload(server) < 0;
+                diagnostics.add(
+                        starts ? Code.TP120 : Code.TP115,
+                        server.path().child("limits").child("max_pending"),
+                        """
                     Server `%s` cannot run with `max_pending: -1`: nats-server has no value for an unlimited buffer.
 
-                    Set `max_pending` to at least ten times `max_payload`.""", server.name());
+                    Set `max_pending` to at least ten times `max_payload`.""",
+                        server.name());
                 return;
             }
             if (maxPayload(server) > Integer.MAX_VALUE) {
@@ -65,7 +70,8 @@ final class LimitRules implements Rule {
 
     private static void checkSyncInterval(List<ServerModel> servers, Diagnostics diagnostics) {
         servers.stream()
-                .filter(server -> server.syncInterval() != null
+                .filter(server -> server.votes()
+                        && server.syncInterval() != null
                         && !server.syncInterval().equals("always")
                         && Age.parseServerSyntax(server.syncInterval()).isEmpty())
                 .findFirst()

@@ -52,10 +52,11 @@ final class OriginRules {
             checkOverlap(Subjects::covers, checks);
             checkBucketSource(stream, source, sourcePath);
             if (!selections.add(selectionOf(source))) {
-                checks.reject(
-                        "name",
-                        "an earlier source copies the same messages",
-                        "Remove one, or give them different filters.");
+                checks.asWarnings()
+                        .reject(
+                                "name",
+                                "an earlier source copies the same messages",
+                                "Remove one, or give them different filters.");
             }
         });
     }
@@ -78,16 +79,21 @@ final class OriginRules {
 
     private void checkOrigin(StreamSpec stream, StreamSpec.Origin origin, ApiSettingChecks checks) {
         checks.checkConstraints(SettingConstraint.OF_ORIGINS);
-        checks.checkTimes(SettingTable.ORIGIN);
+        checks.asWarnings().checkTimes(SettingTable.ORIGIN);
+        String filter = origin.settings().text(FILTER);
+        if (!filter.isEmpty() && !Subjects.isValid(filter)) {
+            checks.asWarnings().rejectSubject(FILTER, filter);
+        }
         origin.settings().get(TRANSFORMS).forEach(transform -> checks.checkTransform(TRANSFORMS, transform, version));
         checkLiteralSubjects("external", List.of("api", "deliver"), checks);
         checkLiteralSubjects("consumer", List.of("deliver_subject"), checks);
         findDeclared(stream, origin).ifPresent(declared -> checkMessageSize(stream, declared, checks));
         if (formsCycle(stream, origin)) {
-            checks.reject(
-                    "name",
-                    Messages.format("stream `%s` would copy its own messages", stream.qualifiedName()),
-                    "Remove a mirror or source of the cycle.");
+            checks.asWarnings()
+                    .reject(
+                            "name",
+                            Messages.format("stream `%s` would copy its own messages", stream.qualifiedName()),
+                            "Remove a mirror or source of the cycle.");
         }
     }
 
@@ -112,10 +118,11 @@ final class OriginRules {
     private static void checkMessageSize(StreamSpec stream, StreamSpec origin, ApiSettingChecks checks) {
         long limit = stream.config().settings().number(MAX_MSG_SIZE);
         if (limit > 0 && limit < origin.config().settings().number(MAX_MSG_SIZE)) {
-            checks.reject(
-                    "name",
-                    Messages.format("it allows larger messages than stream `%s`", stream.qualifiedName()),
-                    "Raise `max_msg_size` to that of the origin.");
+            checks.asWarnings()
+                    .reject(
+                            "name",
+                            Messages.format("it allows larger messages than stream `%s`", stream.qualifiedName()),
+                            "Raise `max_msg_size` to that of the origin.");
         }
     }
 

@@ -5,14 +5,17 @@ import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Diagnostic;
 import io.stretchc.language.diag.Path;
 import io.stretchc.language.diag.Severity;
+import io.stretchc.language.diag.Span;
 import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.syntax.SourceDocument;
 import io.stretchc.language.syntax.SourceNode;
+import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Topology;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Runs all rules, and separates the findings that the topology accepts from the others. */
 public final class RuleSet {
@@ -82,6 +85,18 @@ public final class RuleSet {
         checkAcceptList(topology, accepted, acceptListFindings);
         reported.addAll(acceptListFindings.sorted());
         return new Result(reported, accepted);
+    }
+
+    /** Returns the reasons for which nats-server will reject some streams of a valid topology, without their positions. */
+    public static List<Diagnostic> findRejections(ResolvedTopology topology, Predicate<StreamSpec> isSelected) {
+        if (topology.source().accepted().contains(Code.ST113.name())) {
+            return List.of();
+        }
+        var findings = new Diagnostics(new SourceDocument("", new SourceNode.Mapping(List.of(), Span.START)));
+        StreamRules.check(topology, isSelected, findings);
+        return findings.sorted().stream()
+                .filter(finding -> finding.code() == Code.ST113)
+                .toList();
     }
 
     /** Reports the entries of {@code accept} that have no effect. */

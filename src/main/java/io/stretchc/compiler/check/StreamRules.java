@@ -18,16 +18,25 @@ import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Topology;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.release.KnownVersions;
+import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 
 /** Checks for combinations of stream settings that nats-server rejects or that lose messages. */
 final class StreamRules implements Rule {
     @Override
     public void check(ResolvedTopology topology, Diagnostics diagnostics) {
+        check(topology, stream -> true, diagnostics);
+    }
+
+    static void check(ResolvedTopology topology, Predicate<StreamSpec> isSelected, Diagnostics diagnostics) {
         Topology source = topology.source();
         ServerVersion version = Objects.requireNonNullElse(source.cluster().version(), KnownVersions.newest());
         var origins = new OriginRules(source.streams(), version, diagnostics);
         source.streamsByPath().forEach((path, stream) -> {
+            if (!isSelected.test(stream)) {
+                return;
+            }
             if (stream.account().equals(AccountName.GLOBAL)) {
                 checkGlobalAccountHasJetStream(source.access(), path.child("account"), diagnostics);
             }
@@ -36,13 +45,16 @@ final class StreamRules implements Rule {
                     stream.config().settings(),
                     path,
                     diagnostics);
-            checks.checkConstraints(SettingConstraint.OF_STREAMS);
+            for (SettingConstraint constraint : SettingConstraint.OF_STREAMS) {
+                boolean isWarning = constraint.first().setting().equals("mirror_direct");
+                (isWarning ? checks.asWarnings() : checks).checkConstraints(List.of(constraint));
+            }
             checks.checkExtra(SettingTable.STREAM, source.cluster().version());
             checkRanges(stream, checks);
             checkPlacementCluster(source.cluster().name(), checks);
             checkDuplicateWindow(checks);
-            checks.checkTextSizes();
-            checkTransforms(version, checks);
+            checks.asWarnings().checkTextSizes();
+            checkTransforms(version, checks.asWarnings());
             if (!topology.doubts().hasErrorAt(path.child("subjects"))) {
                 checkBucketSubjects(stream, path, diagnostics);
             }
@@ -52,14 +64,15 @@ final class StreamRules implements Rule {
 
     private static void checkRanges(StreamSpec stream, ApiSettingChecks checks) {
         DeclaredSettings settings = checks.settings();
-        checks.checkMinimum("max_age", "100ms");
-        checks.checkMinimum("duplicate_window", "100ms");
+        checks.asWarnings().checkMinimum("max_age", "100ms");
+        checks.asWarnings().checkMinimum("duplicate_window", "100ms");
         checks.checkMinimum("subject_delete_marker_ttl", "1s");
         if (settings.number("max_msg_size") > Integer.MAX_VALUE) {
-            checks.reject(
-                    "max_msg_size",
-                    "its messages must be limited to less than 2 GiB",
-                    "Lower the limit, or remove it.");
+            checks.asWarnings()
+                    .reject(
+                            "max_msg_size",
+                            "its messages must be limited to less than 2 GiB",
+                            "Lower the limit, or remove it.");
         }
         if (settings.isSet("persist_mode") && stream.replicas() > 1) {
             checks.reject(

@@ -100,7 +100,8 @@ final class SubjectRules implements Rule {
                 }
                 case "stream", "service", "subjects" -> checkSubject(text, path, diagnostics);
                 case "filter_subject", "filter_subjects", "deliver_subject" -> {
-                    if (!text.isEmpty() && !path.segments().contains("metadata")) {
+                    // OriginRules checks the filter of a mirror or source.
+                    if (!key.equals("filter_subject") || path.segments().contains("consumers")) {
                         checkSubject(text, path, diagnostics);
                     }
                 }

@@ -6,12 +6,14 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.release.KnownSettings;
 import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** How a mapping or an import renames a subject. */
@@ -83,6 +85,43 @@ record SubjectTransform(String source, String destination) {
         return new SubjectTransform(subject, String.join(".", tokens));
     }
 
+    /**
+     * Returns the subject that an import renames to this one; empty if there is none.
+     *
+     * @param renamed a subject in which {@code *} stands for an unknown token
+     */
+    Optional<String> reverse(String renamed) {
+        List<String> local = tokens(destination);
+        List<String> actual = tokens(renamed);
+        if (!Subjects.overlap(patternOf(destination), renamed) || actual.size() < local.size()) {
+            return Optional.empty();
+        }
+        var tokensByWildcard = new HashMap<Long, String>();
+        for (int i = 0; i < local.size(); i++) {
+            String token = actual.get(i);
+            Call.parse(local.get(i)).stream()
+                    .flatMap(Call::wildcards)
+                    .forEach(number -> tokensByWildcard.put(number, token));
+        }
+        var original = new ArrayList<String>();
+        long wildcards = 0;
+        for (String token : tokens(source)) {
+            switch (token) {
+                case "*" -> original.add(tokensByWildcard.getOrDefault(++wildcards, token));
+                case ">" -> original.addAll(actual.subList(local.size() - 1, actual.size()));
+                default -> original.add(token);
+            }
+        }
+        return Optional.of(String.join(".", original));
+    }
+
+    /** Returns a destination with {@code *} for each token that is computed. */
+    static String patternOf(String destination) {
+        return tokens(destination).stream()
+                .map(token -> Call.parse(token).isPresent() ? "*" : token)
+                .collect(Collectors.joining("."));
+    }
+
     /** Returns why nats-server rejects the destination of a mapping. */
     Optional<String> findMappingError(ServerVersion version) {
         // The versions without mappings per cluster also require every wildcard to be used.
@@ -120,6 +159,12 @@ record SubjectTransform(String source, String destination) {
         if (to.stream().anyMatch(FUNCTION_WITHOUT_ARGUMENTS.asMatchPredicate())) {
             return Optional.of("a mapping function needs arguments in parentheses");
         }
+        // The versions without mappings per cluster evaluate functions only if the subject has wildcards.
+        if (!ServerFact.MAPPINGS_PER_CLUSTER.isTrueFor(version)
+                && !Subjects.hasWildcard(source)
+                && calls().allMatch(call -> call.existsIn(version))) {
+            return Optional.empty();
+        }
         for (Call call : calls().toList()) {
             if (!call.existsIn(version)) {
                 return Optional.of(
@@ -136,7 +181,8 @@ record SubjectTransform(String source, String destination) {
     }
 
     private boolean dropsWildcard() {
-        return usedWildcards().size() < countWildcards();
+        // nats-server counts the references, even if several are to the same wildcard.
+        return calls().flatMap(Call::wildcards).count() < countWildcards();
     }
 
     private TreeSet<Long> usedWildcards() {

@@ -29,7 +29,7 @@ final class TextRules {
         if (node instanceof Mapping mapping) {
             for (var entry : mapping.entries()) {
                 Path child = path.child(entry.key().text());
-                checkCharacters(entry.key().text(), TextRules::isForbidden, child.key(), diagnostics);
+                checkCharacters(Code.TP109, entry.key().text(), TextRules::isForbidden, child.key(), diagnostics);
                 walk(entry.value(), child, diagnostics);
             }
         } else if (node instanceof Sequence sequence) {
@@ -43,7 +43,11 @@ final class TextRules {
         boolean isFreeText = FREE_TEXT_KEYS.contains(path.segment())
                 || (path.parent() != null
                         && FREE_TEXT_KEYS.contains(path.parent().segment()));
-        checkCharacters(text, isFreeText ? TextRules::isSurrogate : TextRules::isForbidden, path, diagnostics);
+        if (isFreeText) {
+            checkCharacters(Code.TP120, text, TextRules::isSurrogate, path, diagnostics);
+        } else {
+            checkCharacters(Code.TP109, text, TextRules::isForbidden, path, diagnostics);
+        }
         if (Secrets.looksLikeSecret(text)) {
             diagnostics.add(Code.AC105, path, """
                     `%s` contains a plaintext secret.
@@ -80,13 +84,14 @@ final class TextRules {
                 || codePoint == 0xFFFF;
     }
 
-    private static void checkCharacters(String text, IntPredicate isInvalid, Path path, Diagnostics diagnostics) {
+    private static void checkCharacters(
+            Code code, String text, IntPredicate isInvalid, Path path, Diagnostics diagnostics) {
         for (int i = 0; i < text.length(); i = text.offsetByCodePoints(i, 1)) {
             int codePoint = text.codePointAt(i);
             if (isInvalid.test(codePoint)) {
                 String description = (isSurrogate(codePoint) ? "unpaired surrogate" : "control character")
                         + " U+%04X".formatted(codePoint);
-                diagnostics.add(Code.TP109, path, """
+                diagnostics.add(code, path, """
                         `%s` contains the %s at position %s.
 
                         Remove the character.""", displayKey(path), description, i + 1);

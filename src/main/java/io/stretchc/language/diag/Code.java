@@ -47,6 +47,7 @@ public enum Code {
     TP117(WARNING, "`max_connections` rejects every client"),
     TP118(WARNING, "nats-server version has no patch number"),
     TP119(WARNING, "Secret of a site may overflow"),
+    TP120(WARNING, "Invalid value that does not stop a server"),
     AC101(WARNING, "No system account user"),
     AC102(ERROR, "More than one system account"),
     AC103(ERROR, "Account settings in operator mode"),
@@ -108,6 +109,7 @@ public enum Code {
     ST110(ERROR, "Known setting in `extra` of a stream or consumer"),
     ST111(WARNING, "Unknown setting in `extra` of a stream or consumer"),
     ST112(WARNING, "Messages are sent to a reserved subject"),
+    ST113(WARNING, "nats-server will reject a stream"),
     DU101(WARNING, "Acknowledged messages can be lost on power failure");
 
     private final Severity severity;

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /**
  * Finds the sizes and durations that match their pattern but exceed 64 bits, which JSON Schema cannot express. They
- * would otherwise be read as if their key were missing.
+ * are read as if their key were missing.
  */
 record QuantityRanges(TopologySchema schema) {
     /** The keyword of the violations, which is not one of JSON Schema. */

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * Validates a document against the topology schema, and turns the violations into diagnostics. Where the schema expects
@@ -39,10 +40,30 @@ public record SchemaCheck(TopologySchema schema) {
         List<SchemaViolation> reportable = violations.stream()
                 .filter(violation -> !FORM_KEYWORDS.contains(violation.keyword())
                         || violation.keyword().equals(formKeywords.get(violation.path())))
-                .toList();
+                .collect(Collectors.toCollection(ArrayList::new));
+        reportable.stream()
+                .filter(SchemaCheck::isOutOfRange)
+                .forEach(violation -> warnOutOfRange(violation, diagnostics));
+        reportable.removeIf(SchemaCheck::isOutOfRange);
         reportable.stream().limit(MAX_DIAGNOSTICS).forEach(violation -> report(violation, diagnostics, invalidPaths));
         reportable.stream().skip(MAX_DIAGNOSTICS).forEach(violation -> invalidPaths.add(violation.path()));
         return new Verdict(appendOmittedCount(diagnostics.sorted(), reportable.size() - MAX_DIAGNOSTICS), invalidPaths);
+    }
+
+    private static boolean isOutOfRange(SchemaViolation violation) {
+        return violation.keyword().equals(QuantityRanges.KEYWORD);
+    }
+
+    private static void warnOutOfRange(SchemaViolation violation, Diagnostics diagnostics) {
+        diagnostics.add(
+                Code.TP120,
+                violation.path(),
+                """
+                `%s` is ignored: `%s` is out of range.
+
+                Use a size from 0 to below 8 EiB, or a duration of up to 292 years.""",
+                formatPath(violation.path()),
+                violation.value().asText());
     }
 
     /** Appends the number of omitted diagnostics to the last one, so that the list does not look complete. */

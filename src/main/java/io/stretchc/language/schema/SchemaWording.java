@@ -67,8 +67,6 @@ record SchemaWording(SchemaViolation violation, String name) {
             case "maximum" -> "Use a value of at most " + rule + ".";
             case "minLength" -> "Set a value" + exampleClause(violation.schema()) + ".";
             case "not" -> violation.schema().path("description").asText(REMOVE_STREAM_SETTING);
-            case QuantityRanges.KEYWORD ->
-                "Use a smaller value. nats-server holds sizes below 8 EiB, and durations of up to 292 years.";
             case "maxLength" -> "Shorten the value to at most " + rule + " characters.";
             default -> suggestForm();
         };

@@ -22,8 +22,7 @@ public final class TopologyLimits {
 
     private static final int MAX_ENTRIES = 100_000;
 
-    private static final Map<String, Integer> MAX_ITEMS_BY_KEY =
-            Map.of("sites", 100, "streams", 50_000, "placements", 1_000, "tags", 1_000, "accounts", 20_000);
+    private static final Map<String, Integer> MAX_ITEMS_BY_KEY = Map.of("sites", 100, "placements", 1_000);
 
     private final Diagnostics diagnostics;
 

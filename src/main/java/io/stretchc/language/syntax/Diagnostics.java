@@ -53,6 +53,10 @@ public final class Diagnostics {
         }
     }
 
+    public void add(Diagnostic diagnostic) {
+        diagnostics.add(diagnostic);
+    }
+
     public SourceDocument document() {
         return document;
     }

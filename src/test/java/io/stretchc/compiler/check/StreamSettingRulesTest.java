@@ -65,9 +65,7 @@ class StreamSettingRulesTest {
                 "subject_delete_marker_ttl: 500ms",
                 "persist_mode: async, replicas: 3",
                 "sealed: true, max_age: 1h",
-                "max_msg_size: 2GB",
                 "placement_cluster: OTHER",
-                "mirror: { name: A, start_time: yesterday }",
                 "consumers: [{ name: c, filter_subject: a, filter_subjects: [b] }]",
                 "consumers: [{ name: c, filter_subjects: [a.b, a.*] }]",
                 "consumers: [{ name: c, deliver_policy: by_start_sequence }]",
@@ -84,19 +82,11 @@ class StreamSettingRulesTest {
                 "retention: workqueue, consumers: [{ name: c, ack_policy: all }]",
                 "retention: workqueue, consumers: [{ name: a, filter_subject: x }, { name: b }]",
                 "consumer_limits: { max_ack_pending: 5 }, consumers: [{ name: c, max_ack_pending: 6 }]",
-                "subject_transform: { src: S.>, dest: t }",
-                "subject_transform: { src: S.*, dest: 't.{{unknown(1)}}' }",
-                "republish: { src: S.*, dest: 'out.{{wildcard(2)}}' }",
-                "subjects: [S.>], republish: { src: S.>, dest: S.again.> }",
-                "mirror: { name: S }",
-                "mirror_direct: true",
                 "consumers: [{ name: c, backoff: [0, 1s] }]",
                 "mirror: { name: A, subject_transforms: [{ src: a.*.c }, { src: a.b.* }] }",
                 "mirror: { name: A, external: { api: p.* } }",
-                "sources: [{ name: A }, { name: A }]",
                 "sources: [{ name: A, subject_transforms: [{ src: a..b }] }]",
                 "sources: [{ name: A, subject_transforms: [{ src: a.> }, { src: a.b, dest: c }] }]",
-                "max_msg_size: 1KB, mirror: { name: A } }, { name: A, account: APP, max_msg_size: 2KB",
                 "consumers: [{ name: c, ack_policy: flow_control, deliver_subject: out, idle_heartbeat: 5s }]",
                 "consumers: [{ name: c, ack_policy: flow_control, deliver_subject: out, max_ack_pending: -1 }]",
                 "max_consumers: 1, consumers: [{ name: a }, { name: b }]"
@@ -129,17 +119,45 @@ class StreamSettingRulesTest {
     }
 
     @Test
-    void eachStreamOfACycleIsAnError() {
-        assertThat(errors("2.15.3", "name: S, sources: [{ name: T }] }, { name: T, account: APP, mirror: { name: S }"))
-                .containsExactly(Code.ST101, Code.ST101);
+    void eachStreamOfACycleIsReported() {
+        assertThat(findings(
+                        "2.15.3", "name: S, sources: [{ name: T }] }, { name: T, account: APP, mirror: { name: S }"))
+                .filteredOn(finding -> finding.code() == Code.ST113)
+                .hasSize(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "max_msg_size: 2GB",
+                "mirror: { name: A, start_time: yesterday }",
+                "subject_transform: { src: S.>, dest: t }",
+                "subject_transform: { src: S.*, dest: 't.{{unknown(1)}}' }",
+                "republish: { src: S.*, dest: 'out.{{wildcard(2)}}' }",
+                "subjects: [S.>], republish: { src: S.>, dest: S.again.> }",
+                "mirror: { name: S }",
+                "mirror_direct: true",
+                "sources: [{ name: A }, { name: A }]",
+                "max_msg_size: 1KB, mirror: { name: A } }, { name: A, account: APP, max_msg_size: 2KB",
+                "max_age: 10ms",
+                "duplicate_window: 10ms",
+                "mirror: { name: A, filter_subject: a..b }"
+            })
+    void rejectedSettingsThatOnceCompiledAreOneWarning(String settings) {
+        assertThat(errors("2.15.3", "name: S, " + settings)).isEmpty();
+        assertThat(findings("2.15.3", "name: S, " + settings))
+                .extracting(Diagnostic::code)
+                .containsOnlyOnce(Code.ST113);
     }
 
     @Test
     void aDescriptionIsLimitedInBytes() {
-        assertThat(errors("2.15.3", "name: S, description: " + "é".repeat(2048)))
-                .isEmpty();
-        assertThat(errors("2.15.3", "name: S, description: " + "é".repeat(2049)))
-                .containsExactly(Code.ST101);
+        assertThat(findings("2.15.3", "name: S, description: " + "é".repeat(2048)))
+                .extracting(Diagnostic::code)
+                .doesNotContain(Code.ST113);
+        assertThat(findings("2.15.3", "name: S, description: " + "é".repeat(2049)))
+                .extracting(Diagnostic::code)
+                .contains(Code.ST113);
     }
 
     @Test

@@ -73,7 +73,7 @@ class SchemaCheckTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"-5", "1.5", "1e-3", "1e999999999", "10 PB", "10GBB", "0x10", "010", "99999999999TB"})
+    @ValueSource(strings = {"-5", "1.5", "1e-3", "1e999999999", "10 PB", "10GBB", "0x10", "010"})
     void invalidSizeIsRejectedEvenIfItIsANumber(String size) {
         assertThat(check(topologyWith("sites: [{ name: s }]\ndefaults: { limits: { max_file_store: " + size + " } }")))
                 .extracting(Diagnostic::code)
