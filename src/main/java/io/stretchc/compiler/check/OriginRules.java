@@ -1,6 +1,5 @@
 package io.stretchc.compiler.check;
 
-import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Path;
 import io.stretchc.language.jetstream.DeclaredSettings;
 import io.stretchc.language.jetstream.SettingConstraint;
@@ -8,11 +7,9 @@ import io.stretchc.language.jetstream.SettingTable;
 import io.stretchc.language.jetstream.Subjects;
 import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.topology.ServerVersion;
-import io.stretchc.language.topology.StreamName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.platform.text.StreamPath;
-import io.stretchc.release.ServerFact;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -43,14 +40,12 @@ final class OriginRules {
             ApiSettingChecks checks = checksOf(mirror, path.child("mirror"));
             checkOrigin(stream, mirror, checks);
             checkOverlap(Subjects::overlap, checks);
-            checkMirroredWorkQueue(stream, mirror, checks.path());
         }
         var selections = new HashSet<List<Object>>();
         path.child("sources").forEachItem(stream.config().sources(), (source, sourcePath) -> {
             ApiSettingChecks checks = checksOf(source, sourcePath);
             checkOrigin(stream, source, checks);
             checkOverlap(Subjects::covers, checks);
-            checkBucketSource(stream, source, sourcePath);
             if (!selections.add(selectionOf(source))) {
                 checks.asWarnings()
                         .reject(
@@ -149,41 +144,6 @@ final class OriginRules {
                 && !filter.isEmpty()
                 && stream.config().subjects().stream().noneMatch(subject -> Subjects.overlap(subject, filter));
         return isFiltered ? Optional.empty() : findDeclared(stream, origin);
-    }
-
-    /** A work queue deletes the messages that a mirror has read, as if a worker had consumed them (2.10.27, 2.15.3). */
-    private void checkMirroredWorkQueue(StreamSpec stream, StreamSpec.Origin mirror, Path path) {
-        findDeclared(stream, mirror)
-                .filter(origin -> origin.config().retention().equals("workqueue"))
-                .ifPresent(origin ->
-                        diagnostics.add(Code.ST109, path, """
-                        Workers of the work queue `%s` will miss messages: its mirror `%s` consumes them.
-
-                        Publish to a stream with `retention: limits`, let the work queue source from it, and mirror that
-                        stream instead.""", origin.qualifiedName(), stream.qualifiedName()));
-    }
-
-    /** Clients find only the keys under the subjects of their bucket. */
-    private void checkBucketSource(StreamSpec stream, StreamSpec.Origin source, Path path) {
-        String name = stream.name().text();
-        boolean areDifferentBuckets =
-                name.startsWith("KV_") && source.name().startsWith("KV_") && !name.equals(source.name());
-        boolean isTransformed = source.settings().isSet(TRANSFORMS)
-                || stream.config().settings().isSet("subject_transform");
-        if (areDifferentBuckets && !isTransformed && ServerFact.STREAM_SETTINGS_OF_2_10.isTrueFor(version)) {
-            diagnostics.add(
-                    Code.ST106,
-                    path,
-                    """
-        Clients of bucket `%s` will not find the keys that it copies from `%s`: they keep their subjects.
-
-        Add `subject_transforms: [{ src: "%s", dest: "%s" }]` to the source.""",
-                    stream.qualifiedName(),
-                    source.name(),
-                    Messages.sanitize(
-                            new StreamName(source.name()).bucketSubjects().get(0)),
-                    Messages.sanitize(stream.name().bucketSubjects().get(0)));
-        }
     }
 
     private Optional<StreamSpec> findDeclared(StreamSpec stream, StreamSpec.Origin origin) {

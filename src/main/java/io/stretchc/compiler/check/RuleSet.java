@@ -39,6 +39,7 @@ public final class RuleSet {
             new RouteRules(),
             new PlacementRules(),
             new StreamRules(),
+            CopyRules::check,
             new ConsumerRules(),
             new SubjectRules(),
             new StorageRules(),

@@ -15,8 +15,14 @@ import org.jspecify.annotations.Nullable;
  * entries, which other rules report, are left out.
  *
  * @param hasUnknownExports whether a variable, a placeholder, an included file or a malformed entry may hide exports
+ * @param hasUnknownImports the same for imports
  */
-record SharedSubjects(String account, List<Export> exports, List<Import> imports, boolean hasUnknownExports) {
+record SharedSubjects(
+        String account,
+        List<Export> exports,
+        List<Import> imports,
+        boolean hasUnknownExports,
+        boolean hasUnknownImports) {
     enum Kind {
         STREAM,
         SERVICE;
@@ -81,7 +87,11 @@ record SharedSubjects(String account, List<Export> exports, List<Import> imports
         boolean hasUnknownExports = exports.size() != writtenExports
                 || exports.stream().anyMatch(export -> export.subject().contains("{{"))
                 || extra.get("include") != null;
-        return new SharedSubjects(account.name().text(), exports, imports, hasUnknownExports);
+        boolean hasUnknownImports = imports.size()
+                        != account.imports().size() + extra.list("imports").size()
+                || !imports.stream().allMatch(Import::hasKnownSubjects)
+                || extra.get("include") != null;
+        return new SharedSubjects(account.name().text(), exports, imports, hasUnknownExports, hasUnknownImports);
     }
 
     private static Optional<String> subjectOf(Kind kind, @Nullable String stream, @Nullable String service) {

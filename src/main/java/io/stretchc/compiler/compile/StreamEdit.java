@@ -226,16 +226,17 @@ public final class StreamEdit {
 
     /**
      * nats-server rejects a duplicate window above {@code max_age}, so an undeclared window shrinks with it. A cluster
-     * discards the window of a mirror (2.10 to 2.15).
+     * discards the window of a mirror, and a standalone server keeps it only until it restarts (2.10 to 2.15), so that
+     * window is compared only while the server reports one.
      */
     private void mergeDuplicateWindow() {
         boolean isMirror = spec.config().mirror() != null;
-        if (declared.has(DUPLICATE_WINDOW) && !isMirror) {
+        if (declared.has(DUPLICATE_WINDOW) && (!isMirror || current.has(DUPLICATE_WINDOW))) {
             targets.set(DUPLICATE_WINDOW, declared.get(DUPLICATE_WINDOW));
             return;
         }
-        if (targets.isManaged(DUPLICATE_WINDOW) && current.has(DUPLICATE_WINDOW) && !isMirror) {
-            targets.set(DUPLICATE_WINDOW, LongNode.valueOf(DEFAULT_DUPLICATE_WINDOW));
+        if (targets.isManaged(DUPLICATE_WINDOW) && current.has(DUPLICATE_WINDOW)) {
+            targets.set(DUPLICATE_WINDOW, LongNode.valueOf(isMirror ? 0 : DEFAULT_DUPLICATE_WINDOW));
         }
         StreamSettings target = targets.target();
         if (target.has("max_age")

@@ -110,6 +110,9 @@ public enum Code {
     ST111(WARNING, "Unknown setting in `extra` of a stream or consumer"),
     ST112(WARNING, "Messages are sent to a reserved subject"),
     ST113(WARNING, "nats-server will reject a stream"),
+    ST114(WARNING, "Mirror or source lacks an import"),
+    ST115(WARNING, "Mirror or source keeps what its origin removes"),
+    ST116(HINT, "Duplicate window of a mirror does not last"),
     DU101(WARNING, "Acknowledged messages can be lost on power failure");
 
     private final Severity severity;

@@ -44,6 +44,8 @@ class StreamEditTest {
             'max_msgs':5 | replicas: 1 | max_msgs 5 =>
             'duplicate_window':120000000000 | max_age: 30s | duplicate_window 120000000000 => 30000000000; max_age  => 30000000000
             'mirror':{'name':'A'} | mirror: { name: A }, duplicate_window: 1h, max_msgs: 5 | max_msgs  => 5
+            'mirror':{'name':'A'},'duplicate_window':1000000000 | mirror: { name: A }, duplicate_window: 2s | duplicate_window 1000000000 => 2000000000
+            'mirror':{'name':'A'},'duplicate_window':1000000000 | mirror: { name: A }, duplicate_window: 0 | duplicate_window 1000000000 => 0
             'metadata':{'a':'1','b':'2'} | metadata: { a: "3" } | metadata.a '1' => '3'
             'metadata':{'token':'old'} | metadata: { token: new } | metadata.token '(a secret, not shown)' => 'new'
             'sources':[{'name':'A'},{'name':'B'}] | sources: [{ name: A }] | sources.B {'name':'B'} =>
@@ -63,7 +65,7 @@ class StreamEditTest {
             'subjects':['b','a'] | subjects: [a, b]
             'republish':{'src':'>','dest':'x.>'} | republish: { dest: "x.>" }
             'metadata':{'key':'id'} | metadata: { key: id }
-            'description':'ssh://git@example/x' | replicas: 1
+            'description':'ssh://git:pw@example/x' | replicas: 1
             'description':'real','metadata':{'key':'id'} | description: "(a secret, not shown)", metadata: { key: "(a secret, not shown)" }
             'sources':[{'name':'A','opt_start_time':'2026-01-01T00:00:00Z'}] | sources: [{ name: A, start_time: "2026-01-01T01:00:00.000+01:00" }]
             'sources':[{'name':'A','filter_subject':'x'},{'name':'A','filter_subject':'y'}] | sources: [{ name: A, filter_subject: y }, { name: A, filter_subject: x }]
