@@ -9,6 +9,7 @@ import io.stretchc.importer.deployment.Deployments;
 import io.stretchc.importer.deployment.InputFiles;
 import io.stretchc.importer.deployment.ReadContext;
 import io.stretchc.importer.deployment.ReleaseNaming;
+import io.stretchc.importer.deployment.TopLevelKeys;
 import io.stretchc.release.KnownSettings;
 import io.stretchc.release.KnownVersions;
 import java.util.List;
@@ -40,17 +41,17 @@ public final class InputKindDetector {
             withKeys(InputKind.PLAN, "format", "steps"),
             withKeys(InputKind.TERRAFORM, "terraform_version"),
             withKeys(InputKind.CLOUDFORMATION, "AWSTemplateFormatVersion"),
-            withKeys(InputKind.MONITORING_OUTPUT, "server_id", "now"),
-            withKeys(InputKind.CLI_CONTEXT, "url", "description"));
+            withKeys(InputKind.MONITORING_OUTPUT, "server_id", "now"));
 
     private static final List<Signature<String>> CONTENTS = List.of(
             containing(InputKind.SHELL_SCRIPT, "\\A#!.{0,40}\\b(ba|z)?sh\\b"),
             containing(InputKind.CREDENTIALS, "\\A\\s*+(-----BEGIN |S[UAO][A-Z2-7]{56})"),
             containing(InputKind.NOMAD, "(?m)^job \"[^\"\\n]++\" *+\\{"),
             containing(
-                    InputKind.TERRAFORM,
-                    "(?m)^(terraform|(resource|data|provider|module|variable)( ++\"[\\w-]++\"){1,2}) *+\\{"),
+                    InputKind.TERRAFORM, "(?m)^(resource|data|provider|module|variable)( ++\"[\\w-]++\"){1,2} *+\\{"),
             containing(InputKind.TERRAFORM, "\"resource\"\\s*+:\\s*+\\{\\s*+\"jetstream_"),
+            containing(InputKind.TERRAFORM, "(?m)^terraform \\{\\s*+(required_|backend )"),
+            containing(InputKind.CLI_CONTEXT, "\\A\\s*+\\{\\s*+(\"description\" ?: ?\"[^\"]*+\",\\s*+)?\"url\" ?:"),
             containing(InputKind.ANSIBLE, "(?m)^(- name:.*+\\R {2}|- )hosts:"));
 
     private static final List<Signature<String>> NAMES = List.of(
@@ -78,7 +79,7 @@ public final class InputKindDetector {
         return findSignature(name, text, readKeys(text));
     }
 
-    /** Returns whether a file that has nats-server's syntax is meant for it. Most JSON and many other formats have that syntax. */
+    /** Returns whether a file that has nats-server's syntax is meant for it. JSON and simple YAML have that syntax too, so they need more than one familiar key. */
     public static boolean isServerConfiguration(String name, ConfBlock conf) {
         if (CONFIGURATION_NAME.matcher(name).matches()) {
             return true;
@@ -88,6 +89,9 @@ public final class InputKindDetector {
                 .map(key -> key.toLowerCase(Locale.ROOT))
                 .filter(key -> key.equals("include") || known.contains(key))
                 .count();
+        if (!Deployments.hasDeploymentName(name)) {
+            return settings > 0;
+        }
         return 2 * settings > conf.size()
                 || Stream.of("server_name", "jetstream", "leafnodes").anyMatch(conf::containsKey);
     }

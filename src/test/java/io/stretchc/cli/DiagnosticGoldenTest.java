@@ -23,12 +23,20 @@ class DiagnosticGoldenTest {
 
     /** The codes that no topology text can cause, and the test file that covers each. */
     private static final Map<Code, String> COVERED_ELSEWHERE = Map.of(
-            Code.YM106, "src/test/java/io/stretchc/cli/LargeFileTest.java",
-            Code.YM107, "src/test/java/io/stretchc/cli/LargeFileTest.java",
-            Code.FS101, "src/test/scripts/validate-unreadable.txtar",
-            Code.FS102, "src/test/scripts/compile-foreign-directory.txtar",
-            Code.FS103, "src/test/scripts/compile-stale-files.txtar",
-            Code.FS104, "src/test/scripts/compile-foreign-directory.txtar");
+            Code.YM106,
+            "src/test/java/io/stretchc/cli/LargeFileTest.java",
+            Code.YM107,
+            "src/test/java/io/stretchc/cli/LargeFileTest.java",
+            Code.FS105,
+            "src/test/java/io/stretchc/cli/InputKindsTest.java",
+            Code.FS101,
+            "src/test/scripts/validate-unreadable.txtar",
+            Code.FS102,
+            "src/test/scripts/compile-foreign-directory.txtar",
+            Code.FS103,
+            "src/test/scripts/compile-stale-files.txtar",
+            Code.FS104,
+            "src/test/scripts/compile-foreign-directory.txtar");
 
     @TestFactory
     Stream<DynamicTest> validateOutputMatchesTheGolden() throws IOException {

@@ -9,7 +9,7 @@ import java.util.Random;
 /** A stream with a random value for every setting of nats-server 2.15, in a combination that the server accepts. */
 final class RandomStream {
     /** Values that look like secrets, and must neither be printed nor lost. */
-    static final List<String> SECRETS = List.of("ssh://git@git.example/schemas", "customer-4711");
+    static final List<String> SECRETS = List.of("ssh://git:pw@git.example/schemas", "customer-4711");
 
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
     private static final long SECOND = 1_000_000_000L;

@@ -137,6 +137,27 @@ final class ServerSettingsIT {
         assertThat(peersOf(2)).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"2.10.27", "2.15.4"})
+    void onlyTheCertificateOfTheRouteUserCanJoin(String version) throws Exception {
+        Certificates authority = Certificates.createAuthority(home.resolve("tls"));
+        authority.issue("peer");
+        authority.issue("stranger");
+        String user = "authorization: { user: CN=peer }";
+        String tls =
+                "tls: { cluster: { cert_file: tls/peer.crt, key_file: tls/peer.key, ca_file: tls/ca.crt, verify_and_map: true } }";
+        Path peers = compile(version, 2, user, "", tls);
+        RealServer first = start(0, version, peers, "");
+        RealServer second = start(1, version, peers, "");
+
+        RealServer stranger = start(
+                2, version, compile(version, THREE_SERVERS.size(), user, "", tls.replace("peer", "stranger")), "");
+
+        await().until(() -> peersOf(0).contains("s1") && stranger.log().contains("Authorization Violation"));
+        assertThat(peersOf(0)).containsExactly("s1");
+        assertThat(first.log() + second.log()).doesNotContain("Authorization Violation");
+    }
+
     private Path compile(String version, int count, String routes, String defaults, String rest) throws IOException {
         String list = IntStream.range(0, count)
                 .mapToObj(i -> "{ name: s%s, ports: { client: %s, cluster: %s, monitor: %s } }"

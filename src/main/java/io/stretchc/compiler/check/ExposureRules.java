@@ -83,7 +83,7 @@ final class ExposureRules implements Rule {
 
     /** Routes and gateways always require a certificate, but without a {@code ca_file} that of any public CA will do. */
     private static boolean restrictsPeers(TlsBlock tls) {
-        return tls.caFile() != null || tls.extra().get("pinned_certs") != null || tls.authenticatesPeers();
+        return tls.caFile() != null || tls.extra().get("pinned_certs") != null || tls.checksKnownUrls();
     }
 
     private static String describeTrust(@Nullable TlsBlock tls) {

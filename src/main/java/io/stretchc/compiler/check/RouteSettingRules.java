@@ -75,7 +75,12 @@ final class RouteSettingRules implements Rule {
 
     private static boolean authenticatesByCertificate(ClusterModel cluster) {
         TlsBlock tls = cluster.tls().forKind("cluster");
-        return tls != null && tls.authenticatesPeers();
+        return tls != null
+                && (tls.checksKnownUrls()
+                        || (tls.verifyAndMap()
+                                && cluster.all()
+                                        .allMatch(server ->
+                                                RouteAuthorization.hasUserWithoutPassword(server, "cluster"))));
     }
 
     private static void checkDeclaredOnce(ServerSettings settings, Path path, Path key, Diagnostics diagnostics) {

@@ -98,9 +98,7 @@ final class ServerView {
                     values, block + "_listen", port == null || undeclared ? null : listenAddress(server, block, port));
             putQuoted(values, block + "_advertise", advertisedAddress(server, port));
             values.put("extra_" + block, extra.insideBlock(block));
-            ClientVerification verification = SERVER_ONLY_BLOCKS.contains(block)
-                    ? ClientVerification.NOT_CONFIGURABLE
-                    : ClientVerification.AS_DECLARED;
+            ClientVerification verification = verificationOf(server, block);
             put(
                     values,
                     block + "_tls",
@@ -206,8 +204,20 @@ final class ServerView {
     private enum ClientVerification {
         /** A listener that decides whether its clients must present a certificate. */
         AS_DECLARED,
-        /** An outbound connection, or a listener for routes or gateways, which always verifies. */
+        /** A listener for routes or gateways whose user has no password, so that a certificate must name it. */
+        ONLY_MAPPING,
+        /** An outbound connection, or another listener for routes or gateways, which always verifies. */
         NOT_CONFIGURABLE
+    }
+
+    /** Listeners often share one TLS block, whose {@code verify_and_map} would lock out routes that have no such user. */
+    private static ClientVerification verificationOf(ServerModel server, String block) {
+        if (!SERVER_ONLY_BLOCKS.contains(block)) {
+            return ClientVerification.AS_DECLARED;
+        }
+        return RouteAuthorization.hasUserWithoutPassword(server, block)
+                ? ClientVerification.ONLY_MAPPING
+                : ClientVerification.NOT_CONFIGURABLE;
     }
 
     private static @Nullable Object tlsValues(
@@ -223,9 +233,8 @@ final class ServerView {
                         .toList());
         values.put("lists_certificates", tls.listsCertificates());
         putQuoted(values, "ca_file", tls.caFile());
-        boolean configurable = verification == ClientVerification.AS_DECLARED;
-        values.put("verify", configurable && tls.verify());
-        values.put("verify_and_map", configurable && tls.verifyAndMap());
+        values.put("verify", verification == ClientVerification.AS_DECLARED && tls.verify());
+        values.put("verify_and_map", verification != ClientVerification.NOT_CONFIGURABLE && tls.verifyAndMap());
         // A bare number means seconds. A value with a unit needs quotes: the server reads an unquoted `5m` as
         // 5,000,000.
         String timeout = tls.timeout();

@@ -59,6 +59,14 @@ public final class RouteAuthorization {
                 : authorization != null;
     }
 
+    /** Returns whether only a certificate can name the user of the listener {@code cluster} or {@code gateway}. */
+    public static boolean hasUserWithoutPassword(ServerModel server, String block) {
+        Setting.Block authorization = of(server, block);
+        return authorization != null
+                && requiresUser(server, block)
+                && Stream.of("password", "pass", "include").allMatch(name -> authorization.get(name) == null);
+    }
+
     /** Returns the value that the variable must have, with USER and PASSWORD as placeholders. */
     public static String urlListTemplate(List<?> addresses) {
         return addresses.stream().map(r -> "nats://USER:PASSWORD@" + r).collect(Collectors.joining(", ", "[", "]"));

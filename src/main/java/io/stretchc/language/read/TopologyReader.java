@@ -101,7 +101,9 @@ public final class TopologyReader {
     private static RouteCredentials readRouteCredentials(Fields fields) {
         return new RouteCredentials(
                 fields.getRequiredString("user"),
-                fields.getObject("password", password -> new Password.Environment(password.getRequiredString("env"))),
+                fields.has("password")
+                        ? new Password.Environment(fields.child("password").getRequiredString("env"))
+                        : null,
                 fields.getDecimal("timeout"));
     }
 

@@ -25,8 +25,8 @@ public record TlsBlock(
         return certificates.stream().map(KeyPairFiles::certFile).toList();
     }
 
-    /** Returns whether a route or gateway is admitted by the names in its certificate, and needs no password. */
-    public boolean authenticatesPeers() {
-        return verifyAndMap || Setting.Literal.TRUE.equals(extra.get("verify_cert_and_check_known_urls"));
+    /** Returns whether a route or gateway is admitted if its certificate names the host of a configured URL. */
+    public boolean checksKnownUrls() {
+        return Setting.Literal.TRUE.equals(extra.get("verify_cert_and_check_known_urls"));
     }
 }

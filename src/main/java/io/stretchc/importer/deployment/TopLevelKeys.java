@@ -1,4 +1,4 @@
-package io.stretchc.importer;
+package io.stretchc.importer.deployment;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
@@ -20,7 +20,7 @@ import org.yaml.snakeyaml.parser.ParserImpl;
 import org.yaml.snakeyaml.reader.StreamReader;
 
 /** Reads the top-level keys of a JSON or YAML document that may be damaged, cut short or very large. */
-final class TopLevelKeys {
+public final class TopLevelKeys {
     private static final int MAX_YAML_DEPTH = 100;
 
     private final Set<String> keys = new HashSet<>();
@@ -31,7 +31,7 @@ final class TopLevelKeys {
     }
 
     /** Returns the keys before the first syntax error, and stops as soon as they are enough. */
-    static Set<String> read(String text, Predicate<Set<String>> areEnough) {
+    public static Set<String> read(String text, Predicate<Set<String>> areEnough) {
         var reader = new TopLevelKeys(areEnough);
         // SnakeYAML needs quadratic time for a long token.
         if (!reader.tryReadJson(text)
