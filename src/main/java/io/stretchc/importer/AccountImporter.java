@@ -3,6 +3,7 @@ package io.stretchc.importer;
 import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.language.topology.AccountName;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -38,6 +39,7 @@ final class AccountImporter {
     private final ExtraSettings extraSettings;
     private final String clusterName;
     private final Map<String, ConfBlock> confBySite;
+    private final Set<String> contextNames = new HashSet<>();
 
     /**
      * Creates an importer for one cluster.
@@ -132,11 +134,16 @@ final class AccountImporter {
         return users;
     }
 
+    /** Accounts such as {@code SHOP} and {@code $SHOP} give the same name, which then gets a number. */
     private YamlMap createContext(YamlMap user, String account) {
-        String name = (clusterName + "-" + account)
+        String base = (clusterName + "-" + account)
                 .toLowerCase(Locale.ROOT)
                 .replaceAll("[^a-z0-9]+", "-")
                 .replaceAll("^-|-$", "");
+        String name = base;
+        for (int number = 2; !contextNames.add(name); number++) {
+            name = base + "-" + number;
+        }
         var context = new YamlMap().add("name", name);
         if (!user.child("password").containsKey("env")) {
             context.put("password_env", SecretRegistry.variableName(String.valueOf(user.get("user")), "password"));

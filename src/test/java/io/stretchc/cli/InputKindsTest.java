@@ -107,4 +107,16 @@ class InputKindsTest {
                 .doesNotContainPattern("_a\\b");
         assertThat(run.exit()).as(run.err()).isZero();
     }
+
+    @Test
+    void accountsThatDifferInADollarSignAreImported() throws IOException {
+        String file = write("n.conf", """
+                server_name: n
+                accounts { $SHOP { users: [{ user: a, password: x }] }, SHOP { users: [{ user: b, password: y }] } }
+                """);
+
+        Invocation run = Invocation.of("import", file);
+
+        assertThat(run.exit()).as(run.err()).isZero();
+    }
 }

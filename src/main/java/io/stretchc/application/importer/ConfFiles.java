@@ -194,7 +194,7 @@ public final class ConfFiles {
 
     private void readDirectory(Path directory) throws ConfException {
         if (!LocalFiles.findFiles(directory, InputKindDetector.TERRAFORM_NAME).isEmpty()) {
-            context.addNote("Skipped the Terraform files in " + Messages.sanitize(directory.toString()) + ". "
+            context.addNote("Skipped the Terraform files in " + Messages.quote(directory.toString()) + ". "
                     + InputKind.TERRAFORM.alternative());
         }
         for (String file : LocalFiles.findCandidates(directory)) {
