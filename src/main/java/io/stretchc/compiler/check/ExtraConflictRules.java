@@ -67,7 +67,8 @@ record ExtraConflictRules(Access access, ServerModel server) {
         if (extra.get("prof_port") instanceof Setting.Literal port && isClientOrMonitoringPort(port.value())) {
             conflicts.add(new Conflict("prof_port", "is already in use", "Choose another port"));
         }
-        if (server.votes() && hasAny(extra, "store_dir")) {
+        // Even an empty one fails whenever nats-server happens to read the `jetstream` block first.
+        if (server.votes() && extra.get("store_dir") != null) {
             conflicts.add(new Conflict(
                     "store_dir", "repeats the directory of JetStream", "Use the topology key `store_dir`"));
         }

@@ -52,6 +52,7 @@ class AcceptedInputsTest {
     @ValueSource(
             strings = {
                 "defaults: { extra: { debug: no } }",
+                "defaults: { extra: { store_dir: '' } }",
                 "defaults: { extra: { jetstream: { cipher: rot13 } } }",
                 "tls: { client: { cert_file: c, key_file: k, extra: { min_version: 1.3 } } }"
             })
