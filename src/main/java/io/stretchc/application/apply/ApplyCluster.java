@@ -15,6 +15,7 @@ import io.stretchc.cluster.observe.Timeouts;
 import io.stretchc.cluster.observe.UnsettledGroups;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.driver.HostException;
 import io.stretchc.driver.Hosts;
@@ -172,11 +173,14 @@ final class ApplyCluster implements Cluster, AutoCloseable {
         snapshot.gaps().stream()
                 .filter(gap -> gap.account().filter(connections::containsKey).isPresent())
                 .forEach(gap -> unlisted.add(Messages.sanitizeSentence(gap.subject() + ": " + gap.reason())));
-        return new Unheld(
-                snapshot.streams().stream()
-                        .filter(s -> s.now().replicas().isEmpty())
-                        .toList(),
-                unlisted);
+        List<StreamState> withoutReplica = snapshot.streams().stream()
+                .filter(s -> s.now().replicas().isEmpty())
+                .toList();
+        if (!withoutReplica.isEmpty() && !snapshot.hasAllStreamReports()) {
+            throw QueryFault.unreachable(
+                    "A server has not reported all its streams, so lost ones cannot be identified.");
+        }
+        return new Unheld(withoutReplica, unlisted);
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.stretchc.cluster.observe;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.cluster.observe.ClusterQuery.Reply;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
@@ -218,11 +217,11 @@ record CatchUpProbe(ClusterQuery system, Timeouts timeouts) {
 
     /** JSZ can be restricted to one account, but not to several. */
     private static ObjectNode jszRequest(SortedSet<String> accounts) {
-        ObjectNode request = JsonNodeFactory.instance.objectNode();
+        ObjectNode request = JszPager.allAccounts();
         if (accounts.size() == 1) {
             request.put("account", accounts.first());
         }
-        return request.put("accounts", true).put("streams", true);
+        return request.put("streams", true);
     }
 
     private void queryStreams(ServerState server, ObjectNode request, Round round) throws QueryFault {

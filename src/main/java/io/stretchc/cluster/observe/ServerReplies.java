@@ -36,7 +36,11 @@ record ServerReplies(
     private static final JsonNode MISSING = MissingNode.getInstance();
 
     static ServerReplies fromArchive(ServerState identity, JsonNode jsz, JsonNode varz) {
-        return new ServerReplies(identity, !jsz.isMissingNode(), jsz, varz, new TreeMap<>(), null, MISSING, null);
+        int reported = JszParser.accountNames(jsz).size();
+        boolean lacksAccounts =
+                reported > 0 && reported < jsz.path("data").path("accounts").asInt();
+        return new ServerReplies(
+                identity, !jsz.isMissingNode() && !lacksAccounts, jsz, varz, new TreeMap<>(), null, MISSING, null);
     }
 
     /** For a server whose streams could not be read. */
