@@ -141,6 +141,14 @@ public enum ServerFact {
     RESERVED_DESTINATIONS,
     /** An update can enable allow_msg_ttl. */
     MESSAGE_TTL_CAN_BE_ENABLED,
+    /** A mirror or a stream with sources accepts the rollups of its origin without allow_rollup_hdrs. */
+    COPIED_ROLLUPS_ACCEPTED,
+    /** The consumer of a mirror does not exclude the other consumers of a work queue. */
+    MIRRORS_SHARE_WORK_QUEUES,
+    /** A server checks the value of jetstream_cluster_migrate. */
+    CLUSTER_MIGRATE_HAS_A_TYPE,
+    /** A server does not start with a cycle of stream imports that rename their subjects. */
+    RENAMED_STREAM_CYCLES_REFUSED,
     /** Streams have compression, first_seq, subject_transform and metadata. */
     STREAM_SETTINGS_OF_2_10;
 

@@ -87,7 +87,7 @@ record CopyRules(
         if (!hasRollups || settings().isSet(ROLLUPS)) {
             return;
         }
-        if (!ServerFact.API_LEVEL_4.isTrueFor(version)) {
+        if (!ServerFact.COPIED_ROLLUPS_ACCEPTED.isTrueFor(version)) {
             diagnostics.add(Code.ST115, path, """
                     Stream `%s` can stop copying from `%s` or miss messages: without `allow_rollup_hdrs`, nats-server %s rejects the rollups of the origin, such as a purge of a key.
 
@@ -127,7 +127,7 @@ record CopyRules(
         if (!isMirror() || !queue.config().retention().equals("workqueue")) {
             return;
         }
-        if (!ServerFact.API_LEVEL_4.isTrueFor(version)) {
+        if (!ServerFact.MIRRORS_SHARE_WORK_QUEUES.isTrueFor(version)) {
             diagnostics.add(Code.ST109, path, """
                     Workers of the work queue `%s` can miss messages: on nats-server %s, its mirror `%s` consumes those that no consumer awaits, and can keep workers from creating one.
 

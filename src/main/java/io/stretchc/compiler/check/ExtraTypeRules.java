@@ -58,7 +58,7 @@ record ExtraTypeRules(Diagnostics diagnostics, ServerVersion version) {
         boolean isEmptyText = entry.value().equals(new Setting.Text(""));
         return switch (KnownSettings.canonicalName(block, entry)) {
             case "consumer_replicas", "ca_certs_match" -> true;
-            case "jetstream_cluster_migrate" -> !ServerFact.API_LEVEL_1.isTrueFor(version);
+            case "jetstream_cluster_migrate" -> !ServerFact.CLUSTER_MIGRATE_HAS_A_TYPE.isTrueFor(version);
             case "cluster_traffic" -> isEmptyText;
             case "host" -> GeneratedSettings.isGeneratedBlock(block);
             case "port" -> block.equals("cluster") && !(entry.value() instanceof Setting.Literal);

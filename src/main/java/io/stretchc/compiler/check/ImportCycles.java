@@ -5,6 +5,8 @@ import io.stretchc.language.diag.Code;
 import io.stretchc.language.jetstream.Subjects;
 import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.syntax.Diagnostics.Link;
+import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.release.ServerFact;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;
@@ -17,9 +19,9 @@ import java.util.Set;
  * more than two accounts, a cycle that renames the subject is not reported: whether the server rejects it depends on
  * the order in which it adds the imports.
  */
-record ImportCycles(Map<String, SharedSubjects> accounts, Diagnostics diagnostics) {
-    static void check(Map<String, SharedSubjects> accounts, Diagnostics diagnostics) {
-        accounts.keySet().forEach(new ImportCycles(accounts, diagnostics)::checkAccount);
+record ImportCycles(Map<String, SharedSubjects> accounts, ServerVersion version, Diagnostics diagnostics) {
+    static void check(Map<String, SharedSubjects> accounts, ServerVersion version, Diagnostics diagnostics) {
+        accounts.keySet().forEach(new ImportCycles(accounts, version, diagnostics)::checkAccount);
     }
 
     private void checkAccount(String importer) {
@@ -51,7 +53,14 @@ record ImportCycles(Map<String, SharedSubjects> accounts, Diagnostics diagnostic
         return importsOf(entry.account()).stream()
                 .filter(other -> other.kind() == entry.kind() && other.account().equals(importer))
                 .filter(other -> feeds(entry, other) && feeds(other, entry))
+                .filter(other -> isDetected(entry) && isDetected(other))
                 .findFirst();
+    }
+
+    private boolean isDetected(Import entry) {
+        return entry.kind() != SharedSubjects.Kind.STREAM
+                || keepsSubject(entry)
+                || ServerFact.RENAMED_STREAM_CYCLES_REFUSED.isTrueFor(version);
     }
 
     private static boolean feeds(Import first, Import second) {

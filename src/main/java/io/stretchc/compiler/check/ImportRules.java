@@ -32,7 +32,7 @@ record ImportRules(Map<String, SharedSubjects> accounts, ServerVersion version, 
                         cluster.access().accounts(),
                         (account, at) -> accounts.putIfAbsent(account.name().text(), SharedSubjects.of(account, at)));
                 accounts.values().forEach(new ImportRules(accounts, version, diagnostics)::checkAccount);
-                ImportCycles.check(accounts, diagnostics);
+                ImportCycles.check(accounts, version, diagnostics);
             }
         }
     }
