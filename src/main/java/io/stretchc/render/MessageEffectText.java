@@ -35,7 +35,7 @@ record MessageEffectText(String cause, String explanation) {
                         "wider filter",
                         "Earlier messages on the added subjects are never delivered, because the consumer has moved past them."
                                 + (effect.outcome() == MessageEffect.Outcome.STRANDED
-                                        ? " nats-server can later delete them as if they were acknowledged."
+                                        ? " They can be lost within seconds: nats-server deletes them as if they were acknowledged."
                                         : ""));
             case FILTER_NARROWED ->
                 new MessageEffectText(
@@ -44,12 +44,16 @@ record MessageEffectText(String cause, String explanation) {
                 new MessageEffectText(
                         "consumer is recreated",
                         effect.outcome() == MessageEffect.Outcome.REPEATED
-                                ? "The new consumer delivers messages that the old one has delivered."
+                                ? "The new consumer delivers messages that the old one has moved past."
                                 : "The new consumer does not deliver all messages that the old one has left.");
             case CONSUMER_DELETED ->
                 new MessageEffectText(
                         "consumer is deleted",
                         "Its messages stay in the work queue, and no other consumer matches them.");
+            case GROUP_CHANGED ->
+                new MessageEffectText(
+                        "other deliver_group",
+                        "Delivery stops until the consumer has a new leader, because its leader keeps waiting for subscribers of the old group.");
             case DELIVERIES_LIMITED ->
                 new MessageEffectText(
                         "lower max_deliver",

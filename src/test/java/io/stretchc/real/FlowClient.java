@@ -1,6 +1,7 @@
 package io.stretchc.real;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.nats.client.Connection;
@@ -29,7 +30,7 @@ import java.util.concurrent.TimeoutException;
 
 /** Publishes, reads and consumes single messages on a {@link StreamCluster}. */
 record FlowClient(StreamCluster cluster) {
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /** Every message that this client publishes has another payload. */
     record Stored(long sequence, String subject, String payload, Instant time) {}
@@ -76,14 +77,37 @@ record FlowClient(StreamCluster cluster) {
                 .asLong();
     }
 
+    /** The subscription of a new consumer reaches the connected server on another route than the reply to its creation. */
+    void awaitLeader(String stream, String consumer) {
+        byte[] invalidPull = "{".getBytes(StandardCharsets.UTF_8);
+        await().pollDelay(Duration.ZERO)
+                .until(() -> cluster.connection()
+                                .request("$JS.API.CONSUMER.MSG.NEXT." + stream + "." + consumer, invalidPull, TIMEOUT)
+                        != null);
+    }
+
     /** Returns the next message of a pull consumer, without acknowledging it; empty if it has none. */
     Optional<Message> fetch(String stream, String consumer) throws InterruptedException {
+        return pull(stream, consumer, "{\"batch\":1,\"no_wait\":true}");
+    }
+
+    /** If the only pending message then exceeds {@code max_deliver}, 2.10.27 never answers a pull that does not expire. */
+    Optional<Message> rejectAndFetch(Message message) throws InterruptedException {
+        assertThat(cluster.connection().request(message.getReplyTo(), "-NAK".getBytes(StandardCharsets.UTF_8), TIMEOUT))
+                .isNotNull();
+        return pull(
+                message.metaData().getStream(),
+                message.metaData().getConsumer(),
+                "{\"batch\":1,\"expires\":1000000000}");
+    }
+
+    private Optional<Message> pull(String stream, String consumer, String request) throws InterruptedException {
         Connection connection = cluster.connection();
         Subscription inbox = connection.subscribe(connection.createInbox());
         connection.publish(
                 "$JS.API.CONSUMER.MSG.NEXT." + stream + "." + consumer,
                 inbox.getSubject(),
-                "{\"batch\":1,\"no_wait\":true}".getBytes(StandardCharsets.UTF_8));
+                request.getBytes(StandardCharsets.UTF_8));
         Message message = Objects.requireNonNull(inbox.nextMessage(TIMEOUT), stream);
         inbox.unsubscribe();
         if (message.isStatusMessage()) {

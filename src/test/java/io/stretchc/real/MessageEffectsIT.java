@@ -141,11 +141,11 @@ final class MessageEffectsIT {
         String remedy = "add a consumer";
 
         assertShows(plan(stream.formatted("big.own, big.rare")), remedy, "3 messages skipped");
-        assertShows(plan(stream.formatted("big.own, big.common")), remedy, "up to 2,104 messages skipped");
+        assertShows(plan(stream.formatted("big.own, big.common")), remedy, "up to 2104 messages skipped");
         assertThat(FlowClient.effectsOf(plan(stream.formatted("big.own, big.unused"))))
                 .isEmpty();
         client.consume("BIG", "reader", 2);
-        assertShows(plan(stream.formatted("big.own, big.common")), remedy, "4,200 messages skipped");
+        assertShows(plan(stream.formatted("big.own, big.common")), remedy, "4200 messages skipped");
     }
 
     @Test

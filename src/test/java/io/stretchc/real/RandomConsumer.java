@@ -6,8 +6,8 @@ import io.nats.client.JetStreamApiException;
 import io.nats.client.Message;
 import io.stretchc.real.FlowClient.Stored;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -125,14 +125,16 @@ final class RandomConsumer implements RandomFlow {
 
     @Override
     public List<Result> observe() throws Exception {
-        if (unacknowledged.isPresent()) {
-            // The client fails to process it.
-            client.cluster()
-                    .connection()
-                    .request(unacknowledged.get().getReplyTo(), "-NAK".getBytes(StandardCharsets.UTF_8))
-                    .get();
+        var arrived = new ArrayList<Long>();
+        Optional<Message> next =
+                unacknowledged.isPresent() ? client.rejectAndFetch(unacknowledged.get()) : Optional.empty();
+        if (next.isPresent()) {
+            next.get().ackSync(FlowClient.TIMEOUT);
+            arrived.add(next.get().metaData().streamSequence());
         }
-        List<Long> arrived = isPresent ? client.consume(name, CONSUMER, Integer.MAX_VALUE) : List.of();
+        if (isPresent) {
+            arrived.addAll(client.consume(name, CONSUMER, Integer.MAX_VALUE));
+        }
         long repeated = arrived.stream()
                 .filter(delivered::contains)
                 .filter(sequence -> !due.contains(sequence))

@@ -140,7 +140,12 @@ final class SettingEffectsIT {
                     "{\"pause_until\":\"" + Instant.now().plusSeconds(1) + "\"}");
         }
 
+        if (setting.effect() == Effect.STALLS) {
+            assertStallsUntilStepDown(stream, config);
+            return;
+        }
         if (setting.effect() == Effect.EXPIRES) {
+            first.get(1).ack(); // On 2.15, a consumer that waits for an ack is not idle.
             await().until(() -> cluster.consumerNames(stream).isEmpty());
             return;
         }
@@ -156,13 +161,26 @@ final class SettingEffectsIT {
                 .containsExactlyInAnyOrderElementsOf(expected);
     }
 
+    private void assertStallsUntilStepDown(String stream, JsonNode config) throws Exception {
+        Subscription group = cluster.connection()
+                .subscribe(
+                        config.path("deliver_subject").asText(),
+                        config.path("deliver_group").asText());
+        assertThat(group.nextMessage(Duration.ofSeconds(3))).isNull();
+
+        cluster.request("CONSUMER.LEADER.STEPDOWN." + stream + ".c", "");
+
+        assertThat(group.nextMessage(TIMEOUT))
+                .isNotNull()
+                .matches(message -> message.metaData().streamSequence() == 4);
+    }
+
     private List<Message> receive(String stream, JsonNode config, int count) throws InterruptedException {
         Connection connection = cluster.connection();
         String subject = config.path("deliver_subject").asText(connection.createInbox());
-        Subscription inbox = config.has("deliver_group")
-                ? connection.subscribe(subject, config.path("deliver_group").asText())
-                : connection.subscribe(subject);
+        Subscription inbox = connection.subscribe(subject);
         if (!config.has("deliver_subject")) {
+            client.awaitLeader(stream, "c");
             ObjectNode pull =
                     JsonNodeFactory.instance.objectNode().put("batch", count).put("expires", TIMEOUT.toNanos());
             config.path("priority_groups").forEach(group -> pull.set("group", group));
@@ -210,8 +228,7 @@ final class SettingEffectsIT {
     private List<Integer> awaitCopies(String origin, String copy) throws IOException, JetStreamApiException {
         List<String> payloads =
                 client.read(origin).stream().map(FlowClient.Stored::payload).toList();
-        return await().atMost(TIMEOUT)
-                .until(
+        return await().until(
                         () -> client.read(copy).stream()
                                 .map(message -> payloads.indexOf(message.payload()) + 1)
                                 .toList(),

@@ -75,6 +75,8 @@ public record ApiSetting(
         NONE,
         /** Messages can wait, but all are delivered. */
         DELAYS,
+        /** Nothing is delivered until the consumer gets a new leader. */
+        STALLS,
         /** The source or consumer loses its position, and starts again. */
         RESTARTS,
         /** The source keeps its position, so an earlier start copies nothing. */

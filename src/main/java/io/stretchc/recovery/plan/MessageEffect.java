@@ -33,7 +33,7 @@ public record MessageEffect(
         /** The stream or consumer does not receive them. */
         @JsonProperty("skipped")
         SKIPPED,
-        /** They are in a work queue, and no consumer receives them. */
+        /** They wait for a consumer that does not deliver them. */
         @JsonProperty("stranded")
         STRANDED,
         /** The stream or consumer receives them a second time. */
@@ -61,6 +61,8 @@ public record MessageEffect(
         CONSUMER_RECREATED,
         @JsonProperty("consumer_deleted")
         CONSUMER_DELETED,
+        @JsonProperty("group_changed")
+        GROUP_CHANGED,
         @JsonProperty("deliveries_limited")
         DELIVERIES_LIMITED,
         @JsonProperty("payloads_omitted")
@@ -89,6 +91,7 @@ public record MessageEffect(
                     FILTER_NARROWED,
                     CONSUMER_RECREATED,
                     CONSUMER_DELETED,
+                    GROUP_CHANGED,
                     DELIVERIES_LIMITED,
                     PAYLOADS_OMITTED,
                     ACKS_EXPIRE -> true;

@@ -22,8 +22,8 @@ class SettingTableTest {
 
             Each setting has its name from the JetStream API. The [topology reference](topology.md) describes its values, and
             [Streams and consumers](../stream-settings.md) explains the other columns, and their exceptions. The column
-        "Stored messages" says what a change does to them, as measured on nats-server 2.10.27, 2.12.15 and 2.15.4. Only a source
-        can change; a mirror can at most be removed.
+            "Stored messages" says what a change does to them, as measured on nats-server 2.10.27, 2.12.15 and 2.15.4. Only a source
+            can change; a mirror can at most be removed.
             """;
 
     private final TopologyKey streams = child(Topologies.schema().explained(), "streams");
@@ -118,6 +118,7 @@ class SettingTableTest {
         return switch (effect) {
             case NONE -> "unaffected";
             case DELAYS -> "may wait; none is skipped";
+            case STALLS -> "none is delivered until the consumer gets a new leader";
             case RESTARTS -> "repeated or skipped: the position is lost";
             case IGNORED -> "an earlier start copies none";
             case FILTERS -> "skipped before the position on added subjects, and after it on removed ones";

@@ -101,6 +101,7 @@ class RecreatedStreamsTest {
                 plan.strategy(),
                 losses,
                 plan.consumers(),
+                plan.messageEffects(),
                 plan.pointOfNoReturn(),
                 plan.warnings(),
                 plan.steps(),

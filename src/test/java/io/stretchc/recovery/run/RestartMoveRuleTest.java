@@ -135,6 +135,7 @@ class RestartMoveRuleTest {
                 plan.strategy(),
                 plan.losses(),
                 plan.consumers(),
+                plan.messageEffects(),
                 plan.pointOfNoReturn(),
                 plan.warnings(),
                 plan.steps(),

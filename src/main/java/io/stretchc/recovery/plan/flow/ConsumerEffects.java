@@ -1,14 +1,14 @@
 package io.stretchc.recovery.plan.flow;
 
-import io.stretchc.compiler.compile.ConsumerEdit;
-import io.stretchc.language.topology.Presence;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.cluster.snapshot.ConsumerState;
+import io.stretchc.compiler.compile.ConsumerEdit;
 import io.stretchc.compiler.compile.StreamEdit;
 import io.stretchc.language.jetstream.ApiSetting;
 import io.stretchc.language.jetstream.ApiValues;
 import io.stretchc.language.jetstream.SettingTable;
 import io.stretchc.language.topology.ConsumerSpec;
+import io.stretchc.language.topology.Presence;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.recovery.plan.MessageCount;
@@ -16,6 +16,7 @@ import io.stretchc.recovery.plan.MessageEffect;
 import io.stretchc.recovery.plan.MessageEffect.Cause;
 import io.stretchc.recovery.plan.MessageEffect.Outcome;
 import io.stretchc.recovery.steps.ConsumerAction;
+import io.stretchc.recovery.steps.ShellWord;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +44,9 @@ final class ConsumerEffects {
     }
 
     Stream<MessageEffect> find() {
-        if (stream.consumer(action.consumer()).filter(declared -> declared.presence() == Presence.ABSENT).isPresent()) {
+        if (stream.consumer(action.consumer())
+                .filter(declared -> declared.presence() == Presence.ABSENT)
+                .isPresent()) {
             return isWorkQueue() ? Stream.of(findLeftBehind(Cause.CONSUMER_DELETED)) : Stream.empty();
         }
         if (!ConsumerEdit.findImmutable(action.changes()).isEmpty()) {
@@ -61,6 +64,7 @@ final class ConsumerEffects {
             case FILTERS -> Stream.of(findPassed(), findLeftBehind(Cause.FILTER_NARROWED));
             case REDELIVERS -> findRedelivered();
             case ABANDONS -> findAbandoned();
+            case STALLS -> Stream.of(findStalled());
             case STRIPS -> findOmittedPayloads();
             case NONE, DELAYS, EXPIRES, RESTARTS, IGNORED -> Stream.empty();
         };
@@ -136,14 +140,14 @@ final class ConsumerEffects {
                             "To avoid that, stop its clients before this change."));
         }
         var wanted = MessageRange.startingAt(filtersOf(after), findNewStart());
+        // Before an update, a restore or a recreation, the consumer may have had any filter and start.
         var delivered = new MessageRange(
-                filtersOf(before),
-                findOriginalStart(),
+                MessageRange.ALL_SUBJECTS,
+                Position.START,
                 progress == null ? Position.UNKNOWN : Position.after(progress.delivered()));
-        // An earlier filter may have been narrower.
+
         MessageCount repeated = contents.count(MessageSelection.intersection(List.of(wanted), List.of(delivered)))
-                .orFewer()
-                .limitedTo(progress == null ? Long.MAX_VALUE : progress.deliveredConsumerSequence());
+                .orFewer();
         MessageEffect skipped = stream.config().retention().equals("interest")
                 ? effect(
                         Outcome.SKIPPED,
@@ -180,6 +184,18 @@ final class ConsumerEffects {
             case "new", "last", "last_per_subject" -> Position.UNKNOWN;
             default -> Position.declaredBy(before, contents);
         };
+    }
+
+    /** This affects future messages too, so it has no count. */
+    private MessageEffect findStalled() {
+        String stepDown = "nats consumer cluster step-down -- "
+                + ShellWord.joinQuoted(action.stream().name(), action.consumer());
+        return effect(
+                Outcome.STRANDED,
+                Cause.GROUP_CHANGED,
+                MessageCount.UNKNOWN,
+                "To have them delivered, run `" + stepDown
+                        + "` after this plan. If the consumer has one replica, restart its server.");
     }
 
     private Stream<MessageEffect> findRedelivered() {
