@@ -1,6 +1,5 @@
 package io.stretchc.recovery.plan.flow;
 
-import io.stretchc.recovery.steps.Trait;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.StreamSpec;
@@ -9,8 +8,8 @@ import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Step;
-import io.stretchc.recovery.steps.StreamAction;
 import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.recovery.steps.Trait;
 import java.util.HashMap;
 import java.util.List;
 import java.util.stream.Stream;
