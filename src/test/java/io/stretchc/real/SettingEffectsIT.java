@@ -108,14 +108,17 @@ final class SettingEffectsIT {
                         <= 0);
     }
 
+    /** Relays the responses too: a cluster of 2.10.27 does not deliver them to the reply subject of another client. */
     private void forwardApi(String prefix) {
         Connection connection = cluster.connection();
         connection
-                .createDispatcher(request -> connection.publish(
-                        "$JS.API" + request.getSubject().substring(prefix.length()),
-                        request.getReplyTo(),
-                        request.getData()))
-                .subscribe(prefix + ".>");
+                .createDispatcher(request -> {
+                    JsonNode response = cluster.request(
+                            request.getSubject().substring(prefix.length() + 1),
+                            new String(request.getData(), StandardCharsets.UTF_8));
+                    connection.publish(request.getReplyTo(), response.toString().getBytes(StandardCharsets.UTF_8));
+                })
+                .subscribe(prefix + ".CONSUMER.CREATE.>");
     }
 
     /** At the change, message 1 is acknowledged, 2 is outside the filter, 3 is unacknowledged, and 4 undelivered. */
