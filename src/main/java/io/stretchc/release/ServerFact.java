@@ -56,6 +56,8 @@ public enum ServerFact {
     SOURCES_IDENTIFIED_BY_FILTER,
     /** A new source can start at the time of its stream's last message, instead of where it declares. */
     SOURCES_START_AT_LAST_MESSAGE,
+    /** After an update of a consumer's filter, its followers match no new message until they restart. */
+    FILTER_UPDATE_SKIPS_FOLLOWERS,
     /** The max_consumers of a stream can change. */
     CONSUMER_LIMIT_CHANGES,
     /** A consumer with ack_policy flow_control may have a heartbeat of up to a minute. */

@@ -4,7 +4,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.nats.client.JetStreamApiException;
 import io.nats.client.Message;
+import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.real.FlowClient.Stored;
+import io.stretchc.release.ServerFact;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,6 +25,10 @@ final class RandomConsumer implements RandomFlow {
     private final Random random;
     private final String retention;
     private final int replicas;
+
+    /** Where a plan refuses to update the filter, the consumer is recreated with it. */
+    private final boolean isFilterFixed;
+
     private final Set<Long> delivered = new HashSet<>();
 
     /** The messages that the consumer should receive after the change. */
@@ -36,12 +42,15 @@ final class RandomConsumer implements RandomFlow {
     private int maxDeliver = 100;
     private boolean isPresent = true;
 
-    RandomConsumer(String name, FlowClient client, Random random) {
+    RandomConsumer(String name, FlowClient client, Random random, ServerVersion version) {
         this.name = name;
         this.client = client;
         this.random = random;
         retention = RandomFlow.pick(List.of("limits", "limits", "interest", "workqueue", "workqueue"), random);
         replicas = RandomFlow.pick(List.of(1, 3), random);
+        isFilterFixed = retention.equals("interest")
+                && replicas > 1
+                && ServerFact.FILTER_UPDATE_SKIPS_FOLLOWERS.isTrueFor(version);
         subjects = RandomFlow.pickSubjects(name, random);
     }
 
@@ -99,6 +108,9 @@ final class RandomConsumer implements RandomFlow {
                                 && subjects.contains(message.subject())
                                 && !before.contains(message.subject()))
                         .forEach(message -> due.add(message.sequence()));
+                if (isFilterFixed) {
+                    recreate(last);
+                }
             }
         }
     }

@@ -50,15 +50,12 @@ final class RandomFlowChangesIT {
         var results = new ArrayList<RandomFlow.Result>();
         try (var cluster = StreamCluster.start(version, directory)) {
             var client = new FlowClient(cluster);
+            ServerVersion running = ServerVersion.parse(version).orElseThrow();
             var copies = new ArrayList<RandomCopy>();
             var flows = new ArrayList<RandomFlow>();
             for (int number = 0; number < FLOWS_OF_EACH_KIND; number++) {
-                copies.add(new RandomCopy(
-                        "COPY" + number,
-                        client,
-                        random,
-                        ServerVersion.parse(version).orElseThrow()));
-                flows.add(new RandomConsumer("JOBS" + number, client, random));
+                copies.add(new RandomCopy("COPY" + number, client, random, running));
+                flows.add(new RandomConsumer("JOBS" + number, client, random, running));
             }
             flows.addAll(copies);
             assertThat(apply(cluster, flows)).isEmpty();

@@ -18,6 +18,8 @@ public enum WarningKind {
 
     /** A consumer gets a time after which nats-server deletes it if it is idle. */
     CONSUMER_MAY_EXPIRE,
+    /** After a change of its filter, a consumer can stall under another leader. */
+    CONSUMER_MAY_STALL,
     /** The subject of a push consumer changes, which nats-server rejects while it has subscribers. */
     SUBSCRIBERS_MUST_STOP,
     /** A stream no longer takes all of its former subjects. */

@@ -21,8 +21,10 @@ import io.stretchc.recovery.plan.builder.LossReport;
 import io.stretchc.recovery.plan.builder.PlanBuilder;
 import io.stretchc.recovery.plan.builder.PlanFindings;
 import io.stretchc.recovery.plan.builder.StepDraft;
+import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.steps.ShellWord;
+import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -41,6 +43,7 @@ final class ConsumerPlanner {
     private static final List<String> DISRUPTIVE_SETTINGS =
             List.of(DELIVER_SUBJECT, INACTIVE_THRESHOLD, ConsumerEdit.PAUSE_UNTIL, StreamRequest.REPLICAS);
 
+    private final PlanningContext context;
     private final StreamAssessment stream;
     private final StreamSpec spec;
     private final List<ConsumerDifference> differences;
@@ -51,7 +54,8 @@ final class ConsumerPlanner {
      *
      * @param droppedSettings the settings that only the previous topology declared, which return to their defaults
      */
-    ConsumerPlanner(StreamAssessment stream, StreamSpec spec, List<String> droppedSettings) {
+    ConsumerPlanner(PlanningContext context, StreamAssessment stream, StreamSpec spec, List<String> droppedSettings) {
+        this.context = context;
         this.stream = stream;
         this.spec = spec;
         List<ConsumerDifference> byKind = ConsumerDifference.findAll(stream.state(), spec, droppedSettings).stream()
@@ -70,6 +74,7 @@ final class ConsumerPlanner {
                         refuseUnknownSettings(),
                         refuseTooManyConsumers().stream(),
                         refuseOverlappingFilters(),
+                        refuseLossOfInterest(),
                         refuseDeadlock().stream())
                 .flatMap(refusals -> refusals)
                 .toList();
@@ -86,6 +91,25 @@ final class ConsumerPlanner {
                 Stream `%s` cannot get its new consumers: with the undeclared ones, it would have %s, but allows %s.
 
                 Raise its `max_consumers`, or declare other consumers absent.""", stream.id(), total, limit));
+    }
+
+    private Stream<Refusal> refuseLossOfInterest() {
+        return differences.stream()
+                .filter(difference -> hasInterestRetention() && skipsFollowers(difference))
+                .map(difference -> Refusal.of(Refusal.Reason.UNSUPPORTED_CHANGE, """
+                    A new filter of consumer `%s` could lose messages of the interest stream `%s`. On this version of
+                    nats-server, all replicas but one would discard the new messages that only this consumer needs.
+
+                    Add a consumer with the new filter under another name, and declare this one absent in a later change. Or
+                    upgrade first: `stretchc explain --versions` lists the affected versions.""", difference.name(), stream.id()));
+    }
+
+    private boolean skipsFollowers(ConsumerDifference difference) {
+        return difference.kind() == ConsumerDifference.Kind.UPDATE
+                && difference.changes().stream().anyMatch(change -> ConsumerEdit.FILTERS.contains(change.setting()))
+                && spec.replicas() > 1
+                && stateOf(difference).replicas() != 1
+                && context.runningVersions().stream().anyMatch(ServerFact.FILTER_UPDATE_SKIPS_FOLLOWERS::isTrueFor);
     }
 
     private Optional<Refusal> refuseDeadlock() {
@@ -184,6 +208,11 @@ final class ConsumerPlanner {
     }
 
     private void warnOfUpdate(ConsumerDifference difference, Set<String> settings, PlanFindings findings) {
+        if (skipsFollowers(difference)) {
+            findings.warn(WarningKind.CONSUMER_MAY_STALL, """
+                Consumer `%s` of stream `%s` can stall after its next leader election: on this version, a new filter keeps
+                its followers from noticing new messages. Restart the servers after this plan, with `plan --restart`.""", difference.name(), stream.id());
+        }
         if (settings.contains(DELIVER_SUBJECT)) {
             findings.warn(WarningKind.SUBSCRIBERS_MUST_STOP, """
         Stop the subscribers of consumer `%s` of stream `%s` before you apply this plan. nats-server rejects a new

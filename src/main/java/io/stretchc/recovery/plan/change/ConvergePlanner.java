@@ -151,7 +151,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
             if (spec.isPresent() && !stream.hasNoSurvivor() && change.changes(stream.id())) {
                 List<String> dropped = droppedSettings.getOrDefault(stream.id(), List.of());
                 streamEdits.add(new StreamEditPlanner(context, stream, spec.get(), dropped));
-                consumerChanges.add(new ConsumerPlanner(stream, spec.get(), dropped));
+                consumerChanges.add(new ConsumerPlanner(context, stream, spec.get(), dropped));
             }
         }
     }

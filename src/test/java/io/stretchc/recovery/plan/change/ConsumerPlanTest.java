@@ -15,6 +15,7 @@ import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.PlanWarning;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.WarningKind;
@@ -23,6 +24,7 @@ import io.stretchc.recovery.simulate.Proof;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.steps.Risk;
 import io.stretchc.recovery.steps.Step;
+import io.stretchc.release.ServerFact;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -66,6 +68,19 @@ class ConsumerPlanTest {
             strings = {"consumers: []", "consumers: [{ name: dur }]", "consumers: [{ name: other, state: absent }]"})
     void matchingUndeclaredAndAlreadyAbsentConsumersNeedNoPlan(String settings) {
         assertThat(result(settings)).isInstanceOf(PlanResult.NothingToDo.class);
+    }
+
+    @Test
+    void aFilterUpdateThatSkipsFollowersIsRefusedOnAnInterestStreamAndWarnedOfElsewhere() {
+        assertThat(world.snapshot().oldestVersion()).get().matches(ServerFact.FILTER_UPDATE_SKIPS_FOLLOWERS::isTrueFor);
+        String filtered = "consumers: [{ name: dur, filter_subject: foo.a }]";
+
+        assertThat(LostSite.refused(result("retention: interest, " + filtered)))
+                .singleElement()
+                .matches(refusal -> refusal.problem().contains("all replicas but one"));
+        assertThat(((PlanResult.Planned) result(filtered)).warnings())
+                .extracting(PlanWarning::kind)
+                .contains(WarningKind.CONSUMER_MAY_STALL);
     }
 
     @Test
