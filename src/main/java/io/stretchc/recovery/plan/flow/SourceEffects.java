@@ -151,6 +151,13 @@ final class SourceEffects {
         long everStored = destination.extent().map(StreamContents.Extent::last).orElse(Long.MAX_VALUE);
         MessageCount count =
                 origin.count(MessageSelection.intersection(restarted, Lists.concat(copied, copiedElsewhere)));
+        if (!count.isNone() && !history.isComplete()) {
+            // Sources of which no header was read may have had any filter and start.
+            List<MessageRange> earlier = copied.stream()
+                    .map(range -> new MessageRange(MessageRange.ALL_SUBJECTS, Position.START, range.to()))
+                    .toList();
+            count = origin.count(MessageSelection.intersection(restarted, Lists.concat(earlier, copiedElsewhere)));
+        }
         return effect(
                 Outcome.REPEATED,
                 Cause.SOURCE_STARTS_AGAIN,
