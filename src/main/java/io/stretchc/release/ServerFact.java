@@ -147,6 +147,8 @@ public enum ServerFact {
     COPIED_ROLLUPS_ACCEPTED,
     /** The consumer of a mirror does not exclude the other consumers of a work queue. */
     MIRRORS_SHARE_WORK_QUEUES,
+    /** A message that a mirror or source takes from a work queue is removed from all replicas, not only the leader's. */
+    COPIED_WORK_LEAVES_ALL_REPLICAS,
     /** A server checks the value of jetstream_cluster_migrate. */
     CLUSTER_MIGRATE_HAS_A_TYPE,
     /** A server does not start with a cycle of stream imports that rename their subjects. */

@@ -97,7 +97,7 @@ final class FlowHealthIT {
     @MethodSource("versions")
     void busyClusterGivesNoAlarm(String version) throws Exception {
         try (var cluster = new FlowCluster(version, SERVERS, home)) {
-            createHealthyStreams(cluster);
+            createHealthyStreams(cluster, version);
             var isBusy = new AtomicBoolean(true);
             CompletableFuture<Void> load = CompletableFuture.runAsync(() -> {
                 while (isBusy.get()) {
@@ -130,10 +130,10 @@ final class FlowHealthIT {
         }
     }
 
-    private static void createHealthyStreams(FlowCluster cluster) throws Exception {
+    private static void createHealthyStreams(FlowCluster cluster, String version) throws Exception {
         cluster.create("APP", "A", "subjects: [a.*]");
         cluster.create("APP", "KEYS", "subjects: [KEYS.*], max_msgs_per_subject: 1");
-        cluster.create("APP", "QUEUE", "retention: workqueue");
+        cluster.create("APP", "QUEUE", removesCopiedWorkEverywhere(version) ? SERVERS : 1, "retention: workqueue");
         cluster.create("APP", "INTEREST", "retention: interest");
         cluster.create("APP", "JOBS", "retention: workqueue");
         cluster.putConsumer("JOBS", "crew", "");
@@ -168,9 +168,40 @@ final class FlowHealthIT {
 
             assertThat(troubles(status))
                     .as("%s: %s", access, status.path("troubles"))
-                    // On 2.10.27, a source removes the messages of a work queue from only one replica.
-                    .isSubsetOf("APP/QUEUE copies_differ");
+                    .isEmpty();
         }
+    }
+
+    /** Up to 2.10, the followers really keep the messages, which is why the busy cluster's queue has one replica there. */
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("versions")
+    void sourcedWorkQueueIsReportedOnlyWhereItsFollowersKeepMessages(String version) throws Exception {
+        try (var cluster = new FlowCluster(version, 3, home)) {
+            cluster.create("APP", "QUEUE", 3, "retention: workqueue");
+            cluster.create("APP", "DRAIN", "sources: [{ name: QUEUE }]");
+            cluster.publish("QUEUE", 5, 1);
+            await().until(() -> cluster.request("APP", "$JS.API.STREAM.INFO.QUEUE", "")
+                            .at("/state/messages")
+                            .asInt()
+                    == 0);
+
+            JsonNode status = status(cluster, ALL_ACCOUNTS);
+
+            if (removesCopiedWorkEverywhere(version)) {
+                assertThat(troubles(status)).isEmpty();
+            } else {
+                assertThat(troubles(status)).containsExactly("APP/QUEUE copies_differ");
+                assertThat(status.toString())
+                        .contains("Upgrade nats-server to 2.11.0")
+                        .doesNotContain("Rebuild the");
+            }
+        }
+    }
+
+    private static boolean removesCopiedWorkEverywhere(String version) {
+        return ServerFact.COPIED_WORK_LEAVES_ALL_REPLICAS.isTrueFor(
+                ServerVersion.parse(version).orElseThrow());
     }
 
     @Tag("long")

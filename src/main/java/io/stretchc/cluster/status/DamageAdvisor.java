@@ -2,12 +2,14 @@ package io.stretchc.cluster.status;
 
 import static io.stretchc.cluster.status.DisplayedArgument.quote;
 
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.IncompleteReplicas;
 import io.stretchc.cluster.snapshot.OriginProgress;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -53,6 +55,13 @@ record DamageAdvisor(StatusInputs inputs) {
         if (!IncompleteReplicas.in(stream).isEmpty()) {
             return Optional.of(copyAgain(stream));
         }
+        if (keepsCopiedWorkOnFollowers(stream)) {
+            return Optional.of(NextStep.manual(
+                    Messages.format("""
+                The followers of work queue %s keep the messages that a mirror or source has taken, and a new leader
+                offers them again. Rebuilding a replica does not prevent that. Upgrade nats-server to %s or
+                later.""", pathOf(stream), ServerFact.COPIED_WORK_LEAVES_ALL_REPLICAS.since())));
+        }
         List<ServerName> deviating = ReplicaChecks.findDeviatingServers(stream);
         if (deviating.isEmpty()) {
             return Optional.empty();
@@ -64,6 +73,19 @@ record DamageAdvisor(StatusInputs inputs) {
         return Optional.of(NextStep.manual(Messages.format("""
             Rebuild the replica of %s on `%s`, which differs from the most common one: stop that server%s, and start
             it again. It then copies the stream from the leader.""", pathOf(stream), deviating.get(0), discard)));
+    }
+
+    private boolean keepsCopiedWorkOnFollowers(StreamState stream) {
+        ClusterSnapshot snapshot = inputs.context().snapshot();
+        boolean isCopied = snapshot.streams().stream()
+                .filter(other -> other.account().equals(stream.account()))
+                .flatMap(other -> other.now().origins().stream())
+                .anyMatch(origin -> origin.name().equals(stream.name()));
+        return stream.config().isWorkQueue()
+                && isCopied
+                && snapshot.oldestVersion()
+                        .filter(version -> !ServerFact.COPIED_WORK_LEAVES_ALL_REPLICAS.isTrueFor(version))
+                        .isPresent();
     }
 
     /**
