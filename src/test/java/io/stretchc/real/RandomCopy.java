@@ -28,6 +28,10 @@ final class RandomCopy implements RandomFlow {
     private final Map<String, Source> sources = new TreeMap<>();
     private final Set<String> received = new HashSet<>();
     private final Set<String> missed = new HashSet<>();
+
+    /** Messages that a former source copied, of which neither the stream nor its configuration has a trace left. */
+    private final Set<String> untraceable = new HashSet<>();
+
     private boolean isMirror;
     private long lastRead;
 
@@ -95,9 +99,20 @@ final class RandomCopy implements RandomFlow {
         if (!isMirror && random.nextInt(5) == 0) {
             client.cluster().request("STREAM.PURGE." + name, "{\"keep\":6}");
         }
+        findUntraceableCopies();
         isMirror = false;
         for (int left = 1 + random.nextInt(2); left > 0; left--) {
             change(RandomFlow.pick(origins, random));
+        }
+    }
+
+    private void findUntraceableCopies() throws IOException, JetStreamApiException {
+        untraceable.addAll(received);
+        client.read(name).forEach(copy -> untraceable.remove(copy.payload()));
+        for (Source source : sources.values()) {
+            client.read(source.origin()).stream()
+                    .filter(source::selects)
+                    .forEach(message -> untraceable.remove(message.payload()));
         }
     }
 
@@ -137,7 +152,8 @@ final class RandomCopy implements RandomFlow {
         }
         var repeated = new ArrayList<String>();
         for (Stored copy : client.read(name)) {
-            if (copy.sequence() > lastRead && !received.add(copy.payload())) {
+            boolean isRepeated = copy.sequence() > lastRead && !received.add(copy.payload());
+            if (isRepeated && !untraceable.remove(copy.payload())) {
                 repeated.add(copy.payload());
             }
             lastRead = Math.max(lastRead, copy.sequence());
