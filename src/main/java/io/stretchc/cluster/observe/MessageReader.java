@@ -59,6 +59,14 @@ public record MessageReader(ClusterQuery account, String apiPrefix, String strea
         return get(JsonNodeFactory.instance.objectNode().put("last_by_subj", filter));
     }
 
+    /** Returns false if a message has no {@code Nats-Msg-Id}. One that can no longer be read may have had one. */
+    boolean mayHaveId(StoredMessage message) throws QueryFault {
+        JsonNode stored = ask("MSG.GET", JsonNodeFactory.instance.objectNode().put("seq", message.sequence()))
+                .tree()
+                .path("message");
+        return stored.isMissingNode() || headersOf(stored).contains("\r\nNats-Msg-Id:");
+    }
+
     /** Returns the messages that match in a range of sequences, in order. It takes one request for each. */
     public List<StoredMessage> readAll(String filter, long first, long last) throws QueryFault {
         long sliceLength = Math.max(PARALLEL_REQUESTS, (last - first) / PARALLEL_REQUESTS + 1);
@@ -90,13 +98,15 @@ public record MessageReader(ClusterQuery account, String apiPrefix, String strea
         }
         JsonNode message = requireSuccess(reply).path("message");
         Instant time = ApiValues.parseTime(message.path("time").asText()).orElseThrow(this::unreadable);
-        String headers =
-                new String(Base64.getMimeDecoder().decode(message.path("hdrs").asText()), StandardCharsets.UTF_8);
         return Optional.of(new StoredMessage(
                 message.path("seq").asLong(),
                 message.path("subject").asText(),
                 time,
-                StoredMessage.Provenance.parse(headers).orElse(null)));
+                StoredMessage.Provenance.parse(headersOf(message)).orElse(null)));
+    }
+
+    private static String headersOf(JsonNode message) {
+        return new String(Base64.getMimeDecoder().decode(message.path("hdrs").asText()), StandardCharsets.UTF_8);
     }
 
     private ClusterQuery.Reply ask(String operation, ObjectNode request) throws QueryFault {

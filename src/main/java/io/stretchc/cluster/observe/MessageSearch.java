@@ -1,13 +1,10 @@
 package io.stretchc.cluster.observe;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.cluster.snapshot.SourceIdentity;
 import io.stretchc.cluster.snapshot.StoredMessage;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -61,19 +58,7 @@ record MessageSearch(CopyLink link, StreamReading copy, StreamReading origin) {
         StoredMessage oldest = findSelected(original, position + 1).orElse(newest.get());
         return new MessageEvidence.Waiting(
                 List.of(oldest, newest.get()),
-                !link.isMirror() && mayHaveId(original, oldest) && mayHaveId(original, newest.get()));
-    }
-
-    private static boolean mayHaveId(MessageReader reader, StoredMessage message) throws QueryFault {
-        JsonNode stored = reader.account()
-                .ask(
-                        reader.apiPrefix() + ".STREAM.MSG.GET." + reader.stream(),
-                        "{\"seq\":" + message.sequence() + "}",
-                        reader.timeout())
-                .tree()
-                .path("message");
-        byte[] headers = Base64.getMimeDecoder().decode(stored.path("hdrs").asText());
-        return stored.isMissingNode() || new String(headers, StandardCharsets.UTF_8).contains("\r\nNats-Msg-Id:");
+                !link.isMirror() && original.mayHaveId(oldest) && original.mayHaveId(newest.get()));
     }
 
     private Optional<StoredMessage> findNewest(MessageReader original) throws QueryFault {
