@@ -6,6 +6,7 @@ import io.stretchc.application.session.Connection;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LiveAccounts;
 import io.stretchc.application.session.LiveCluster;
+import io.stretchc.application.session.LiveStreamContents;
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.MetaBacklog;
 import io.stretchc.cluster.observe.Observer;
@@ -28,6 +29,7 @@ import io.stretchc.nats.JnatsTransfer;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.flow.StreamContents;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Call;
 import io.stretchc.recovery.run.Cluster;
@@ -181,6 +183,11 @@ final class ApplyCluster implements Cluster, AutoCloseable {
                     "A server has not reported all its streams, so lost ones cannot be identified.");
         }
         return new Unheld(withoutReplica, unlisted);
+    }
+
+    @Override
+    public Optional<StreamContents.Provider> streamContents() throws QueryFault {
+        return Optional.of(LiveStreamContents.provider(accounts()));
     }
 
     @Override

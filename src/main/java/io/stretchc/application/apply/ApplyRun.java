@@ -27,11 +27,13 @@ import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.flow.MessageForecast;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.run.Consent;
 import io.stretchc.recovery.run.Driver;
 import io.stretchc.recovery.run.Engine;
+import io.stretchc.recovery.run.MessageEffectCheck;
 import io.stretchc.recovery.run.ObservedProgress;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.run.ReplanningEngine;
@@ -277,11 +279,8 @@ public final class ApplyRun {
                 input,
                 new StalePlanRefusal(plan, snapshot, options.commandArguments(source.file())));
         StreamSettingConflicts.check(plan, progress, snapshot);
-        new MessageEffectCheck(
-                        plan,
-                        input,
-                        LiveStreamContents.provider(replanner.cluster().accounts()))
-                .check(progress);
+        var forecast = new MessageForecast(input, LiveStreamContents.provider(replanner.cluster().accounts()));
+        new MessageEffectCheck(plan, forecast).check(progress);
         if (!resumesFromJournal) {
             reconstructed = reconstructProgress(replanner, snapshot);
         }

@@ -12,6 +12,7 @@ import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.run.Consent;
 import io.stretchc.recovery.run.Driver;
+import io.stretchc.recovery.run.MessageEffectCheck;
 import io.stretchc.recovery.run.StepLabels;
 import io.stretchc.render.PlanSummary;
 import java.util.List;

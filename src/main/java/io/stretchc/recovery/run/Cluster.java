@@ -5,6 +5,7 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.recovery.plan.flow.StreamContents;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.steps.StreamAction.RestoreStream;
 import io.stretchc.recovery.steps.StreamId;
@@ -51,6 +52,14 @@ public interface Cluster {
      * @param unseen one sentence for each account whose streams could not be listed, with the reason
      */
     record Unheld(List<StreamState> streams, List<String> unseen) {}
+
+    /**
+     * Returns access to the messages that streams hold now. If it is empty, the engine does not check before a step
+     * which messages that step skips or repeats.
+     */
+    default Optional<StreamContents.Provider> streamContents() throws QueryFault {
+        return Optional.empty();
+    }
 
     /** Returns how many committed changes a server has yet to apply to its view of the meta group; 0 if unknown. */
     default long metaBacklog(ServerState server) throws QueryFault {

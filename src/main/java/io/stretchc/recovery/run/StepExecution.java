@@ -8,6 +8,9 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Entry.How;
+import io.stretchc.recovery.plan.MessageEffect;
+import io.stretchc.recovery.plan.flow.MessageForecast;
+import io.stretchc.recovery.plan.flow.StreamContents;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.steps.Action;
@@ -46,6 +49,9 @@ final class StepExecution {
      */
     private static final Duration STREAM_LISTING_TIMEOUT = Duration.ofSeconds(10);
 
+    /** How long a step waits for an exact count of messages. Streams cannot be read during an election. */
+    private static final Duration MESSAGE_COUNT_TIMEOUT = Duration.ofSeconds(10);
+
     /** How long the final verification waits while the same invariants stay violated. */
     private static final Duration UNCHANGED_VIOLATIONS_TIMEOUT = Duration.ofSeconds(30);
 
@@ -66,6 +72,9 @@ final class StepExecution {
     private ExecutionState state = ExecutionState.NEW;
     private List<String> violations = List.of();
     private int fewestViolations = Integer.MAX_VALUE;
+
+    /** Null until the step is found to have effects on messages that the plan does not show. */
+    private @Nullable ElapsedTimer sinceUnapprovedEffects;
 
     /** Whether this run or an earlier one has begun to send the step's backup. The thread of the call sets it. */
     private volatile boolean hasSentBackup;
@@ -116,7 +125,7 @@ final class StepExecution {
 
     /**
      * Advances the step with a new snapshot. It never waits for a call, but its checks for deleted and lost streams
-     * query the cluster synchronously.
+     * and for affected messages query the cluster synchronously.
      *
      * @param previous the snapshot before this one, if there is one
      */
@@ -188,7 +197,7 @@ final class StepExecution {
         if (state != ExecutionState.CALLING) {
             repairs.startDueRepair(snapshot);
         }
-        if (isReadyToCall(snapshot) && checkUnplannedLosses(snapshot)) {
+        if (isReadyToCall(snapshot) && checkUnplannedLosses(snapshot) && checkMessageEffects(snapshot)) {
             call(snapshot);
         }
         session.deletedStreams.detect(conditions.awaited(snapshot, callStatus()), snapshot);
@@ -356,6 +365,49 @@ final class StepExecution {
             calls.recordObstacle(e);
             return false;
         }
+    }
+
+    /**
+     * Runs the {@link MessageEffectCheck} before the step's first call. After that, the messages may already show the
+     * change while the snapshot does not.
+     *
+     * @return whether the call may be made; false if the messages could not be counted exactly yet
+     */
+    private boolean checkMessageEffects(ClusterSnapshot snapshot) throws ApplyFailure {
+        if (calls.hasCalled() || !MessageForecast.mayHaveEffects(session.plan(), step.action())) {
+            return true;
+        }
+        try {
+            Optional<StreamContents.Provider> contents = session.setup.cluster().streamContents();
+            if (contents.isEmpty()) {
+                return true;
+            }
+            var check = new MessageEffectCheck(
+                    session.plan(), new MessageForecast(session.setup.topology(), snapshot, contents.get()));
+            List<MessageEffect> unapproved = check.findUnapproved(List.of(step));
+            if (unapproved.isEmpty()) {
+                watchdog.restartTimeout(); // It limits the change, not the count.
+                return true;
+            }
+            if (mayBeRuledOut(unapproved)) {
+                return false;
+            }
+            throw check.stopBefore(step, unapproved, session.progress);
+        } catch (QueryFault e) {
+            calls.recordObstacle(e);
+            return false;
+        } finally {
+            session.poller.recordActivity();
+        }
+    }
+
+    /** An upper bound may only mean that a stream did not respond, or that a consumer has no leader. */
+    private boolean mayBeRuledOut(List<MessageEffect> unapproved) {
+        if (sinceUnapprovedEffects == null) {
+            sinceUnapprovedEffects = new ElapsedTimer(session.clock());
+        }
+        return !sinceUnapprovedEffects.exceeds(MESSAGE_COUNT_TIMEOUT)
+                && unapproved.stream().allMatch(effect -> effect.count().upperBound());
     }
 
     private boolean isFirstRemoval() {

@@ -9,6 +9,7 @@ import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.journal.Entry;
+import io.stretchc.recovery.plan.flow.StreamContents;
 import io.stretchc.recovery.simulate.Meta;
 import io.stretchc.recovery.simulate.Node;
 import io.stretchc.recovery.simulate.StreamGroup;
@@ -80,6 +81,9 @@ public final class SimulatedCluster implements Cluster, Clock {
 
     /** The step before whose first call the process is suspended for a while. */
     String suspendedBefore = "";
+
+    /** The messages of the streams; null if they are not simulated. */
+    StreamContents.@Nullable Provider contents;
 
     boolean listingFails;
     /** How often the engine has listed the streams without a replica. */
@@ -360,6 +364,11 @@ public final class SimulatedCluster implements Cluster, Clock {
         streamsWithoutReplica.forEach(
                 name -> without.add(new StreamState("APP", name, all.get(0).config(), List.of(), List.of(), nothing)));
         return new Unheld(without, unlistableAccounts);
+    }
+
+    @Override
+    public Optional<StreamContents.Provider> streamContents() {
+        return Optional.ofNullable(contents);
     }
 
     @Override

@@ -1,6 +1,8 @@
 package io.stretchc.recovery.plan.flow;
 
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.plan.MessageEffect;
@@ -18,10 +20,22 @@ import java.util.stream.Stream;
  * Finds the stored messages that the steps of a plan skip, strand or deliver again. The planner does so from the snapshot
  * alone, which gives upper bounds. {@code plan} and {@code apply} then repeat it with the contents of the live streams.
  */
-public record MessageForecast(PlanInput input, StreamContents.Provider provider) {
+public record MessageForecast(ResolvedTopology topology, ClusterSnapshot snapshot, StreamContents.Provider provider) {
+    public MessageForecast(PlanInput input, StreamContents.Provider provider) {
+        this(input.topology(), input.snapshot(), provider);
+    }
+
     /** Returns the plan with the effects of its steps. */
     public Plan addTo(Plan plan) {
         return plan.withMessageEffects(findEffects(plan, plan.steps()));
+    }
+
+    /** Returns false for an action of a plan that has no effects, whatever the streams hold. */
+    public static boolean mayHaveEffects(Plan plan, Action action) {
+        return plan.scenario().changesTopology()
+                && (action.is(Trait.CREATES_STREAM)
+                        || !action.settingChanges().isEmpty()
+                        || action.consumerAction().isPresent());
     }
 
     /** Returns the effects of some steps of a plan. Only a change of the topology has any. */
@@ -30,8 +44,8 @@ public record MessageForecast(PlanInput input, StreamContents.Provider provider)
             return List.of();
         }
         var declared = new HashMap<StreamId, StreamSpec>();
-        input.topology().source().streams().forEach(stream -> declared.put(StreamId.of(stream), stream));
-        var streams = new StreamCatalog(input.snapshot(), declared, provider);
+        topology.source().streams().forEach(stream -> declared.put(StreamId.of(stream), stream));
+        var streams = new StreamCatalog(snapshot, declared, provider);
         return steps.stream()
                 .map(Step::action)
                 .flatMap(action -> Stream.ofNullable(declared.get(action.stream()))
@@ -43,7 +57,7 @@ public record MessageForecast(PlanInput input, StreamContents.Provider provider)
     private Stream<MessageEffect> findEffects(
             Action action, StreamSpec spec, StreamCatalog streams, ServerVersion version) {
         StreamId id = StreamId.of(spec);
-        StreamState state = id.in(input.snapshot()).orElse(null);
+        StreamState state = id.in(snapshot).orElse(null);
         if (state == null) {
             return action.is(Trait.CREATES_STREAM) && action.backup() == null
                     ? SourceEffects.find(CopyingChange.ofCreation(spec), streams, version)
