@@ -279,7 +279,8 @@ public final class ApplyRun {
                 input,
                 new StalePlanRefusal(plan, snapshot, options.commandArguments(source.file())));
         StreamSettingConflicts.check(plan, progress, snapshot);
-        var forecast = new MessageForecast(input, LiveStreamContents.provider(replanner.cluster().accounts()));
+        var forecast = new MessageForecast(
+                input, LiveStreamContents.provider(replanner.cluster().accounts()));
         new MessageEffectCheck(plan, forecast).check(progress);
         if (!resumesFromJournal) {
             reconstructed = reconstructProgress(replanner, snapshot);

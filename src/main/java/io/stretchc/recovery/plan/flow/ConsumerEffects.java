@@ -7,6 +7,7 @@ import io.stretchc.compiler.compile.StreamEdit;
 import io.stretchc.language.jetstream.ApiSetting;
 import io.stretchc.language.jetstream.ApiValues;
 import io.stretchc.language.jetstream.SettingTable;
+import io.stretchc.language.jetstream.Subjects;
 import io.stretchc.language.topology.ConsumerSpec;
 import io.stretchc.language.topology.Presence;
 import io.stretchc.language.topology.StreamSpec;
@@ -28,16 +29,26 @@ final class ConsumerEffects {
     private final ConsumerAction action;
     private final StreamSpec stream;
     private final StreamContents contents;
+
+    /** The sources that the stream gets earlier in the plan. */
+    private final List<Source> addedSources;
+
     private final JsonNode before;
     private final JsonNode after;
 
     /** Null if the consumer has no leader. */
     private final ConsumerState.@Nullable Now progress;
 
-    ConsumerEffects(ConsumerAction action, ConsumerState consumer, StreamSpec stream, StreamContents contents) {
+    ConsumerEffects(
+            ConsumerAction action,
+            ConsumerState consumer,
+            StreamSpec stream,
+            StreamContents contents,
+            List<Source> addedSources) {
         this.action = action;
         this.stream = stream;
         this.contents = contents;
+        this.addedSources = addedSources;
         before = JsonText.parseOrMissing(consumer.json());
         after = JsonText.parseOrMissing(StreamEdit.apply(consumer.json(), action.changes()));
         progress = consumer.now();
@@ -78,7 +89,22 @@ final class ConsumerEffects {
         String remedy = isWorkQueue()
                 ? "To have them delivered, keep the filter and add a consumer for the new subjects. Or declare this consumer absent, and again under a new name."
                 : "To have them delivered, keep the filter and add a consumer for the new subjects.";
-        return effect(outcomeOfMissing(), Cause.FILTER_WIDENED, count, remedy);
+        if (!mayPassNewCopies()) {
+            return effect(outcomeOfMissing(), Cause.FILTER_WIDENED, count, remedy);
+        }
+        return effect(
+                outcomeOfMissing(),
+                Cause.FILTER_WIDENED,
+                MessageCount.UNKNOWN,
+                count.isNone()
+                        ? "To have them delivered, apply the filter first, and the source in a later change."
+                        : remedy);
+    }
+
+    /** A new source copies its backlog while the consumer still has its old filter. */
+    private boolean mayPassNewCopies() {
+        return !addedSources.isEmpty()
+                && !Subjects.findUncovered(filtersOf(after), filtersOf(before)).isEmpty();
     }
 
     /** A consumer that finds nothing to deliver moves to the end of its stream, but may still report its last delivery. */

@@ -8,12 +8,15 @@ import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.plan.MessageEffect;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
+import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.Trait;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -46,16 +49,30 @@ public record MessageForecast(ResolvedTopology topology, ClusterSnapshot snapsho
         var declared = new HashMap<StreamId, StreamSpec>();
         topology.source().streams().forEach(stream -> declared.put(StreamId.of(stream), stream));
         var streams = new StreamCatalog(snapshot, declared, provider);
-        return steps.stream()
-                .map(Step::action)
-                .flatMap(action -> Stream.ofNullable(declared.get(action.stream()))
-                        .flatMap(spec -> findEffects(action, spec, streams, plan.version())))
-                .filter(effect -> !effect.count().isNone())
-                .toList();
+        var addedSources = new HashMap<StreamId, List<Source>>();
+        var effects = new ArrayList<MessageEffect>();
+        for (Step step : steps) {
+            StreamSpec spec = declared.get(step.action().stream());
+            if (spec != null) {
+                findEffects(step.action(), spec, streams, plan.version(), addedSources)
+                        .filter(effect -> !effect.count().isNone())
+                        .forEach(effects::add);
+            }
+        }
+        return List.copyOf(effects);
     }
 
+    /**
+     * Returns the effects of one action.
+     *
+     * @param addedSources the sources that earlier actions add to existing streams; those of this one are added to it
+     */
     private Stream<MessageEffect> findEffects(
-            Action action, StreamSpec spec, StreamCatalog streams, ServerVersion version) {
+            Action action,
+            StreamSpec spec,
+            StreamCatalog streams,
+            ServerVersion version,
+            Map<StreamId, List<Source>> addedSources) {
         StreamId id = StreamId.of(spec);
         StreamState state = id.in(snapshot).orElse(null);
         if (state == null) {
@@ -64,10 +81,18 @@ public record MessageForecast(ResolvedTopology topology, ClusterSnapshot snapsho
                     : Stream.empty();
         }
         if (!action.settingChanges().isEmpty()) {
-            return SourceEffects.find(CopyingChange.ofEdit(spec, state, action.settingChanges()), streams, version);
+            CopyingChange edit = CopyingChange.ofEdit(spec, state, action.settingChanges());
+            addedSources.merge(id, edit.added(), Lists::concat);
+            return SourceEffects.find(edit, streams, version);
         }
         return action.consumerAction().stream()
                 .flatMap(change -> state.consumer(change.consumer()).stream()
-                        .flatMap(consumer -> new ConsumerEffects(change, consumer, spec, streams.open(id)).find()));
+                        .flatMap(consumer -> new ConsumerEffects(
+                                        change,
+                                        consumer,
+                                        spec,
+                                        streams.open(id),
+                                        addedSources.getOrDefault(id, List.of()))
+                                .find()));
     }
 }

@@ -1,6 +1,7 @@
 package io.stretchc.recovery.plan.change;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.stretchc.Topologies;
 import io.stretchc.change.diff.CriticalCause;
@@ -13,6 +14,8 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.ConsumerLoss;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.LostSite;
+import io.stretchc.recovery.plan.MessageCount;
+import io.stretchc.recovery.plan.MessageEffect;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.PlanWarning;
@@ -81,6 +84,24 @@ class ConsumerPlanTest {
         assertThat(((PlanResult.Planned) result(filtered)).warnings())
                 .extracting(PlanWarning::kind)
                 .contains(WarningKind.CONSUMER_MAY_STALL);
+    }
+
+    @Test
+    void aFilterThatIsWidenedAfterANewSourceMaySkipItsCopies() {
+        World.Stream foo = world.stream("foo");
+        foo.consumerConfig = foo.consumerConfig.replace("}", ",\"filter_subject\":\"foo.a.*\"}");
+        foo.messages.replaceAll((server, count) -> 0L);
+        String source = "sources: [{ name: log }], ";
+        String wider = "consumers: [{ name: dur, filter_subject: foo.> }]";
+        String narrower = "consumers: [{ name: dur, filter_subject: foo.a.b }]";
+
+        assertThat(provedPlan(source + wider).messageEffects())
+                .extracting(MessageEffect::cause, MessageEffect::count)
+                .contains(tuple(MessageEffect.Cause.FILTER_WIDENED, MessageCount.UNKNOWN));
+        for (String harmless : List.of(wider, source + narrower)) {
+            assertThat(provedPlan(harmless).messageEffects())
+                    .noneMatch(effect -> effect.cause() == MessageEffect.Cause.FILTER_WIDENED);
+        }
     }
 
     @Test
