@@ -13,6 +13,7 @@ import io.stretchc.cluster.status.MembershipView;
 import io.stretchc.cluster.status.ReplacementResolver;
 import io.stretchc.cluster.status.RunningStandbys;
 import io.stretchc.compiler.compile.SettingChanges;
+import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.conf.ConfNormalizer;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.FailureScope;
@@ -150,7 +151,7 @@ public final class ChangePlanner {
         List<ServerChange> allChanges = installed.addSecretChanges(differences.servers()).stream()
                 .filter(change -> !removed.contains(change.name()))
                 .toList();
-        var reloads = new InsufficientReloads(findLeafNodes());
+        var reloads = new InsufficientReloads(target, snapshot, compileAccounts());
         List<ServerChange> changes = allChanges.stream()
                 .filter(change -> scope.includes(change.name()))
                 .map(reloads::restartIfNeeded)
@@ -173,8 +174,13 @@ public final class ChangePlanner {
                 input,
                 scenario.expecting(observed)
                         .withConfigurationChanges(findConfigurationChanges(changes, observed, previousTopology)));
-        if (result instanceof PlanResult.Planned) {
+        if (result instanceof PlanResult.Planned found) {
             notices.addAll(reloads.notices());
+            result = reloads.describeUnchecked(scenario.reload().stream()
+                            .filter(server -> baseline.restsOnReport(server, previous))
+                            .toList())
+                    .map(found::withWarning)
+                    .orElse(found);
         }
         if (hosting == Hosting.LOCAL) {
             return resultOf(result);
@@ -230,9 +236,9 @@ public final class ChangePlanner {
                 .toList();
     }
 
-    private ConnectedLeafNodes findLeafNodes() {
+    private ConfBlock compileAccounts() {
         String accounts = comparison.compiler().accounts(target.backbone()).text();
-        return new ConnectedLeafNodes(target, snapshot, ConfNormalizer.normalize(SettingChanges.read(accounts, "")));
+        return ConfNormalizer.normalize(SettingChanges.read(accounts, ""));
     }
 
     private boolean canRebootHosts() {

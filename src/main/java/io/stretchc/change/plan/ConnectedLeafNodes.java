@@ -67,6 +67,11 @@ final class ConnectedLeafNodes {
         }
     }
 
+    /** Returns false if no server has a leaf connection. */
+    boolean mayExist() {
+        return !accountPrefixes.isEmpty();
+    }
+
     /** Returns whether a change may apply to a leaf connection. */
     boolean mayUse(SettingChange change) {
         return (change.isOfPermissions() ? permissionPrefixes : accountPrefixes)

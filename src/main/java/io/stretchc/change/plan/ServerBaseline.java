@@ -231,6 +231,13 @@ final class ServerBaseline {
         return notices;
     }
 
+    /** Returns whether a server's own report is all that is known of the configuration that it runs. */
+    boolean restsOnReport(ServerName server, PreviousConfiguration previous) {
+        return previous instanceof PreviousConfiguration.Unknown
+                ? !confirmed.contains(server)
+                : contradicting.contains(server);
+    }
+
     /** Names the servers that stay unchanged although only a part of their configuration could be compared. */
     Optional<String> describeUnchecked(Collection<ServerChange> changes) {
         List<ServerState> servers = changes.stream()

@@ -185,6 +185,24 @@ public record Plan(
                 limits);
     }
 
+    Plan withWarnings(List<String> others) {
+        return new Plan(
+                scenario,
+                cluster,
+                version,
+                topology,
+                snapshot,
+                strategy,
+                losses,
+                consumers,
+                messageEffects,
+                pointOfNoReturn,
+                others,
+                steps,
+                accounts,
+                limits);
+    }
+
     /** Returns this plan with a further allowance. A plan without limits stays as it is. */
     public Plan withAllowance(ApprovalLimits.Allowance allowance) {
         return limits == null ? this : withLimits(limits.with(allowance));

@@ -1,6 +1,7 @@
 package io.stretchc.recovery.plan;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The result of planning one scenario: a plan, a refusal, or nothing to do. */
 public sealed interface PlanResult extends Recommendation {
@@ -17,6 +18,14 @@ public sealed interface PlanResult extends Recommendation {
                     plan.warnings().stream()
                             .map(text -> new PlanWarning(WarningKind.UNCLASSIFIED, text))
                             .toList());
+        }
+
+        /** Returns this result with a further warning, which its plan has too. */
+        public Planned withWarning(PlanWarning warning) {
+            List<PlanWarning> all =
+                    Stream.concat(warnings.stream(), Stream.of(warning)).toList();
+            return new Planned(
+                    plan.withWarnings(all.stream().map(PlanWarning::text).toList()), all);
         }
     }
 

@@ -96,6 +96,9 @@ public enum WarningKind {
     /** Streams of some accounts are seen and changed only through the system account. */
     ACCOUNTS_WITHOUT_CREDENTIALS,
 
+    /** Servers only reload, although a change that they do not report may need a restart. */
+    RELOAD_MAY_BE_INSUFFICIENT,
+
     /** The snapshot is incomplete. */
     OBSERVATION_GAPS,
     /** Without a meta leader, undeclared streams that have no surviving replica are unknown. */

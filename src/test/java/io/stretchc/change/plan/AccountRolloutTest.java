@@ -1,5 +1,6 @@
 package io.stretchc.change.plan;
 
+import static io.stretchc.recovery.plan.WarningKind.RELOAD_MAY_BE_INSUFFICIENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -14,7 +15,9 @@ import io.stretchc.importer.ComparableSettings;
 import io.stretchc.importer.ServerConf;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.PlanInput;
+import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.Warnings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -134,6 +137,38 @@ class AccountRolloutTest {
         assertReloads(before, account("APP", PERMISSIONS) + account("OTHER", MAPPING) + edge);
     }
 
+    @Test
+    void withoutABaselineThePlanWarnsOfChangesThatLeafNodesMayMiss() {
+        String visibleAndHidden = SOURCE + account("APP", MAPPING);
+        from = From.NOTHING;
+        assertThat(Warnings.kinds(result(APP, visibleAndHidden))).doesNotContain(RELOAD_MAY_BE_INSUFFICIENT);
+
+        leafNodes = List.of("unknown");
+        assertReloads(APP, visibleAndHidden);
+        assertThat(Warnings.only(result(APP, visibleAndHidden), RELOAD_MAY_BE_INSUFFICIENT))
+                .contains("leaf nodes")
+                .doesNotContain("global account");
+    }
+
+    @Test
+    void withoutABaselineThePlanWarnsThatTheGlobalAccountMayLoseItsLastMapping() {
+        from = From.NOTHING;
+        String mapped = account("$G", MAPPING);
+
+        assertThat(Warnings.only(result(mapped, account("$G", "") + APP), RELOAD_MAY_BE_INSUFFICIENT))
+                .contains("global account");
+        assertThat(Warnings.kinds(result(mapped, mapped + APP))).doesNotContain(RELOAD_MAY_BE_INSUFFICIENT);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TOPOLOGY", "FILES"})
+    void aKnownBaselineNeedsNoWarning(From baseline) {
+        from = baseline;
+        String global = account("$G", "");
+
+        assertThat(Warnings.kinds(result(global, global + APP))).doesNotContain(RELOAD_MAY_BE_INSUFFICIENT);
+    }
+
     private void assertRestarts(String before, String after) {
         assertThat(plan(before, after).restart()).hasSameSizeAs(SERVERS);
     }
@@ -144,6 +179,11 @@ class AccountRolloutTest {
     }
 
     private Scenario.Converge plan(String oldAccounts, String newAccounts) {
+        return (Scenario.Converge)
+                LostSite.planned(result(oldAccounts, newAccounts)).scenario();
+    }
+
+    private PlanResult result(String oldAccounts, String newAccounts) {
         ResolvedTopology before = Topologies.resolve(topology(oldAccounts));
         ResolvedTopology after = Topologies.resolve(topology(newAccounts));
         Map<String, String> compiled = Topologies.compile(topology(oldAccounts));
@@ -181,7 +221,7 @@ class AccountRolloutTest {
                         new ChangeScope(List.of(), input.snapshot(), after),
                         ChangePlanner.Restarts.AS_NEEDED,
                         List.of());
-        return (Scenario.Converge) LostSite.planned(result.plan()).scenario();
+        return result.plan();
     }
 
     private String topology(String accounts) {
