@@ -175,6 +175,11 @@ final class ApplyCluster implements Cluster, AutoCloseable {
         snapshot.gaps().stream()
                 .filter(gap -> gap.account().filter(connections::containsKey).isPresent())
                 .forEach(gap -> unlisted.add(Messages.sanitizeSentence(gap.subject() + ": " + gap.reason())));
+        return new Unheld(findStreamsWithoutReplica(snapshot), unlisted);
+    }
+
+    /** Throws if a server may have a replica that it has not reported. */
+    static List<StreamState> findStreamsWithoutReplica(ClusterSnapshot snapshot) throws QueryFault {
         List<StreamState> withoutReplica = snapshot.streams().stream()
                 .filter(s -> s.now().replicas().isEmpty())
                 .toList();
@@ -182,7 +187,7 @@ final class ApplyCluster implements Cluster, AutoCloseable {
             throw QueryFault.unreachable(
                     "A server has not reported all its streams, so lost ones cannot be identified.");
         }
-        return new Unheld(withoutReplica, unlisted);
+        return withoutReplica;
     }
 
     @Override

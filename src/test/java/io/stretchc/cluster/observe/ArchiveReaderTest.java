@@ -20,6 +20,8 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Reads an archive that nats 0.5.1 gathered from stretch.yaml on nats-server 2.10.27, and files that are not archives.
@@ -77,25 +79,37 @@ final class ArchiveReaderTest {
 
     @Test
     void damagedJszFileBecomesAServerGap() throws Exception {
+        ClusterSnapshot snapshot = readServerWith("{\"data");
+
+        assertThat(snapshot.gaps())
+                .anyMatch(
+                        g -> g.isAboutServer(new ServerName("a")) && g.reason().contains("damaged"));
+        assertThat(snapshot.servers().get(0).jetstream()).isEqualTo(ServerState.JetStream.UNKNOWN);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, ENABLED", "2, UNKNOWN"})
+    void streamsAreUnknownIfTheJszFileLacksAccounts(int accounts, ServerState.JetStream expected) throws Exception {
+        ClusterSnapshot snapshot = readServerWith("""
+                {"server": {"id": "N1"}, "data": {"accounts": %s, "account_details": [{"id": "APP"}]}}""".formatted(accounts));
+
+        assertThat(snapshot.servers().get(0).jetstream()).isEqualTo(expected);
+    }
+
+    private ClusterSnapshot readServerWith(String jsz) throws Exception {
         String manifest =
                 "{\"v\":[{\"Name\":\"artifact_type\",\"Value\":\"variables\"},{\"Name\":\"server\",\"Value\":\"a\"}],"
                         + "\"j\":[{\"Name\":\"artifact_type\",\"Value\":\"jetstream_info\"},{\"Name\":\"server\",\"Value\":\"a\"}]}";
         Path file = zip(
-                "damaged.zip",
+                "server.zip",
                 Map.of(
                         MANIFEST,
                         manifest,
                         "v",
                         "{\"server\":{\"id\":\"N1\",\"name\":\"a\",\"ver\":\"2.10.1\"}}",
                         "j",
-                        "{\"data"));
-
-        ClusterSnapshot snapshot = ArchiveReader.read(file, ExpectedCluster.NONE);
-
-        assertThat(snapshot.gaps())
-                .anyMatch(
-                        g -> g.isAboutServer(new ServerName("a")) && g.reason().contains("damaged"));
-        assertThat(snapshot.servers().get(0).jetstream()).isEqualTo(ServerState.JetStream.UNKNOWN);
+                        jsz));
+        return ArchiveReader.read(file, ExpectedCluster.NONE);
     }
 
     private Path zip(String name, Map<String, String> entries) throws IOException {

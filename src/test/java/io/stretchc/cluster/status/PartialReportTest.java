@@ -1,0 +1,35 @@
+package io.stretchc.cluster.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stretchc.language.topology.ServerName;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The status of a stream that the meta leader lists, and of which no server has reported a replica. */
+class PartialReportTest {
+    private final World world = World.healthy();
+
+    PartialReportTest() {
+        World.Stream stream = world.stream("foo");
+        stream.leader = null;
+        stream.members.clear();
+        stream.messages.clear();
+        stream.consumer = false;
+    }
+
+    @Test
+    void itMayBeOnAServerThatHasNotReportedItsStreams() {
+        List<Problem> problems = world.withoutJszReply("us_3").status().streamProblems();
+
+        assertThat(problems).extracting(Problem::kind).containsExactly(ProblemKind.PARTIALLY_OBSERVED);
+        assertThat(problems.get(0).servers()).containsExactly(new ServerName("us_3"));
+    }
+
+    @Test
+    void itHasNoReplicaIfAllServersHaveReported() {
+        assertThat(world.status().streamProblems())
+                .extracting(Problem::kind)
+                .containsExactly(ProblemKind.NO_REACHABLE_REPLICA);
+    }
+}
