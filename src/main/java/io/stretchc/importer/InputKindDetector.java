@@ -25,6 +25,14 @@ public final class InputKindDetector {
     /** Matches the paths of Terraform's configurations, variables and states. */
     public static final Pattern TERRAFORM_NAME = Pattern.compile("(?i).*\\.(tf|tofu|tfvars|tfstate|tfplan)(\\.json)?");
 
+    /** Matches the paths of files with environment variables. */
+    public static final Pattern VARIABLES_NAME = Pattern.compile(".*\\.env|(.*/)?\\.env\\.[^/]+");
+
+    private static final Pattern TEMPLATE_NAME = Pattern.compile("(?i).*\\.(j2|jinja2?|erb|tftpl|ctmpl|gotmpl)");
+
+    /** nats-server reads some of these as blocks, so a template must not be parsed. */
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{[{%]|[$%]\\{|<%");
+
     private static final Pattern CONFIGURATION_NAME = Pattern.compile(".*\\.(conf|cfg|config)");
 
     /** Matches top-level keys that deployment files have and topologies do not. */
@@ -45,11 +53,12 @@ public final class InputKindDetector {
 
     private static final List<Signature<String>> CONTENTS = List.of(
             containing(InputKind.SHELL_SCRIPT, "\\A#!.{0,40}\\b(ba|z)?sh\\b"),
-            containing(InputKind.CREDENTIALS, "\\A\\s*+(-----BEGIN |S[UAO][A-Z2-7]{56})"),
+            containing(InputKind.CREDENTIALS, "\\A(\\s*+#.*+){0,20}\\s*+(-----BEGIN |S[UAO][A-Z2-7]{56})"),
             containing(InputKind.NOMAD, "(?m)^job \"[^\"\\n]++\" *+\\{"),
             containing(
                     InputKind.TERRAFORM, "(?m)^(resource|data|provider|module|variable)( ++\"[\\w-]++\"){1,2} *+\\{"),
             containing(InputKind.TERRAFORM, "\"resource\"\\s*+:\\s*+\\{\\s*+\"jetstream_"),
+            containing(InputKind.TERRAFORM, "\\A\\s*+\\{\\s*+\"(resource|provider|terraform|module)\"\\s*+:\\s*+\\{"),
             containing(InputKind.TERRAFORM, "(?m)^terraform \\{\\s*+(required_|backend )"),
             containing(InputKind.CLI_CONTEXT, "\\A\\s*+\\{\\s*+(\"description\" ?: ?\"[^\"]*+\",\\s*+)?\"url\" ?:"),
             containing(InputKind.ANSIBLE, "(?m)^(- name:.*+\\R {2}|- )hosts:"));
@@ -61,10 +70,13 @@ public final class InputKindDetector {
             containing(InputKind.JSONNET, "\\.(j|lib)sonnet$"),
             containing(InputKind.CUE, "\\.cue$"),
             containing(InputKind.NIX, "\\.nix$"),
-            containing(InputKind.TOML, "\\.toml$"),
+            containing(InputKind.TOML, "(?i)\\.toml$"),
+            containing(InputKind.HCL, "(?i)(\\.pkr(vars)?|(^|/)terragrunt)\\.hcl$"),
+            containing(InputKind.INI, "(?i)\\.(ini|properties)$"),
+            containing(InputKind.HELM_CHART, "(^|/)Chart\\.yaml$"),
             containing(InputKind.DOCKERFILE, "(Docker|Container)file(\\.\\w+)?$"),
             containing(InputKind.SHELL_SCRIPT, "\\.(ba)?sh$"),
-            containing(InputKind.ARCHIVE, "\\.(zip|tar|t?gz)$"));
+            containing(InputKind.ARCHIVE, "(?i)\\.(zip|tar|t?gz)$"));
 
     private InputKindDetector() {}
 
@@ -101,6 +113,9 @@ public final class InputKindDetector {
     }
 
     private static Optional<InputKind> findSignature(String name, String text, Set<String> keys) {
+        if (TEMPLATE_NAME.matcher(name).matches() && PLACEHOLDER.matcher(text).find()) {
+            return Optional.of(InputKind.TEMPLATE);
+        }
         return findMatch(KEYS, keys).or(() -> findMatch(CONTENTS, text)).or(() -> findMatch(NAMES, name));
     }
 
@@ -110,6 +125,9 @@ public final class InputKindDetector {
         }
         if (keys.contains("format")) {
             return keys.contains("cluster") ? InputKind.TOPOLOGY : InputKind.UNKNOWN;
+        }
+        if (VARIABLES_NAME.matcher(name).matches()) {
+            return InputKind.VARIABLES;
         }
         if (definesOnlyStreams(name, text)) {
             return InputKind.STREAM_DEFINITIONS;

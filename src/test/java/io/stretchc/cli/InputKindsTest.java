@@ -44,6 +44,14 @@ class InputKindsTest {
             NOMAD        | nats.hcl       | job "nats" { }
             ANSIBLE      | site.yml       | - hosts: all
             TOML         | nats.toml      | port = 4222
+            TOML         | NATS.TOML      | port = 4222
+            TERRAFORM    | cdk.json       | {"resource": {"helm_release": {"nats": {}}}}
+            HCL          | nats.pkr.hcl   | server_name = "hunter2"
+            HCL          | terragrunt.hcl | inputs = { password = "hunter2" }
+            INI          | app.properties | port=4222
+            TEMPLATE     | nats.conf.j2   | server_name: {{ inventory_hostname }}
+            TEMPLATE     | nats.tftpl     | server_name: ${name}
+            HELM_CHART   | Chart.yaml     | apiVersion: v2
             CLI_CONTEXT  | admin.json     | {"description": "", "url": "", "password": "hunter2"}
             JOURNAL      | run.jsonl      | {"n": 1, "event": "opened"}
             """)
@@ -80,6 +88,23 @@ class InputKindsTest {
         assertThat(Invocation.of("validate", write("n.conf", "port: 4222")).out())
                 .containsOnlyOnce(" error ")
                 .contains("FS105");
+    }
+
+    @Test
+    void filesWithSecretsAreNamedAndNotQuoted() throws IOException {
+        assertRefusedAs(InputKind.VARIABLES, "validate", write(".env", "PORT=4222\nPASSWORD=hunter2\n"));
+        assertRefusedAs(
+                InputKind.CREDENTIALS,
+                "import",
+                write("user.creds", "# of the shop\n-----BEGIN NATS USER JWT-----\nhunter2\n"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"nats.hcl", "nats.conf.j2"})
+    void configurationIsImportedUnderANameThatDoesNotDecide(String name) throws IOException {
+        assertThat(Invocation.of("import", write(name, "server_name: n\nport: 4222\n"))
+                        .exit())
+                .isZero();
     }
 
     @Test

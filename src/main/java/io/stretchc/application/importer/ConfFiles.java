@@ -44,8 +44,6 @@ public final class ConfFiles {
     private static final Pattern SIGN_OF_SERVER =
             Pattern.compile("(?i)jetstream|leafnodes|nats-server|nats(-route)?://|image:.*nats|routes\\W*\\[");
 
-    private static final Pattern ENV_FILE = Pattern.compile(".*\\.env|(.*/)?\\.env\\.[^/]+");
-
     private final Console console;
     private final LocalFiles files = new LocalFiles();
     private final ReadContext context;
@@ -112,7 +110,7 @@ public final class ConfFiles {
         for (String name : names) {
             if (Files.isDirectory(LocalFiles.toPath(name))) {
                 readDirectory(LocalFiles.toPath(name));
-            } else if (!ENV_FILE.matcher(name).matches() && isFirstVisit(name)) {
+            } else if (!InputKindDetector.VARIABLES_NAME.matcher(name).matches() && isFirstVisit(name)) {
                 readNamedFile(name, namedDeployments);
             }
         }
@@ -136,7 +134,7 @@ public final class ConfFiles {
     /** Nothing tells which servers a file of variables is for, unless a deployment file refers to it. */
     private void rejectUnusedEnvFiles(List<String> names) throws ConfException {
         for (String name : names) {
-            if (ENV_FILE.matcher(name).matches()
+            if (InputKindDetector.VARIABLES_NAME.matcher(name).matches()
                     && !Files.isDirectory(LocalFiles.toPath(name))
                     && !files.isReferenced(name)) {
                 throw new ConfException(
