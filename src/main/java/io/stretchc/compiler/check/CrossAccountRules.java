@@ -69,6 +69,10 @@ final class CrossAccountRules {
     }
 
     void check(StreamSpec stream, StreamSpec.Origin origin, Path path) {
+        if (origin.isLocal()) {
+            checkLocalOrigin(stream, origin, path);
+            return;
+        }
         if (!Subjects.isValid(apiPrefixOf(origin)) || Subjects.hasWildcard(apiPrefixOf(origin))) {
             return;
         }
@@ -81,6 +85,20 @@ final class CrossAccountRules {
                 .noneMatch(imports::isUncertain)) {
             checkUnservedPrefix(stream, origin, path);
         }
+    }
+
+    /** An origin that no account declares is left alone: an application probably creates it. */
+    private void checkLocalOrigin(StreamSpec stream, StreamSpec.Origin origin, Path path) {
+        List<StreamSpec> namesakes = streamsByName.getOrDefault(origin.name(), List.of());
+        if (namesakes.isEmpty()
+                || namesakes.stream().anyMatch(other -> other.account().equals(stream.account()))) {
+            return;
+        }
+        diagnostics.add(
+                Code.ST114, path, """
+                Stream `%s` will copy nothing from `%s`: without `external`, it looks for its origin in its own account.
+
+                Set `external`, and add the imports that `stretchc explain ST114` shows. Or declare the origin in account `%s`.""", stream.qualifiedName(), namesakes.get(0).qualifiedName(), stream.account());
     }
 
     private void checkUnservedPrefix(StreamSpec stream, StreamSpec.Origin origin, Path path) {

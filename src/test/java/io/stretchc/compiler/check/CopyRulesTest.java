@@ -91,6 +91,17 @@ class CopyRulesTest {
     }
 
     @Test
+    void originThatOnlyAnotherAccountDeclaresNeedsExternal() {
+        String copy = "{ name: COPY, account: LAKE, sources: [{ name: S }] }";
+        String elsewhere = copy + ", { name: S, account: APP }";
+
+        assertThat(findings("2.15.3", "", elsewhere)).containsExactly(Code.ST114);
+        assertThat(findings("2.15.3", "", elsewhere + ", { name: S, account: LAKE }"))
+                .isEmpty();
+        assertThat(findings("2.15.3", "", copy)).isEmpty();
+    }
+
+    @Test
     void originIsFoundThroughTheImports() {
         String streams =
                 "{ kv: A, account: APP, ttl: 1h }, { kv: A, account: LAKE, mirror: { name: KV_A, <external> } }";
