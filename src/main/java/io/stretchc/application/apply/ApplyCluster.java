@@ -6,6 +6,7 @@ import io.stretchc.application.session.Connection;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LiveAccounts;
 import io.stretchc.application.session.LiveCluster;
+import io.stretchc.application.session.LiveStreamContents;
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.MetaBacklog;
 import io.stretchc.cluster.observe.Observer;
@@ -28,6 +29,7 @@ import io.stretchc.nats.JnatsTransfer;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.flow.StreamContents;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Call;
 import io.stretchc.recovery.run.Cluster;
@@ -173,6 +175,11 @@ final class ApplyCluster implements Cluster, AutoCloseable {
         snapshot.gaps().stream()
                 .filter(gap -> gap.account().filter(connections::containsKey).isPresent())
                 .forEach(gap -> unlisted.add(Messages.sanitizeSentence(gap.subject() + ": " + gap.reason())));
+        return new Unheld(findStreamsWithoutReplica(snapshot), unlisted);
+    }
+
+    /** Throws if a server may have a replica that it has not reported. */
+    static List<StreamState> findStreamsWithoutReplica(ClusterSnapshot snapshot) throws QueryFault {
         List<StreamState> withoutReplica = snapshot.streams().stream()
                 .filter(s -> s.now().replicas().isEmpty())
                 .toList();
@@ -180,7 +187,12 @@ final class ApplyCluster implements Cluster, AutoCloseable {
             throw QueryFault.unreachable(
                     "A server has not reported all its streams, so lost ones cannot be identified.");
         }
-        return new Unheld(withoutReplica, unlisted);
+        return withoutReplica;
+    }
+
+    @Override
+    public Optional<StreamContents.Provider> streamContents() throws QueryFault {
+        return Optional.of(LiveStreamContents.provider(accounts()));
     }
 
     @Override

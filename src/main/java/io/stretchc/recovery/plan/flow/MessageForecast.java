@@ -1,27 +1,44 @@
 package io.stretchc.recovery.plan.flow;
 
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.plan.MessageEffect;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
+import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.Trait;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
  * Finds the stored messages that the steps of a plan skip, strand or deliver again. The planner does so from the snapshot
  * alone, which gives upper bounds. {@code plan} and {@code apply} then repeat it with the contents of the live streams.
  */
-public record MessageForecast(PlanInput input, StreamContents.Provider provider) {
+public record MessageForecast(ResolvedTopology topology, ClusterSnapshot snapshot, StreamContents.Provider provider) {
+    public MessageForecast(PlanInput input, StreamContents.Provider provider) {
+        this(input.topology(), input.snapshot(), provider);
+    }
+
     /** Returns the plan with the effects of its steps. */
     public Plan addTo(Plan plan) {
         return plan.withMessageEffects(findEffects(plan, plan.steps()));
+    }
+
+    /** Returns false for an action of a plan that has no effects, whatever the streams hold. */
+    public static boolean mayHaveEffects(Plan plan, Action action) {
+        return plan.scenario().changesTopology()
+                && (action.is(Trait.CREATES_STREAM)
+                        || !action.settingChanges().isEmpty()
+                        || action.consumerAction().isPresent());
     }
 
     /** Returns the effects of some steps of a plan. Only a change of the topology has any. */
@@ -30,30 +47,52 @@ public record MessageForecast(PlanInput input, StreamContents.Provider provider)
             return List.of();
         }
         var declared = new HashMap<StreamId, StreamSpec>();
-        input.topology().source().streams().forEach(stream -> declared.put(StreamId.of(stream), stream));
-        var streams = new StreamCatalog(input.snapshot(), declared, provider);
-        return steps.stream()
-                .map(Step::action)
-                .flatMap(action -> Stream.ofNullable(declared.get(action.stream()))
-                        .flatMap(spec -> findEffects(action, spec, streams, plan.version())))
-                .filter(effect -> !effect.count().isNone())
-                .toList();
+        topology.source().streams().forEach(stream -> declared.put(StreamId.of(stream), stream));
+        var streams = new StreamCatalog(snapshot, declared, provider);
+        var addedSources = new HashMap<StreamId, List<Source>>();
+        var effects = new ArrayList<MessageEffect>();
+        for (Step step : steps) {
+            StreamSpec spec = declared.get(step.action().stream());
+            if (spec != null) {
+                findEffects(step.action(), spec, streams, plan.version(), addedSources)
+                        .filter(effect -> !effect.count().isNone())
+                        .forEach(effects::add);
+            }
+        }
+        return List.copyOf(effects);
     }
 
+    /**
+     * Returns the effects of one action.
+     *
+     * @param addedSources the sources that earlier actions add to existing streams; those of this one are added to it
+     */
     private Stream<MessageEffect> findEffects(
-            Action action, StreamSpec spec, StreamCatalog streams, ServerVersion version) {
+            Action action,
+            StreamSpec spec,
+            StreamCatalog streams,
+            ServerVersion version,
+            Map<StreamId, List<Source>> addedSources) {
         StreamId id = StreamId.of(spec);
-        StreamState state = id.in(input.snapshot()).orElse(null);
+        StreamState state = id.in(snapshot).orElse(null);
         if (state == null) {
             return action.is(Trait.CREATES_STREAM) && action.backup() == null
                     ? SourceEffects.find(CopyingChange.ofCreation(spec), streams, version)
                     : Stream.empty();
         }
         if (!action.settingChanges().isEmpty()) {
-            return SourceEffects.find(CopyingChange.ofEdit(spec, state, action.settingChanges()), streams, version);
+            CopyingChange edit = CopyingChange.ofEdit(spec, state, action.settingChanges());
+            addedSources.merge(id, edit.added(), Lists::concat);
+            return SourceEffects.find(edit, streams, version);
         }
         return action.consumerAction().stream()
                 .flatMap(change -> state.consumer(change.consumer()).stream()
-                        .flatMap(consumer -> new ConsumerEffects(change, consumer, spec, streams.open(id)).find()));
+                        .flatMap(consumer -> new ConsumerEffects(
+                                        change,
+                                        consumer,
+                                        spec,
+                                        streams.open(id),
+                                        addedSources.getOrDefault(id, List.of()))
+                                .find()));
     }
 }
