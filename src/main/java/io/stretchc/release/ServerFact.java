@@ -58,6 +58,8 @@ public enum ServerFact {
     SOURCES_START_AT_LAST_MESSAGE,
     /** After an update of a consumer's filter, its followers match no new message until they restart. */
     FILTER_UPDATE_SKIPS_FOLLOWERS,
+    /** The filter of a consumer can have subjects that its stream does not take. */
+    FILTERS_INDEPENDENT_OF_SUBJECTS,
     /** The max_consumers of a stream can change. */
     CONSUMER_LIMIT_CHANGES,
     /** A consumer with ack_policy flow_control may have a heartbeat of up to a minute. */

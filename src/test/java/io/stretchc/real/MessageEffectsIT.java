@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.stretchc.recovery.plan.MessageEffect;
+import io.stretchc.recovery.steps.Step;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
@@ -110,6 +111,24 @@ final class MessageEffectsIT {
 
         applyHarmless(stream.formatted("{ name: crew, state: absent }, { name: team }"));
         assertThat(client.consume("TASKS", "team", 9)).containsExactly(1L, 2L, 3L, 4L);
+    }
+
+    @Test
+    void aFilterIsWidenedBeforeItsStreamTakesTheNewSubject() throws Exception {
+        String stream =
+                "{ name: MAIL, account: APP, subjects: %1$s, consumers: [{ name: sorter, filter_subjects: %1$s }] }";
+        applyHarmless(stream.formatted("[mail.in]"));
+        String plan = plan(stream.formatted("[mail.in, mail.out]"));
+        Step edit = PlanFiles.read(Path.of(plan)).steps().stream()
+                .filter(step -> !step.action().settingChanges().isEmpty())
+                .findFirst()
+                .orElseThrow();
+        cluster.stretchc("apply", plan, "--yes", "--pause-after", edit.id().text());
+        client.publish("mail.out");
+        client.publish("mail.in");
+
+        assertThat(client.consume("MAIL", "sorter", 9)).containsExactly(1L, 2L);
+        assertSucceeds(cluster.apply(plan));
     }
 
     @Test

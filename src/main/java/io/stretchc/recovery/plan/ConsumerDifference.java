@@ -62,6 +62,13 @@ public record ConsumerDifference(ConsumerSpec declared, Kind kind, List<StreamSe
                 .isEmpty();
     }
 
+    /** Returns whether an update changes nothing but the filter, and takes no subject from it. */
+    public boolean onlyWidensFilter() {
+        return kind == Kind.UPDATE
+                && changes.stream().allMatch(change -> ConsumerEdit.FILTERS.contains(change.setting()))
+                && !narrowsFilter();
+    }
+
     /**
      * Compares the consumers of a running stream with their declarations. It ignores undeclared consumers.
      *

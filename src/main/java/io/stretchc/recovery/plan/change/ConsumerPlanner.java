@@ -21,6 +21,7 @@ import io.stretchc.recovery.plan.builder.LossReport;
 import io.stretchc.recovery.plan.builder.PlanBuilder;
 import io.stretchc.recovery.plan.builder.PlanFindings;
 import io.stretchc.recovery.plan.builder.StepDraft;
+import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.steps.ShellWord;
@@ -35,7 +36,8 @@ import java.util.stream.Stream;
 
 /**
  * Plans the steps that give an existing stream its declared consumers. Deletions come first and creations last, because
- * a stream can limit the number of its consumers, and a work queue rejects overlapping filters.
+ * a stream can limit the number of its consumers, and a work queue rejects overlapping filters. Only wider filters
+ * precede an edit that gives the stream new subjects or sources, so that no consumer moves past their first messages.
  */
 final class ConsumerPlanner {
     private static final String DELIVER_SUBJECT = "deliver_subject";
@@ -48,13 +50,20 @@ final class ConsumerPlanner {
     private final StreamSpec spec;
     private final List<ConsumerDifference> differences;
     private final List<String> deadlocked;
+    private final List<ConsumerDifference> earlyWidenings;
 
     /**
      * Compares the consumers of a stream with their declarations.
      *
      * @param droppedSettings the settings that only the previous topology declared, which return to their defaults
+     * @param edit the change of the stream itself in the same plan
      */
-    ConsumerPlanner(PlanningContext context, StreamAssessment stream, StreamSpec spec, List<String> droppedSettings) {
+    ConsumerPlanner(
+            PlanningContext context,
+            StreamAssessment stream,
+            StreamSpec spec,
+            List<String> droppedSettings,
+            StreamEditPlanner edit) {
         this.context = context;
         this.stream = stream;
         this.spec = spec;
@@ -66,6 +75,20 @@ final class ConsumerPlanner {
                 : new ConsumerOrder(byKind, List.of());
         differences = order.differences();
         deadlocked = order.deadlocked();
+        earlyWidenings = edit.changesInput() && canWidenFirst()
+                ? differences.stream()
+                        .filter(ConsumerDifference::onlyWidensFilter)
+                        .toList()
+                : List.of();
+    }
+
+    /** In a work queue, a wider filter may have to wait until another consumer has released its subjects. */
+    private boolean canWidenFirst() {
+        boolean mayOverlap = stream.state().config().isWorkQueue()
+                && differences.stream()
+                        .anyMatch(difference -> difference.kind().losesPosition() || difference.narrowsFilter());
+        return !mayOverlap
+                && context.runningVersions().stream().allMatch(ServerFact.FILTERS_INDEPENDENT_OF_SUBJECTS::isTrueFor);
     }
 
     /** Returns what {@code validate} cannot find, because it depends on the consumers that run. */
@@ -165,9 +188,14 @@ final class ConsumerPlanner {
                         ShellWord.joinQuoted(stream.name(), difference.name())));
     }
 
-    /** Adds the steps, with their entries in the loss report. */
+    /** Adds the steps that precede the edit of the stream. */
+    void addEarlySteps(PlanBuilder steps, PlanFindings findings) {
+        earlyWidenings.forEach(difference -> addUpdate(difference, steps, findings));
+    }
+
+    /** Adds the other steps, with their entries in the loss report. */
     void addSteps(PlanBuilder steps, PlanFindings findings) {
-        for (ConsumerDifference difference : differences) {
+        for (ConsumerDifference difference : Lists.without(differences, earlyWidenings)) {
             switch (difference.kind()) {
                 case DELETE -> addDeletion(difference, steps, findings);
                 case UPDATE -> addUpdate(difference, steps, findings);

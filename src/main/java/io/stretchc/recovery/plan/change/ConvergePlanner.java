@@ -62,7 +62,8 @@ import java.util.stream.Collectors;
  *   <li>Reload, then restart, the servers whose configuration changes. A reload may tell a server the new address of
  *       one that restarts. A server keeps a tag that it is to lose as long as a stream's placement has it. Then reboot
  *       the selected hosts.
- *   <li>Edit the streams that give up subjects, create the missing ones, origins before their mirrors, and edit the others.
+ *   <li>Widen the filters that await new subjects. Edit the streams that give up subjects, create the missing ones,
+ *       origins before their mirrors, and edit the others.
  *   <li>Move the streams whose placement changes, and then remove the tags that were kept for them.
  *   <li>Scale the other streams, and take them off servers that leave or no longer match. Then change their consumers.
  *   <li>Remove and stop the servers that leave.
@@ -150,8 +151,9 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
             Optional<StreamSpec> spec = context.declarationOf(stream);
             if (spec.isPresent() && !stream.hasNoSurvivor() && change.changes(stream.id())) {
                 List<String> dropped = droppedSettings.getOrDefault(stream.id(), List.of());
-                streamEdits.add(new StreamEditPlanner(context, stream, spec.get(), dropped));
-                consumerChanges.add(new ConsumerPlanner(context, stream, spec.get(), dropped));
+                var edit = new StreamEditPlanner(context, stream, spec.get(), dropped);
+                streamEdits.add(edit);
+                consumerChanges.add(new ConsumerPlanner(context, stream, spec.get(), dropped, edit));
             }
         }
     }
@@ -333,6 +335,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         leavingMembers.forEach(steps.servers()::addCordon);
         reloadAndRestartServers();
 
+        consumerChanges.forEach(consumers -> consumers.addEarlySteps(steps, findings));
         streamEdits.stream().filter(StreamEditPlanner::releasesSubjects).forEach(edit -> edit.addStep(steps, findings));
         List<StreamSpec> missingStreams = findMissingStreams();
         missingStreams.forEach(this::createStream);

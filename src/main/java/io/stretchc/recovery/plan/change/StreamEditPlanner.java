@@ -224,6 +224,13 @@ final class StreamEditPlanner {
                 .toList();
     }
 
+    /** Returns whether the stream may receive messages on other subjects afterwards. */
+    boolean changesInput() {
+        return changes.stream()
+                .map(StreamSettingChange::field)
+                .anyMatch(List.of("subjects", "subject_transform", "sources")::contains);
+    }
+
     boolean releasesSubjects() {
         return !findUncoveredSubjects().isEmpty();
     }

@@ -92,13 +92,14 @@ class ConsumerPlanTest {
         foo.consumerConfig = foo.consumerConfig.replace("}", ",\"filter_subject\":\"foo.a.*\"}");
         foo.messages.replaceAll((server, count) -> 0L);
         String source = "sources: [{ name: log }], ";
-        String wider = "consumers: [{ name: dur, filter_subject: foo.> }]";
+        String wider = "consumers: [{ name: dur, filter_subject: foo.>, ack_wait: 1m }]";
+        String onlyWider = "consumers: [{ name: dur, filter_subject: foo.> }]";
         String narrower = "consumers: [{ name: dur, filter_subject: foo.a.b }]";
 
         assertThat(provedPlan(source + wider).messageEffects())
                 .extracting(MessageEffect::cause, MessageEffect::count)
                 .contains(tuple(MessageEffect.Cause.FILTER_WIDENED, MessageCount.UNKNOWN));
-        for (String harmless : List.of(wider, source + narrower)) {
+        for (String harmless : List.of(wider, source + narrower, source + onlyWider)) {
             assertThat(provedPlan(harmless).messageEffects())
                     .noneMatch(effect -> effect.cause() == MessageEffect.Cause.FILTER_WIDENED);
         }
