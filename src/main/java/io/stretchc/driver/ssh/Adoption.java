@@ -86,7 +86,7 @@ record Adoption(
         server.variables().forEach(name -> script.call("stage_variable_of_process", name));
     }
 
-    private String dropIn() {
+    String dropIn() {
         String revision = layout.currentRevision(server.location());
         String arguments =
                 process.arguments().stream().map(Adoption::quoteForSystemd).collect(Collectors.joining(" "));
@@ -95,12 +95,14 @@ record Adoption(
                 [Unit]
                 # Only `stretchc apply` and the boot check create this file.
                 AssertPathExists=%s
+                RequiresMountsFor=%s
 
                 [Service]
                 EnvironmentFile=%s/environment
                 ExecStart=
                 ExecStart=%s/nats-server %s
-                """.formatted(layout.permit(server.location()), revision, revision, arguments);
+                """.formatted(
+                layout.permit(server.location()), ServerSetup.quoteStoreOf(server), revision, revision, arguments);
     }
 
     static String quoteForSystemd(String argument) {

@@ -45,6 +45,11 @@ record HostReport(String host, List<ServerModel> declared, Map<String, ReportSec
                     "The host has systemd %s, but the SSH driver needs %s or later.",
                     general.value("systemd"), OLDEST_SYSTEMD));
         }
+        if (!general.all("lost").stream().allMatch(loss -> loss.matches(".+ \\d{1,18}"))) {
+            throw new HostException(
+                    "The host's record of lost servers is unreadable or damaged. Copy the directory `lost` of the"
+                            + " cluster in `/opt/stretchc` from another host.");
+        }
         Instant hostTime = Instant.ofEpochSecond(general.number("time"));
         Duration offset = Duration.ZERO;
         if (hostTime.isAfter(received)) {

@@ -136,12 +136,12 @@ record ServerSetup(ClusterModel cluster, boolean isFencingEnabled, SshSettings s
                         HostLayout.HOME,
                         layout().currentRevision(location),
                         HostLayout.CONFIGURATION,
-                        quotePath(HostLayout.storeOf(server)));
+                        quoteStoreOf(server));
     }
 
-    /** Only command lines of a unit expand variables. */
-    private static String quotePath(String path) {
-        return Adoption.quoteForSystemd(path).replace("$$", "$");
+    /** Returns the store as a path in a unit. Only its command lines expand variables. */
+    static String quoteStoreOf(CompiledServer server) {
+        return Adoption.quoteForSystemd(HostLayout.storeOf(server)).replace("$$", "$");
     }
 
     private String bootUnit() {

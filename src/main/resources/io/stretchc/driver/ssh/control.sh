@@ -15,9 +15,14 @@ enable_at_boot() {
     sync /etc/systemd/system/multi-user.target.wants
 }
 
+# Only a managed server is sure to have units that can be disabled.
 disable_at_boot() {
-    systemctl --quiet disable --now "$boot_unit" 2>/dev/null || true
-    [ -e "$directory/unit" ] || systemctl --quiet disable -- "$unit" 2>/dev/null || true
+    if [ -e "$directory/unit" ]; then
+        systemctl --quiet disable --now "$boot_unit"
+    else
+        systemctl --quiet disable --now "$boot_unit" 2>/dev/null || true
+        systemctl --quiet disable -- "$unit" 2>/dev/null || true
+    fi
 }
 
 require_stopped() {
@@ -65,9 +70,21 @@ print_log() {
     journalctl --quiet --no-pager --output=cat --lines=12 --since="@$started_at" --unit="$unit" || true
 }
 
+# Mounts the volumes that systemd would mount for a store when its server starts, so that their content is seen first.
+mount_store() {
+    mount_point=$1
+    while [ "$mount_point" != "$(dirname "$mount_point")" ]; do
+        mount_unit=$(systemd-escape --path --suffix=mount "$mount_point")
+        definition=$(systemctl show --value --property=FragmentPath -- "$mount_unit")
+        [ -z "$definition" ] || systemctl start -- "$mount_unit"
+        mount_point=$(dirname "$mount_point")
+    done
+}
+
 # Renames the data inside the store directory, which may be a mount point.
 set_aside_store() {
-    if has_data "$1"; then
+    mount_store "$1"
+    if may_have_data "$1"; then
         target=$1/$(next_set_aside_name "$1")
         mkdir -p "$target"
         chmod 700 "$target"
@@ -104,6 +121,7 @@ unfence() {
 start_server() {
     create_user
     store=$(read_setting store)
+    mount_store "$store"
     [ -d "$store" ] || install -d -m 750 "$store"
     has_data "$store" || chown "$user:$group" "$store"
     unfence

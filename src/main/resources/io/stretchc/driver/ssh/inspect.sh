@@ -105,7 +105,7 @@ inspect_unmanaged_server() {
 inspect_store() {
     echo "[store $1]"
     printf %s "$2" | report_text path
-    report_if data has_data "$2"
+    report_if data may_have_data "$2"
     report set-aside "$(next_set_aside_name "$2")"
     report free "$(free_space "$2")"
 }

@@ -58,6 +58,15 @@ has_data() {
     [ -n "$(ls -A "$1/jetstream" 2>/dev/null)" ]
 }
 
+# A store that cannot be read is not known to be empty.
+may_have_data() {
+    [ -e "$1" ] || return 1
+    ls -A "$1" >/dev/null || return 0
+    [ -e "$1/jetstream" ] || return 1
+    entries=$(ls -A "$1/jetstream") || return 0
+    [ -n "$entries" ]
+}
+
 next_set_aside_name() {
     number=1
     while [ -e "$1/set-aside.$number/jetstream" ]; do

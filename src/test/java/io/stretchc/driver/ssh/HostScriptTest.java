@@ -7,6 +7,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.stretchc.driver.HostException;
 import io.stretchc.platform.process.ProcessResult;
 import io.stretchc.platform.process.ProcessRunner;
+import io.stretchc.platform.template.PackagedText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +26,21 @@ import org.junit.jupiter.params.provider.ValueSource;
 @EnabledOnOs(OS.LINUX)
 class HostScriptTest {
     private static final String REDIRECTION = "include current\n";
+
+    /** A systemd that has a mount unit for the directory {@code volume}, which runs {@code mount_volume}. */
+    private static final String SYSTEMD_WITH_VOLUME = """
+            PATH=$PWD/bin:$PATH
+            mkdir bin
+            printf '#!/bin/sh\\necho "${3##*/}.mount"\\n' >bin/systemd-escape
+            chmod +x bin/systemd-escape
+            systemctl() {
+                case $* in
+                show*' volume.mount') echo /etc/fstab ;;
+                start*' volume.mount') mount_volume ;;
+                start*) return 5 ;;
+                esac
+            }
+            """;
 
     private final Path directory;
 
@@ -65,6 +81,22 @@ class HostScriptTest {
     }
 
     @Test
+    void aRecordOfALossThatCannotBeReadDoesNotMakeItsServerAMember() throws HostException {
+        String report = "[host]\nsystemd 252\nlost n3 %s\n";
+
+        assertThat(parse(report.formatted("2")).toState().lossEpochs()).containsEntry("n3", 2L);
+        assertThatThrownBy(() -> parse(report.formatted(""))).isInstanceOf(HostException.class);
+    }
+
+    @Test
+    void theGroupOfAUnitReplacesThatOfItsUser() throws IOException {
+        String select = "systemctl() { echo %s; }; id() { echo 998; }; user=nats; select_group; echo $group";
+
+        assertThat(run(select.formatted("certs")).out()).isEqualTo("certs\n");
+        assertThat(run(select.formatted("")).out()).isEqualTo("998\n");
+    }
+
+    @Test
     void adoptionCanBeRepeatedButNeverLosesAConfiguration() throws IOException {
         Path file = Files.writeString(directory.resolve("nats.conf"), "port: 4222\n");
         String redirect = "chgrp() { :; }; redirect_configuration nats.conf kept " + HostScript.encode(REDIRECTION);
@@ -93,6 +125,87 @@ class HostScriptTest {
 
         assertThat(run(slowStart.formatted(100)).isSuccess()).isFalse();
         assertThat(run(slowStart.formatted(10_000_000)).isSuccess()).isTrue();
+    }
+
+    @Test
+    void theOldStoreOnAVolumeThatIsNotMountedYetIsSetAside() throws IOException {
+        ProcessResult result = run(SYSTEMD_WITH_VOLUME + """
+                mount_volume() { mkdir -p volume/store/jetstream/APP; }
+                set_aside_store "$PWD/volume/store"
+                """);
+
+        assertThat(result.isSuccess()).as(result.err()).isTrue();
+        assertThat(directory.resolve("volume/store/jetstream")).doesNotExist();
+        assertThat(directory.resolve("volume/store/set-aside.1/jetstream/APP")).exists();
+    }
+
+    @Test
+    void aVolumeThatCannotBeMountedIsNotAnEmptyStore() throws IOException {
+        ProcessResult result = run(SYSTEMD_WITH_VOLUME + """
+                mount_volume() { echo 'no device' >&2; return 1; }
+                set_aside_store "$PWD/volume/store"
+                """);
+
+        assertThat(result.isSuccess()).isFalse();
+        assertThat(result.err()).contains("no device");
+    }
+
+    @Test
+    void aStoreThatCannotBeReadIsNotReportedAsEmpty() throws IOException {
+        Files.createDirectories(directory.resolve("store/jetstream"));
+        String inspection = "inspect_store n1 store";
+
+        assertThat(run(inspection).out()).contains("[store n1]").doesNotContain("data true");
+        assertThat(run("ls() { return 2; }; " + inspection).out()).contains("data true");
+    }
+
+    @Test
+    void afterARebootAServerStartsOnlyOnceItsStoreIsMounted() throws IOException {
+        String resume = """
+                directory=.
+                echo store >store-path
+                read_setting() { cat store-path; }
+                : >needs-store
+                is_running() { false; }
+                start_unit() { echo started; }
+                sleep() { %s; }
+                resume_server""";
+
+        ProcessResult neverMounted = run(resume.formatted(":"));
+        ProcessResult mountedLate = run(resume.formatted("mkdir -p store/jetstream/APP"));
+
+        assertThat(HostScript.Exit.START_FAILED.isIn(neverMounted)).isTrue();
+        assertThat(neverMounted.out()).doesNotContain("started");
+        assertThat(mountedLate.out()).isEqualTo("started\n");
+    }
+
+    @Test
+    void withoutWitnessesTheBootCheckStillWaitsForTheStore() throws IOException {
+        Files.writeString(directory.resolve("boot-check"), PackagedText.read("driver/ssh/boot-check.sh"));
+
+        ProcessResult result = run("""
+                printf nats.service >unit
+                printf volume >store
+                : >needs-store
+                mkdir bin
+                printf '#!/bin/sh\\necho mounted; mkdir -p volume/jetstream/APP\\n' >bin/sleep
+                printf '#!/bin/sh\\necho "systemctl $*"\\n' >bin/systemctl
+                chmod +x bin/*
+                PATH=$PWD/bin:$PATH sh boot-check . permits/n1""");
+
+        assertThat(result.out().lines()).containsSubsequence("mounted", "systemctl start nats.service");
+    }
+
+    @Test
+    void aServerThatWouldStartAgainAtBootIsNotReportedAsStopped() throws IOException {
+        String stop = """
+                directory=. permit=permit boot_unit=nats-boot.service
+                : >unit
+                systemctl() { case $* in *disable*) return %d ;; *MainPID*) echo 0 ;; esac; }
+                stop_server""";
+
+        assertThat(run(stop.formatted(0)).isSuccess()).isTrue();
+        assertThat(run(stop.formatted(1)).isSuccess()).isFalse();
     }
 
     @CanIgnoreReturnValue

@@ -9,6 +9,7 @@ import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.driver.CompiledServer;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SshSettings;
 import io.stretchc.recovery.plan.LostSite;
 import org.junit.jupiter.api.Test;
@@ -35,6 +36,21 @@ class ServerSetupTest {
 
         assertThat(unfenced.findWitnesses()).isEmpty();
         assertThat(unfenced.digest()).isNotEqualTo(fenced.digest());
+    }
+
+    @Test
+    void ownAndAdoptedUnitsWaitForTheVolumeOfTheStore() {
+        ServerSetup setup = setupOf("us_1", Role.SERVER);
+        var adoption = new Adoption(
+                new HostLayout(CLUSTER.name()),
+                setup.server(),
+                new ServerInspection(ReportSection.EMPTY),
+                "/etc/nats.conf",
+                ServerVersion.parse("2.12.15").orElseThrow());
+        String dependency = "RequiresMountsFor=\"/var/lib/nats/data/us_1\"";
+
+        assertThat(setup.serverUnit().lines()).contains(dependency);
+        assertThat(adoption.dropIn().lines()).contains(dependency);
     }
 
     private static ServerSetup setupOf(String name, Role role) {
