@@ -50,6 +50,15 @@ record Kubectl(KubectlProcess process, Target target) {
     List<JsonNode> get(Collection<String> objects) throws HostException {
         var arguments = new ArrayList<>(List.of("get", "--ignore-not-found", "--output=json"));
         arguments.addAll(objects);
+        return readObjects(arguments);
+    }
+
+    /** Reads the objects of some kinds, separated by commas, in all namespaces. */
+    List<JsonNode> listEverywhere(String kinds) throws HostException {
+        return readObjects(List.of("get", kinds, "--all-namespaces", "--output=json"));
+    }
+
+    private List<JsonNode> readObjects(List<String> arguments) throws HostException {
         String output = run(arguments, "", READ_TIMEOUT);
         JsonNode result = JsonText.parseOrMissing(output);
         if (!output.isBlank() && !result.isObject()) {

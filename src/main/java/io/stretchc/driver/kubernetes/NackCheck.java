@@ -44,7 +44,7 @@ record NackCheck(Kubectl kubectl) {
         if (installed.isEmpty()) {
             return Optional.empty();
         }
-        List<JsonNode> resources = listEverywhere(String.join(",", installed));
+        List<JsonNode> resources = kubectl.listEverywhere(String.join(",", installed));
         List<String> streams = actions.stream()
                 .filter(action -> resources.stream().anyMatch(resource -> wouldUndo(resource, action)))
                 .map(action -> Objects.requireNonNull(action.stream()).name())
@@ -53,7 +53,7 @@ record NackCheck(Kubectl kubectl) {
         if (streams.isEmpty()) {
             return Optional.empty();
         }
-        String pauseCommands = listEverywhere("deployments").stream()
+        String pauseCommands = kubectl.listEverywhere("deployments").stream()
                 .filter(NackCheck::isWritingController)
                 .map(this::describePause)
                 .collect(Collectors.joining(" and "));
@@ -62,12 +62,6 @@ record NackCheck(Kubectl kubectl) {
                 : Optional.of(Messages.format("""
                 A NACK controller would undo the changes of %s. Pause it with""", streams) + " " + pauseCommands
                         + ". Start it again after the failback, or once its resources match the streams.");
-    }
-
-    private List<JsonNode> listEverywhere(String kinds) throws HostException {
-        String output =
-                kubectl.run(List.of("get", kinds, "--all-namespaces", "--output=json"), "", Kubectl.READ_TIMEOUT);
-        return JsonText.parseOrMissing(output).path("items").valueStream().toList();
     }
 
     /** {@code preventUpdate} does not keep the controller from creating a deleted stream again. */

@@ -10,7 +10,6 @@ import io.stretchc.driver.HostProblem;
 import io.stretchc.driver.HostProblem.Kind;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.TlsBlock;
-import io.stretchc.platform.process.ProcessResult;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.platform.tls.CertificateNames;
 import io.stretchc.recovery.plan.Plan;
@@ -192,16 +191,13 @@ final class PodChecks {
                     The configuration needs %s. Add [it|them] to the Secret `%s` of site `%s`.""", missing, site.layout().variablesSecret(), site.name());
         }
         Map<String, String> files = site.readSecret(site.layout().filesSecret());
-        ProcessResult test = release.shell().test(server.configuration(objects), variables, files);
-        if (!test.isSuccess()) {
+        Optional<String> rejection = release.shell().test(server.configuration(objects), variables, files);
+        if (rejection.isPresent()) {
             throw new ProblemException(
                     Kind.CONFIGURATION,
                     """
                     nats-server rejects the configuration: %s. Certificates and included files belong in the Secret `%s`.""",
-                    site.redact(
-                            test.out().isBlank()
-                                    ? test.failureReason()
-                                    : test.out().strip()),
+                    site.redact(rejection.get()),
                     site.layout().filesSecret());
         }
         TlsBlock routes = hosts.cluster().tls().forKind("cluster");

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /** Runs shell scripts in the container of a pod. They need only BusyBox, and are sent as input because of secrets. */
 record PodShell(Kubectl kubectl, String pod) {
@@ -23,6 +24,9 @@ record PodShell(Kubectl kubectl, String pod) {
 
     /** The exit code with which {@link #awaitListener} reports a server that hangs. */
     static final int STALLED = 22;
+
+    /** The exit code with which the script of {@link #test} tells a rejection from a failed call. */
+    static final int REJECTED = 20;
 
     /** A wrapper of kubectl may print anything. The output of a script begins after this line. */
     static final String OUTPUT_MARKER = "stretchc-output-follows\n";
@@ -111,8 +115,11 @@ record PodShell(Kubectl kubectl, String pod) {
     /**
      * Runs {@code nats-server -t} as a new container would see a configuration. The files exist only in memory, and only
      * for that moment.
+     *
+     * @return why nats-server rejects the configuration; empty if it accepts it
      */
-    ProcessResult test(String configuration, Map<String, String> variables, Map<String, String> files) {
+    Optional<String> test(String configuration, Map<String, String> variables, Map<String, String> files)
+            throws HostException {
         var script = new StringBuilder("""
                 directory=$(mktemp -d /dev/shm/stretchc.XXXXXX)
                 trap 'rm -rf "$directory"' EXIT
@@ -122,8 +129,15 @@ record PodShell(Kubectl kubectl, String pod) {
                 "printf %%s %s > \"$directory\"/%s\n".formatted(ShellWord.quote(text), ShellWord.quote(name))));
         script.append("""
                 printf %%s %s | sed "s#%s/#$directory/#g" > "$directory/.server.conf"
-                nats-server -t --config "$directory/.server.conf" 2>&1""".formatted(ShellWord.quote(configuration), PodLayout.DIRECTORY));
-        return attempt(script.toString(), TIMEOUT);
+                nats-server -t --config "$directory/.server.conf" 2>&1 || exit %s""".formatted(ShellWord.quote(configuration), PodLayout.DIRECTORY, REJECTED));
+        ProcessResult result = attempt(script.toString(), TIMEOUT);
+        if (result.exitCode() == REJECTED) {
+            return Optional.of(result.out().strip());
+        }
+        if (!result.isSuccess()) {
+            throw failure(result);
+        }
+        return Optional.empty();
     }
 
     @CanIgnoreReturnValue

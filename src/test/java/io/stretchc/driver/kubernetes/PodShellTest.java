@@ -12,20 +12,21 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The scripts for a pod, which a substitute for {@code kubectl} runs in a local shell. */
 @DisabledOnOs(OS.WINDOWS)
 class PodShellTest {
+    private final Path directory;
     private final Path store;
     private final PodShell shell;
 
     PodShellTest(@TempDir Path directory) throws IOException {
         store = directory.resolve("store");
-        Path kubectl = Files.writeString(
-                directory.resolve("kubectl"), "#!/bin/sh\nprintf 'A wrapper prints this.'\nexec sh -es\n");
-        Files.setPosixFilePermissions(kubectl, PosixFilePermissions.fromString("rwx------"));
+        this.directory = directory;
+        writeProgram("kubectl", "printf 'A wrapper prints this.'\nexec sh -es");
         shell = new PodShell(
                 new Kubectl(KubectlProcess.in(Map.of("PATH", directory + ":/usr/bin:/bin")), Target.CURRENT), "nats-0");
     }
@@ -46,5 +47,23 @@ class PodShellTest {
         Files.createFile(store);
 
         assertThatThrownBy(() -> shell.hasData(store.toString())).isInstanceOf(HostException.class);
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void onlyNatsServerCanRejectAConfiguration() throws Exception {
+        writeProgram("nats-server", "if grep -q bad \"$3\"; then echo 'unknown field' >&2; exit 1; fi");
+
+        assertThat(shell.test("port: 4222", Map.of(), Map.of())).isEmpty();
+        assertThat(shell.test("bad: 1", Map.of(), Map.of())).contains("unknown field");
+
+        writeProgram("kubectl", "echo 'connection refused' >&2; exit 1");
+
+        assertThatThrownBy(() -> shell.test("port: 4222", Map.of(), Map.of())).isInstanceOf(HostException.class);
+    }
+
+    private void writeProgram(String name, String script) throws IOException {
+        Path program = Files.writeString(directory.resolve(name), "#!/bin/sh\n" + script + "\n");
+        Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
     }
 }
