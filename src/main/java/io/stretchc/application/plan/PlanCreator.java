@@ -157,7 +157,7 @@ public final class PlanCreator {
     /** A plan whose topology was edited since it was begun must not be resumed: it would bring the old one back. */
     private boolean canBeResumed(String planFile) {
         try {
-            if (!JournalFile.isInProgress(planFile)) {
+            if (!JournalFile.isInProgress(planFile) || !PlanFileHistory.holdsPlanOfJournal(planFile)) {
                 return false;
             }
             Path savedTopology = JournalFile.topologyCopyPath(planFile);

@@ -68,6 +68,13 @@ public final class PlanFileHistory {
                         : new PreviousPlan(State.UNFINISHED, id, keepPlan(planFile, id, suffix), journal));
     }
 
+    /** Returns whether the file still holds the plan that the journal beside it belongs to. */
+    public static boolean holdsPlanOfJournal(String planFile) throws IOException {
+        Optional<String> id =
+                readProgress(Path.of(PlanFile.journalPath(planFile))).opened().map(Entry.Opened::plan);
+        return id.isPresent() && id.equals(PlanFile.findId(Path.of(planFile)));
+    }
+
     /** Copies the file only if it still holds that plan, so that a second overwrite does not replace the first copy. */
     private static @Nullable String keepPlan(String planFile, String id, String suffix) throws IOException {
         Path kept = Path.of(planFile + suffix);
