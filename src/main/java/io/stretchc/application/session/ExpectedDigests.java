@@ -51,6 +51,9 @@ public final class ExpectedDigests {
                     .or(() -> ConfigDigest.of(text, accounts, console.environment()::get))
                     .ifPresent(digest -> digests.put(model.configPath(), digest));
         }
+        if (topology.source().lifecycle().managesHosts()) {
+            return digests; // Such a driver installs the compiled configuration itself.
+        }
         // A server that runs as a pod of the Helm chart has a different but equivalent configuration.
         List<ServerModel> mismatched = cluster.servers().stream()
                 .filter(servers)

@@ -15,6 +15,7 @@ import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.importer.PodDigests;
 import io.stretchc.importer.ServerConf;
+import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.Tag;
@@ -41,6 +42,7 @@ final class SnapshotComparison {
     private final @Nullable ServerVersion declaredVersion;
     private final List<ServerName> partiallyCompared = new ArrayList<>();
     private final List<Warning> variableWarnings = new ArrayList<>();
+    private @Nullable Map<ServerName, String> podDigests;
 
     /**
      * Creates a comparison.
@@ -63,11 +65,6 @@ final class SnapshotComparison {
         ClusterModel cluster = after.backbone();
         String accounts = comparison.compiler().accounts(cluster).text();
         ConfReader reader = ConfReader.forCompiled(accounts, comparison.environment());
-        List<ServerModel> standIns = cluster.servers().stream()
-                .filter(server -> server.role() == Role.STAND_IN)
-                .toList();
-        Map<ServerName, String> podDigests =
-                PodDigests.of(cluster.without(standIns), comparison.compiler(), comparison.environment());
         var changes = new ArrayList<ServerChange>();
         Map<ServerName, String> texts = comparison.compiler().texts(cluster);
         for (ServerModel server : cluster.servers()) {
@@ -78,12 +75,10 @@ final class SnapshotComparison {
             }
             String text = Objects.requireNonNull(texts.get(server.name()));
             ConfBlock compiled = ConfComparison.parseCompiled(reader, cluster, server, text);
-            String runningDigest = state.now().configDigest();
-            List<ClassifiedChange> settings = (runningDigest != null
-                                    && runningDigest.equals(podDigests.get(server.name())))
-                            || LiveMatch.matchesWithClaimLimit(after, state, text, accounts, comparison.environment())
-                    ? findVersionChange(state).stream().toList()
-                    : compareSettings(server, state, compiled, text, accounts);
+            List<ClassifiedChange> settings =
+                    LiveMatch.matchesWithClaimLimit(after, state, text, accounts, comparison.environment())
+                            ? findVersionChange(state).stream().toList()
+                            : compareSettings(server, state, compiled, text, accounts);
             changes.add(ServerChange.ofSettings(server.name(), cluster.name(), settings, List.of()));
         }
         variableWarnings.addAll(ConfComparison.variableWarnings(reader));
@@ -141,7 +136,7 @@ final class SnapshotComparison {
         var settings = new ArrayList<ClassifiedChange>();
         String runningDigest = state.now().configDigest();
         String digest = digest(text, accounts);
-        if (runningDigest == null || !runningDigest.equals(digest)) {
+        if (runningDigest == null || !(runningDigest.equals(digest) || isDigestOfChart(server, runningDigest))) {
             ServerConf reported = reportedConfiguration(state, compiled);
             settings.addAll(new ReloadClassifier(
                             comparison.reloads(), state.version(), after.backbone(), reported.settings(), compiled)
@@ -162,6 +157,21 @@ final class SnapshotComparison {
         }
         findVersionChange(state).ifPresent(settings::add);
         return settings;
+    }
+
+    /** Rendering the chart takes seconds with thousands of accounts, so it waits until a digest needs explaining. */
+    private boolean isDigestOfChart(ServerModel server, String runningDigest) {
+        if (after.source().lifecycle().kind() == Lifecycle.Kind.SSH) {
+            return false;
+        }
+        if (podDigests == null) {
+            ClusterModel cluster = after.backbone();
+            List<ServerModel> standIns = cluster.servers().stream()
+                    .filter(other -> other.role() == Role.STAND_IN)
+                    .toList();
+            podDigests = PodDigests.of(cluster.without(standIns), comparison.compiler(), comparison.environment());
+        }
+        return runningDigest.equals(podDigests.get(server.name()));
     }
 
     private @Nullable String digest(String text, String accounts) {
