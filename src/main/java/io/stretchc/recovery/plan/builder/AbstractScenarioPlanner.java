@@ -1,6 +1,7 @@
 package io.stretchc.recovery.plan.builder;
 
 import static io.stretchc.recovery.steps.Trait.CHECKS_REACHABILITY;
+import static io.stretchc.recovery.steps.Trait.CONFIGURES_SERVER;
 import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
 import static io.stretchc.recovery.steps.Trait.WAITS;
 
@@ -289,7 +290,7 @@ public abstract class AbstractScenarioPlanner {
             LeaderScope scope, String strategy, String nothingToDoReason) {
         ProjectedState projected = steps.projected();
         boolean allLeaders = scope == LeaderScope.ALL;
-        boolean onlyEditsStreams = onlyEditsStreams();
+        boolean causesNoElection = causesNoElection();
         if (allLeaders) {
             awaitStreams(
                     context.streams(stream -> !projected.isInvolved(stream)
@@ -306,7 +307,7 @@ public abstract class AbstractScenarioPlanner {
         }
         List<ServerName> preferred = placements.preferredMetaLeaders();
         ServerName metaLeader = context.metaLeader();
-        boolean staysInPreferredSite = onlyEditsStreams && metaLeader != null && preferred.contains(metaLeader);
+        boolean staysInPreferredSite = causesNoElection && metaLeader != null && preferred.contains(metaLeader);
         // A meta group that is shared with connected clusters has no preferred site.
         if (allLeaders
                 && !staysInPreferredSite
@@ -322,15 +323,20 @@ public abstract class AbstractScenarioPlanner {
         return finishIfNeeded(strategy, nothingToDoReason);
     }
 
-    /** Returns whether the steps so far change only settings and consumers, which causes no election in the meta group. */
-    private boolean onlyEditsStreams() {
+    /** Returns whether the steps so far only edit streams and consumers, or reload servers. The meta leader then stays. */
+    private boolean causesNoElection() {
         List<Step> changes = steps.sequence().steps().stream()
                 .filter(step -> !step.action().is(CHECKS_REACHABILITY))
                 .toList();
         return !changes.isEmpty()
                 && changes.stream()
                         .allMatch(step -> RecordedValues.isEdit(step)
-                                || step.action().consumerAction().isPresent());
+                                || step.action().consumerAction().isPresent()
+                                || onlyReloads(step.action()));
+    }
+
+    private static boolean onlyReloads(Action action) {
+        return action.is(CONFIGURES_SERVER) && action.restartedServer() == null;
     }
 
     /**
