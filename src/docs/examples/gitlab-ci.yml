@@ -13,6 +13,9 @@ spec:
     reason: { default: "", description: "For a failover: how you confirmed that the site is down and fenced" }
     options: { default: "", description: "Additional options for stretchc apply, separated by spaces" }
 ---
+workflow:
+  auto_cancel: { on_new_commit: none } # by default, a push cancels a failover that still waits for a runner
+
 variables:
   TOPOLOGY: topologies/stretch.yaml
   GIT_DEPTH: 0
