@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.PathMatcher;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,6 +68,23 @@ class PlanCommandTest {
         assertThat(keptPlan(first)).hasContent(first);
         assertThat(journal()).doesNotExist();
         assertMessagesMatch(second, "finished.txt");
+    }
+
+    @Test
+    void theGitignoreOfInitCoversAKeptPlanAndItsJournal() throws IOException {
+        Invocation.of("init", work.resolve("new.yaml").toString());
+        Path kept = keptPlan(saveDrain("us_1", CALL, FINISHED));
+        drain("us_1");
+        List<PathMatcher> ignored = Files.readAllLines(work.resolve(".gitignore")).stream()
+                .map(line -> work.getFileSystem().getPathMatcher("glob:" + line.replaceFirst("^/", "")))
+                .toList();
+
+        try (Stream<Path> files = Files.list(work)) {
+            assertThat(files.map(Path::getFileName)
+                            .filter(name -> name.toString().startsWith("plan")))
+                    .contains(kept.getFileName())
+                    .allMatch(name -> ignored.stream().anyMatch(pattern -> pattern.matches(name)));
+        }
     }
 
     @Test
