@@ -40,7 +40,7 @@ record BootChecks(ClusterModel cluster, boolean isFencingEnabled) {
     /** Brings the record and the checks in the Secret of a site up to date with its entries. */
     void writeTo(ServersSecret secret) {
         var record = new StringBuilder(recordHeader() + "\n");
-        secret.losses().forEach((instance, epoch) -> record.append(instance + " " + epoch + "\n"));
+        secret.losses().forEach((instance, epoch) -> record.append(formatLoss(instance, epoch) + "\n"));
         secret.setLossRecord(record + RECORD_FOOTER + "\n");
         secret.entries().forEach((pod, entry) -> {
             String extraction = secret.file(pod)
@@ -55,6 +55,11 @@ record BootChecks(ClusterModel cluster, boolean isFencingEnabled) {
                 secret.setBootCheck(pod, extraction);
             }
         });
+    }
+
+    /** Returns the line of the record that declares a server lost. */
+    static String formatLoss(String instance, long epoch) {
+        return instance + " " + epoch;
     }
 
     private String recordHeader() {

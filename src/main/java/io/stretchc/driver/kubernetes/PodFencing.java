@@ -11,6 +11,7 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.steps.HostAction.FenceServers.Cause;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,19 +43,40 @@ record PodFencing(KubernetesHosts hosts) implements Fencing.Target {
         }
         for (SiteInspection site : sites) {
             site.site().update(secret -> servers.forEach(server -> secret.recordLoss(server, epoch)));
-            publishRecord(site, epoch);
+            publishRecord(site, servers, epoch);
             hosts.refresh(site.site());
         }
     }
 
-    /** Makes the kubelets update the record that the pods serve now, as any change of a pod does. */
-    private static void publishRecord(SiteInspection site, long epoch) throws HostException {
+    /**
+     * Makes the kubelets update the record that the pods serve, as any change of a pod does, and waits for that. A lost
+     * server that returned meanwhile would take an outdated record as evidence that it may start.
+     */
+    private void publishRecord(SiteInspection site, List<ServerLocation> lost, long epoch) throws HostException {
+        var lostPods = new HashSet<String>();
+        for (ServerLocation server : lost) {
+            lostPods.add(ServerPod.of(server.server(), server.role(), hosts).pod());
+        }
         List<String> pods = site.objects().pods().values().stream()
                 .filter(pod -> pod.isRunning() && pod.template().hasBootCheck())
-                .map(pod -> "pod/" + pod.name())
+                .map(Pod::name)
+                .filter(pod -> !lostPods.contains(pod))
                 .toList();
-        if (!pods.isEmpty()) {
-            site.site().kubectl().annotate(pods, "stretchc.io/epoch=" + epoch);
+        if (pods.isEmpty() || lost.isEmpty()) {
+            return;
+        }
+        site.site().kubectl().annotate(pods.stream().map(pod -> "pod/" + pod).toList(), "stretchc.io/epoch=" + epoch);
+        for (String pod : pods) {
+            try {
+                site.site()
+                        .shell(pod)
+                        .awaitLossRecord(BootChecks.formatLoss(lost.get(0).instance(), epoch));
+            } catch (HostException e) {
+                throw new HostException(Messages.format(
+                                "A lost server could still start: pod `%s` is not known to serve the record of its loss.",
+                                pod)
+                        + " " + e.getMessage() + " If its node is down, name its server with `--lost` too.");
+            }
         }
     }
 

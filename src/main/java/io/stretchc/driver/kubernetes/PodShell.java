@@ -78,6 +78,14 @@ record PodShell(Kubectl kubectl, String pod) {
                 FILE_TIMEOUT);
     }
 
+    /** Waits until the record of lost servers that the pod serves to other sites has a line. */
+    void awaitLossRecord(String line) throws HostException {
+        run(
+                "until grep -qsFx %s %s; do sleep 0.2; done"
+                        .formatted(ShellWord.quote(line), PodLayout.DIRECTORY + "/" + PodLayout.LOSS_RECORD),
+                FILE_TIMEOUT);
+    }
+
     /** Lets the server start, and waits until its port is open. The script also fails if the container ends. */
     ProcessResult awaitListener(int port) {
         String listener = String.format(Locale.ROOT, ":%04X 0*:0000 0A", port);

@@ -14,14 +14,29 @@ class FailingKubectlTest extends FailingCallsContract {
     }
 
     @Test
+    void aFailoverAwaitsTheLossRecordInEverySurvivingPod() {
+        var cluster = new ExampleCluster();
+        cluster.kubernetes.freezeFiles("east-1");
+        assertThat(fenceEast(cluster)).isInstanceOf(Outcome.Acted.class);
+
+        cluster.kubernetes.freezeFiles("west-1");
+        assertThat(fenceEast(cluster))
+                .isInstanceOf(Outcome.Failed.class)
+                .asString()
+                .contains("pod `west-1`");
+    }
+
+    private static Outcome fenceEast(ExampleCluster cluster) {
+        return cluster.apply(
+                "plan", SimulatedServers.FIRST_LIMIT, driver -> driver.fence(ExampleCluster.failoverFromEast()));
+    }
+
+    @Test
     void aFailoverNamesTheServersOfAnUnreachableSiteAsNotFenced() {
         var cluster = new ExampleCluster();
         cluster.kubernetes.cutOff("east");
 
-        Outcome outcome = cluster.apply(
-                "plan", SimulatedServers.FIRST_LIMIT, driver -> driver.fence(ExampleCluster.failoverFromEast()));
-
-        assertThat(outcome)
+        assertThat(fenceEast(cluster))
                 .isInstanceOf(Outcome.Acted.class)
                 .asString()
                 .contains("`east-0`", "`east-2` are not fenced yet");

@@ -35,6 +35,7 @@ final class SimulatedKubernetes implements KubectlProcess, Clock {
     private final Map<String, ObjectNode> objects = new HashMap<>();
     private final Map<String, Container> containers = new HashMap<>();
     private final Set<String> unreachableSites = new HashSet<>();
+    private final Set<String> podsWithOutdatedFiles = new HashSet<>();
     private final Thread testThread = Thread.currentThread();
     private int version;
     private long nanos;
@@ -53,6 +54,11 @@ final class SimulatedKubernetes implements KubectlProcess, Clock {
 
     synchronized void cutOff(String site) {
         unreachableSites.add(site);
+    }
+
+    /** Keeps the kubelet from updating the files of a pod, so that a script which waits for them does not end. */
+    synchronized void freezeFiles(String pod) {
+        podsWithOutdatedFiles.add(pod);
     }
 
     synchronized int runningLimit(String pod) {
@@ -154,6 +160,9 @@ final class SimulatedKubernetes implements KubectlProcess, Clock {
         int limit = container(pod).limit();
         if (limit == FATAL_LIMIT) {
             return failure("container not found");
+        }
+        if (podsWithOutdatedFiles.contains(pod) && script.contains("until ")) {
+            return new ProcessResult(Ending.TIMED_OUT, 1, PodShell.OUTPUT_MARKER, "");
         }
         boolean listsRunningServer = limit != 0 && script.contains("/comm");
         return success(PodShell.OUTPUT_MARKER + (listsRunningServer ? "nats-server\n" : ""));
