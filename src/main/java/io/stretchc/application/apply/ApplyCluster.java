@@ -221,7 +221,7 @@ final class ApplyCluster implements Cluster, AutoCloseable {
         try {
             ClusterConnectionSettings cached = credentials;
             if (cached == null) {
-                cached = connection.findCredentials(console, topology);
+                cached = connection.findCredentialsQuietly(console, topology);
                 credentials = cached;
             }
             return cached;

@@ -74,6 +74,12 @@ public record Connection(Map<ConnectionOption, String> options, boolean tlsFirst
     public ClusterConnectionSettings findCredentials(Console console, @Nullable ResolvedTopology topology)
             throws CredentialsException {
         console.showActivity("Connecting");
+        return findCredentialsQuietly(console, topology);
+    }
+
+    /** Finds the credentials without changing what the wait indicator shows, as needed in the middle of a run. */
+    public ClusterConnectionSettings findCredentialsQuietly(Console console, @Nullable ResolvedTopology topology)
+            throws CredentialsException {
         Optional<LocalCluster> lab = findLocalCluster(console, topology);
         ClusterConnectionSettings credentials = new CredentialsSearch(this, console.environment(), topology).find(lab);
         if (topology != null && lab.isEmpty()) {

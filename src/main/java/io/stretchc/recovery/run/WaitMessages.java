@@ -1,6 +1,7 @@
 package io.stretchc.recovery.run;
 
 import static io.stretchc.recovery.steps.Trait.CHECKS_REACHABILITY;
+import static io.stretchc.recovery.steps.Trait.NEEDS_DRIVER;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.language.topology.ServerName;
@@ -104,7 +105,9 @@ record WaitMessages(ApplySession session, Step step, StepConditions conditions) 
 
     private String describe(List<Condition> unmet, ClusterSnapshot snapshot) {
         if (unmet.isEmpty()) {
-            return step.action().changesOnlyHosts() ? "the driver to finish" : "a successful response to the request";
+            return step.action().changesOnlyHosts() || step.action().is(NEEDS_DRIVER)
+                    ? "the driver to finish"
+                    : "a successful response to the request";
         }
         return unmet.stream()
                 .limit(MAX_LISTED)
