@@ -99,7 +99,7 @@ class ArchitectureTest {
             "recovery.journal",
             "recovery.simulate",
             "change.diff",
-            "change.plan",
+            "change.baseline",
             "change.stop",
             "change.survival",
             "drill.random",
@@ -183,7 +183,7 @@ class ArchitectureTest {
                         in("recovery.plan.context"),
                         in("recovery.plan.failover"),
                         in("recovery.plan.failback"),
-                        in("recovery.plan.change"),
+                        in("recovery.plan.converge"),
                         in("recovery.plan.maintenance"))
                 .check(CLASSES);
     }

@@ -1,5 +1,6 @@
 package io.stretchc.cli;
 
+import io.stretchc.cli.common.DebugLogging;
 import java.util.ArrayList;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionStrategy;

@@ -2,6 +2,7 @@ package io.stretchc.cli;
 
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
+import io.stretchc.cli.common.AbstractCommand;
 import java.util.List;
 import picocli.AutoComplete;
 import picocli.CommandLine.Command;
@@ -16,7 +17,7 @@ import picocli.CommandLine.Model.OptionSpec;
         footer = "  source <(stretchc generate-completion)")
 final class GenerateCompletionCommand extends AbstractCommand {
     @Override
-    ExitCode run(Console console) {
+    protected ExitCode run(Console console) {
         revealHidden(rootSpec());
         console.print(AutoComplete.bash(rootSpec().name(), rootSpec().commandLine()) + "\n");
         return ExitCode.OK;

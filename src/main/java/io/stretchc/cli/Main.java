@@ -5,6 +5,7 @@ import io.stretchc.application.lab.LabDirectory;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.Terminal;
+import io.stretchc.cli.common.SystemClock;
 import java.io.BufferedInputStream;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;

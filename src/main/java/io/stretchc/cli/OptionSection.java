@@ -1,5 +1,7 @@
 package io.stretchc.cli;
 
+import io.stretchc.cli.common.ConnectionOptions;
+import io.stretchc.cli.common.DebugLogging;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;

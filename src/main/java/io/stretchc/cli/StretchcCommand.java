@@ -1,11 +1,17 @@
 package io.stretchc.cli;
 
+import io.stretchc.application.drill.CommandLineProgram;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
+import io.stretchc.cli.common.AbstractCommand;
+import io.stretchc.cli.common.DebugLogging;
+import io.stretchc.cli.common.RootCommand;
+import io.stretchc.cli.common.UsageException;
 import java.util.List;
 import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
@@ -39,8 +45,7 @@ import picocli.CommandLine.ScopeType;
             "",
             "Run `stretchc COMMAND --help` for the options of a command."
         })
-final class StretchcCommand extends AbstractCommand {
-
+final class StretchcCommand extends AbstractCommand implements RootCommand {
     private final Console console;
     /** Is set by picocli before any command runs, wherever the option stands. */
     @Option(
@@ -67,16 +72,28 @@ final class StretchcCommand extends AbstractCommand {
         return needsAll ? all : named;
     }
 
-    boolean isVerbose() {
+    @Override
+    public boolean isVerbose() {
         return verbose;
     }
 
-    Console console() {
+    @Override
+    public Console console() {
         return console;
     }
 
     @Override
-    ExitCode run(Console console) {
+    public String activityOf(CommandSpec command) {
+        return CommandCatalog.activityOf(command);
+    }
+
+    @Override
+    public CommandLineProgram program() {
+        return Main.asProgram();
+    }
+
+    @Override
+    protected ExitCode run(Console console) {
         throw new UsageException("no command given");
     }
 

@@ -1,11 +1,12 @@
 package io.stretchc.cli;
 
 import io.stretchc.application.session.ExitCode;
+import io.stretchc.cli.common.UsageException;
 import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.language.diag.NameSuggester;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.render.ErrorText;
-import io.stretchc.render.Screen;
+import io.stretchc.render.layout.ErrorText;
+import io.stretchc.render.layout.Screen;
 import java.io.PrintWriter;
 import java.util.Optional;
 import java.util.stream.Collectors;

@@ -6,6 +6,8 @@ import io.stretchc.platform.json.JsonResult;
 import io.stretchc.platform.template.PackagedText;
 import io.stretchc.platform.template.Template;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.render.layout.Markdown;
+import io.stretchc.render.layout.Screen;
 import java.util.List;
 
 /**

@@ -11,6 +11,8 @@ import io.stretchc.recovery.steps.Risk;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.Trait;
+import io.stretchc.render.layout.Grouping;
+import io.stretchc.render.layout.Markdown;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -4,6 +4,8 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.OwnerTask;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanAccount;
+import io.stretchc.render.layout.Grouping;
+import io.stretchc.render.layout.Screen;
 import java.util.Comparator;
 import java.util.List;
 

@@ -1,5 +1,6 @@
 package io.stretchc.render;
 
+import io.stretchc.render.layout.Screen;
 import java.util.List;
 
 /**

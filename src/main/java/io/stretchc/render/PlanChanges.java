@@ -5,6 +5,7 @@ import io.stretchc.recovery.plan.ObservedConfiguration.ReportedChange;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.render.PlanChange.Kind;
+import io.stretchc.render.layout.Grouping;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;

@@ -10,6 +10,7 @@ import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.Repair;
 import io.stretchc.recovery.steps.Risk;
 import io.stretchc.recovery.steps.Step;
+import io.stretchc.render.layout.Markdown;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

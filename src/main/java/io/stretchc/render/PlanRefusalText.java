@@ -1,5 +1,6 @@
 package io.stretchc.render;
 
+import io.stretchc.render.layout.ErrorText;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -4,6 +4,7 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.render.PlanChange.Kind;
+import io.stretchc.render.layout.Screen;
 import java.util.ArrayList;
 import java.util.List;
 

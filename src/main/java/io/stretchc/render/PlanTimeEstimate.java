@@ -7,6 +7,7 @@ import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ReplicationTimeout;
 import io.stretchc.recovery.steps.Step;
+import io.stretchc.render.layout.ByteSizes;
 import java.util.ArrayList;
 import java.util.stream.Stream;
 

@@ -2,7 +2,7 @@ package io.stretchc.render;
 
 import static io.stretchc.recovery.steps.Trait.NEVER_SKIPPED;
 import static io.stretchc.recovery.steps.Trait.WAITS;
-import static io.stretchc.render.ShellText.quoteMessage;
+import static io.stretchc.render.shell.ShellText.quoteMessage;
 
 import io.stretchc.platform.template.PackagedText;
 import io.stretchc.platform.text.Messages;
@@ -13,6 +13,11 @@ import io.stretchc.recovery.steps.NameLists;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.render.shell.ShellActions;
+import io.stretchc.render.shell.ShellCheck;
+import io.stretchc.render.shell.ShellChecks;
+import io.stretchc.render.shell.ShellContexts;
+import io.stretchc.render.shell.ShellText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -5,6 +5,7 @@ import io.stretchc.compiler.resolve.Role;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.render.ServerOutcomes.ServerOutcome;
 import io.stretchc.render.ServerOutcomes.State;
+import io.stretchc.render.layout.Grouping;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;

@@ -4,6 +4,7 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.Risk;
 import io.stretchc.recovery.steps.Step;
+import io.stretchc.render.layout.SentenceValues;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,8 @@
 package io.stretchc.render;
 
 import io.stretchc.platform.text.Messages;
+import io.stretchc.render.layout.Screen;
+import io.stretchc.render.layout.TextTable;
 import java.util.List;
 
 /** Lays out the changes of a plan as lines that begin with {@code +}, {@code ~} or {@code -}. */

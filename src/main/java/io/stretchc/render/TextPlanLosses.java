@@ -2,6 +2,8 @@ package io.stretchc.render;
 
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.render.layout.Screen;
+import io.stretchc.render.layout.TextTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

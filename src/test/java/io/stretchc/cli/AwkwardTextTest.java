@@ -8,6 +8,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.stretchc.Topologies;
 import io.stretchc.application.session.DiagnosticReporter;
+import io.stretchc.cli.plan.ShowCommand;
+import io.stretchc.cli.topology.DiffCommand;
 import io.stretchc.cluster.codec.SnapshotCodec;
 import io.stretchc.cluster.status.World;
 import io.stretchc.platform.process.ProcessRunner;

@@ -2,6 +2,7 @@ package io.stretchc.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.cli.lab.LabNetworkOptions;
 import io.stretchc.lab.process.WanProfile;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

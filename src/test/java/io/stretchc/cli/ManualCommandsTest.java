@@ -7,6 +7,7 @@ import io.stretchc.Topologies;
 import io.stretchc.application.lab.LabDirectory;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.Terminal;
+import io.stretchc.cli.common.SystemClock;
 import io.stretchc.cluster.codec.SnapshotCodec;
 import io.stretchc.cluster.status.World;
 import java.io.IOException;

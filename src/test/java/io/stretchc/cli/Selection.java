@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** Splits numbered test cases into two parts, so that no case runs twice in the profile {@code all}. */
-enum Selection {
+public enum Selection {
     /** The cases that run by default. */
     SAMPLE,
     /** All other cases, for a test with the tag {@code exhaustive}. */
@@ -17,7 +17,7 @@ enum Selection {
     }
 
     /** Returns the cases that belong to this part, if the sample has one in {@code interval} cases. */
-    <T> List<T> select(List<T> cases, int interval) {
+    public <T> List<T> select(List<T> cases, int interval) {
         return IntStream.range(0, cases.size())
                 .filter(i -> includes(i, interval))
                 .mapToObj(cases::get)

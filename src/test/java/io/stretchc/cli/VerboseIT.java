@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.Topologies;
 import io.stretchc.application.session.ExitCode;
+import io.stretchc.cli.common.DebugLogging;
+import io.stretchc.cli.drill.DrillCommand;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.driver.CommandDriver;

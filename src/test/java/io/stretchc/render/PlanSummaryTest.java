@@ -14,6 +14,7 @@ import io.stretchc.recovery.plan.PlannedScenario;
 import io.stretchc.render.LossRow.Severity;
 import io.stretchc.render.PlanChange.Kind;
 import io.stretchc.render.TextPlan.StepDetail;
+import io.stretchc.render.layout.Screen;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;

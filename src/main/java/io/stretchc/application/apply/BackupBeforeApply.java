@@ -17,7 +17,7 @@ import io.stretchc.platform.text.StreamPath;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.steps.StreamId;
-import io.stretchc.render.BackupView;
+import io.stretchc.render.backup.BackupView;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;

@@ -33,7 +33,7 @@ import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.system.OwnerOnly;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.render.ImportText;
+import io.stretchc.render.topology.ImportText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;

@@ -3,7 +3,7 @@ package io.stretchc.application.plan;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.GitHistory;
 import io.stretchc.application.session.TopologyLoader;
-import io.stretchc.change.plan.TopologyRevisions;
+import io.stretchc.change.baseline.TopologyRevisions;
 import io.stretchc.compiler.check.CheckedTopology;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerVersion;

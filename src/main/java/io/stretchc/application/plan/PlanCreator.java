@@ -10,7 +10,7 @@ import io.stretchc.application.session.PlanFile;
 import io.stretchc.application.session.PlanFileHistory;
 import io.stretchc.application.session.RequiredCredentials;
 import io.stretchc.backups.store.BackupException;
-import io.stretchc.change.plan.DrainPlanner;
+import io.stretchc.change.baseline.DrainPlanner;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.driver.Capability;

@@ -5,7 +5,7 @@ import io.stretchc.compiler.compile.ConfigFile;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.render.MarkdownPlan;
-import io.stretchc.render.MarkdownSurvival;
+import io.stretchc.render.survival.MarkdownSurvival;
 import java.util.ArrayList;
 import java.util.List;
 

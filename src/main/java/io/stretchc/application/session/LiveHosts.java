@@ -1,8 +1,8 @@
 package io.stretchc.application.session;
 
 import io.stretchc.binary.HostBinaries;
+import io.stretchc.change.baseline.InstalledState;
 import io.stretchc.change.diff.ServerChange;
-import io.stretchc.change.plan.InstalledState;
 import io.stretchc.cluster.host.HostInventory;
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.cluster.host.StoreDirectory;

@@ -14,7 +14,7 @@ import io.stretchc.platform.system.Directories;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.run.SimulatedCluster;
-import io.stretchc.render.BackupView;
+import io.stretchc.render.backup.BackupView;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;

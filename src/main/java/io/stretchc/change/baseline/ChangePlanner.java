@@ -1,0 +1,521 @@
+package io.stretchc.change.baseline;
+
+import io.stretchc.change.diff.ServerChange;
+import io.stretchc.change.diff.ServerChange.Effect;
+import io.stretchc.change.diff.StreamsAtRisk;
+import io.stretchc.change.diff.TopologyComparison;
+import io.stretchc.change.diff.TopologyDiff;
+import io.stretchc.change.diff.Warning;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.cluster.status.DisplayedArgument;
+import io.stretchc.cluster.status.MembershipView;
+import io.stretchc.cluster.status.ReplacementResolver;
+import io.stretchc.cluster.status.RunningStandbys;
+import io.stretchc.compiler.compile.SettingChanges;
+import io.stretchc.compiler.conf.ConfBlock;
+import io.stretchc.compiler.conf.ConfNormalizer;
+import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.FailureScope;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.language.topology.Lifecycle;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.Tag;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.ConfigurationChange;
+import io.stretchc.recovery.plan.DroppedSettings;
+import io.stretchc.recovery.plan.ObservedConfiguration;
+import io.stretchc.recovery.plan.PlanInput;
+import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.Planner;
+import io.stretchc.recovery.plan.Refusal;
+import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.recovery.plan.diagnosis.ClusterDiagnosis;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Plans the change from what a cluster runs to what its topology declares.
+ *
+ * <ol>
+ *   <li>Find each server's difference, starting from the {@link PreviousConfiguration}.
+ *   <li>Refuse changes that would delete streams, or that servers cannot take one at a time.
+ *   <li>Sort the servers into those that reload, restart, or only reload their routes.
+ *   <li>Pass that to the {@link Planner} as a {@link Scenario.Converge}, which adds streams and membership.
+ * </ol>
+ *
+ * <p>An instance creates one plan.
+ */
+public final class ChangePlanner {
+    /** Which servers restart. */
+    public enum Restarts {
+        /** Those whose new configuration needs it. */
+        AS_NEEDED,
+        /** All running servers in the scope, even if they would only reload or not change at all. */
+        ALL,
+        /** As needed, and then the hosts of all running servers in the scope reboot. */
+        HOSTS
+    }
+
+    /** Who provides the configuration files of the servers. */
+    public enum Hosting {
+        /** The servers run compiled files, so their digests can be checked against a topology. */
+        EXTERNAL,
+        /** stretchc runs the servers as a local cluster with files of its own, and knows how to stop each of them. */
+        LOCAL
+    }
+
+    /**
+     * The result of planning.
+     *
+     * @param notices sentences for the operator that are not part of the plan, in the order in which to print them
+     */
+    public record Result(PlanResult plan, List<String> notices) {}
+
+    /**
+     * What differs between the running cluster and the topology.
+     *
+     * @param retagged servers that run with other tags than the topology gives them
+     * @param leaving running servers that only the previous topology declares
+     * @param dropped stream settings that only the previous topology declares
+     */
+    private record Differences(
+            List<ServerChange> servers,
+            List<ServerName> retagged,
+            List<Scenario.Former> leaving,
+            List<DroppedSettings> dropped) {}
+
+    private final TopologyComparison comparison;
+    private final PlanInput input;
+    private final Hosting hosting;
+    private final ClusterSnapshot snapshot;
+    private final ResolvedTopology target;
+    private final InstalledState installed;
+    private final List<ServerName> standIns;
+    private final List<String> notices = new ArrayList<>();
+
+    /**
+     * Creates a planner.
+     *
+     * @param target the topology to reach, with replacements in place of the servers that they replaced
+     */
+    public ChangePlanner(TopologyComparison comparison, PlanInput input, ResolvedTopology target, Hosting hosting) {
+        this(comparison, input, target, hosting, InstalledState.UNKNOWN);
+    }
+
+    /** Creates a planner that also knows what the hosts have installed. */
+    public ChangePlanner(
+            TopologyComparison comparison,
+            PlanInput input,
+            ResolvedTopology target,
+            Hosting hosting,
+            InstalledState installed) {
+        this.installed = installed;
+        this.comparison = comparison;
+        this.input = input;
+        this.hosting = hosting;
+        this.snapshot = input.snapshot();
+        this.target = RunningStandbys.withStandInsAsServers(target, snapshot);
+        standIns = ServerModel.names(RunningStandbys.findStandIns(this.target.backbone(), snapshot));
+    }
+
+    /**
+     * Plans the change of the servers and streams in a scope.
+     *
+     * @param lost the declared servers that a failover has removed or replaced with stand-ins, and that are to stay away
+     */
+    public Result planChange(
+            PreviousConfiguration previous, ChangeScope scope, Restarts restarts, List<ServerName> lost) {
+        List<ServerName> removed = Lists.without(lost, standIns);
+        var baseline = new ServerBaseline(comparison, snapshot, target);
+        ResolvedTopology previousTopology = topologyOf(previous);
+        if (previousTopology != null) {
+            noteManualChanges(previousTopology);
+        }
+        List<ServerName> mustNotJoin = Lists.concat(
+                scope.filter(Lists.without(findRemovedServers(previous), lost)),
+                removed.stream().filter(scope.targetedServers()::contains).toList());
+        if (!mustNotJoin.isEmpty()) {
+            return resultOf(new PlanResult.Refused(List.of(refuseRemovedServers(mustNotJoin))));
+        }
+        Differences differences = findDifferences(previous, scope, baseline, removed);
+        notices.addAll(baseline.notices());
+
+        List<ServerChange> allChanges = installed.addSecretChanges(differences.servers()).stream()
+                .filter(change -> !removed.contains(change.name()))
+                .toList();
+        var reloads = new InsufficientReloads(target, snapshot, compileAccounts());
+        List<ServerChange> changes = allChanges.stream()
+                .filter(change -> scope.includes(change.name()))
+                .map(reloads::restartIfNeeded)
+                .toList();
+        if (restarts == Restarts.HOSTS && !canRebootHosts()) {
+            return resultOf(new PlanResult.Refused(List.of(Refusal.of(Refusal.Reason.UNSUPPORTED_CHANGE, """
+                    Cannot reboot hosts: only the SSH driver can, and not in a lab.
+
+                    To restart only the servers, run `stretchc plan --restart TOPOLOGY`."""))));
+        }
+        List<Refusal> refusals = findRefusals(changes);
+        if (!refusals.isEmpty()) {
+            return resultOf(new PlanResult.Refused(refusals));
+        }
+        Scenario.Converge scenario =
+                buildScenario(changes, differences, scope, restarts).withLostServers(lost);
+        List<ObservedConfiguration> observed =
+                hosting == Hosting.LOCAL ? List.of() : baseline.observedConfigurations(scenario.reconfigured());
+        PlanResult result = Planner.plan(
+                input,
+                scenario.expecting(observed)
+                        .withConfigurationChanges(findConfigurationChanges(changes, observed, previousTopology)));
+        if (result instanceof PlanResult.Planned found) {
+            notices.addAll(reloads.notices());
+            result = reloads.describeUnchecked(scenario.reload().stream()
+                            .filter(server -> baseline.restsOnReport(server, previous))
+                            .toList())
+                    .map(found::withWarning)
+                    .orElse(found);
+        }
+        if (hosting == Hosting.LOCAL) {
+            return resultOf(result);
+        }
+        List<ServerChange> planned = allChanges.stream()
+                .filter(change -> scenario.changes(change.name()))
+                .toList();
+        Optional<String> unchecked = baseline.describeUnchecked(planned);
+        if (unchecked.isPresent() && result instanceof PlanResult.NothingToDo nothing) {
+            String found = lost.isEmpty() ? "No differences from the topology were found." : nothing.why();
+            return resultOf(new PlanResult.NothingToDo(found + " " + unchecked.get()));
+        }
+        if (result instanceof PlanResult.Planned) {
+            unchecked.ifPresent(notices::add);
+        }
+        return resultOf(result);
+    }
+
+    /**
+     * Plans the removal of every trace of servers that the topology does not declare.
+     *
+     * @param previous the topology that declared them; null if it is unknown
+     */
+    public Result planPurge(@Nullable ResolvedTopology previous) {
+        if (previous != null) {
+            return resultOf(Planner.plan(
+                    input,
+                    new Scenario.Purge(findLeavingServers(asItRuns(previous).backbone()))));
+        }
+        // A purge does not stop a running peer.
+        noteManualStops(undeclaredServers().stream()
+                .filter(server -> !snapshot.meta().mayHaveMember(server))
+                .toList());
+        return resultOf(Planner.plan(input, new Scenario.Purge(installed.undeclared())));
+    }
+
+    /**
+     * Returns the declared servers that are unreachable although they ran before: current and former peers of the meta
+     * group. Other unreachable servers are new.
+     *
+     * @param previous the topology that the servers run; null if it is unknown
+     */
+    public static List<ServerName> findUnreachableServers(
+            @Nullable ResolvedTopology previous, ResolvedTopology target, ClusterSnapshot snapshot) {
+        List<ServerName> previousVoters = previous == null
+                ? List.of()
+                : ServerModel.names(previous.backbone().voters());
+        return ServerModel.names(target.backbone().voters()).stream()
+                .filter(name -> snapshot.server(name)
+                        .filter(server -> !server.isGreetingOnly())
+                        .isEmpty())
+                .filter(name -> snapshot.meta().mayHaveMember(name) || previousVoters.contains(name))
+                .toList();
+    }
+
+    private ConfBlock compileAccounts() {
+        String accounts = comparison.compiler().accounts(target.backbone()).text();
+        return ConfNormalizer.normalize(SettingChanges.read(accounts, ""));
+    }
+
+    private boolean canRebootHosts() {
+        return hosting == Hosting.EXTERNAL && target.source().lifecycle().kind() == Lifecycle.Kind.SSH;
+    }
+
+    private Result resultOf(PlanResult plan) {
+        return new Result(plan, List.copyOf(notices));
+    }
+
+    private static @Nullable ResolvedTopology topologyOf(PreviousConfiguration previous) {
+        if (previous instanceof PreviousConfiguration.ClaimedTopology claimed) {
+            return claimed.topology();
+        }
+        return previous instanceof PreviousConfiguration.AppliedTopology applied ? applied.topology() : null;
+    }
+
+    private ResolvedTopology asItRuns(ResolvedTopology topology) {
+        return RunningStandbys.withStandInsAsServers(
+                ReplacementResolver.of(topology, snapshot).topology(), snapshot);
+    }
+
+    /** Names the parts of the change that no plan makes: servers of leaf clusters, and new files with secrets. */
+    private void noteManualChanges(ResolvedTopology previous) {
+        List<ServerName> leafServers = comparison.changedLeafServers(previous, target);
+        if (!leafServers.isEmpty()) {
+            notices.add(Messages.format("""
+                Leaf cluster servers are not in this plan: %s. Deploy their new configurations manually, one at
+                a time. `stretchc diff` shows which of them need a restart.""", leafServers));
+        }
+        Warning.ofNewSecretFiles(previous.backbone(), target.backbone())
+                .map(Warning::text)
+                .ifPresent(notices::add);
+    }
+
+    /**
+     * Returns the servers that the cluster has failed over from. With the previous topology, those are known; without
+     * it, the routes of the running servers are the evidence.
+     */
+    public List<ServerName> findLostServers(PreviousConfiguration previous) {
+        var lost = new TreeSet<>(standIns);
+        lost.addAll(
+                topologyOf(previous) == null
+                        ? ClusterDiagnosis.findServersEvidentlyRemoved(input)
+                        : findRemovedServers(previous));
+        return List.copyOf(lost);
+    }
+
+    /** An absent server that both topologies declare is not new. Starting it as a new server would empty its store. */
+    private List<ServerName> findRemovedServers(PreviousConfiguration previous) {
+        ResolvedTopology topology = topologyOf(previous);
+        List<ServerName> absentBefore = topology == null ? List.of() : absentServers(asItRuns(topology));
+        return absentServers(target).stream().filter(absentBefore::contains).toList();
+    }
+
+    private static Refusal refuseRemovedServers(List<ServerName> removed) {
+        String site = DisplayedArgument.quote(FailureScope.encode(removed).text());
+
+        return Refusal.of(Refusal.Reason.UNFINISHED, """
+                %s [was|were] removed from the meta group, probably by a failover. The old stores may have
+                messages that no other server has, so do not start these servers manually.
+
+                To rebuild them, run `stretchc plan --rebuild %s TOPOLOGY`. If they are no longer needed,
+                remove them from the topology.""", removed, site);
+    }
+
+    private Differences findDifferences(
+            PreviousConfiguration previous, ChangeScope scope, ServerBaseline baseline, List<ServerName> removed) {
+        if (previous instanceof PreviousConfiguration.ConfigurationFiles files) {
+            TopologyDiff diff = comparison.of(files.files(), target);
+            notices.addAll(diff.configurationProblems());
+            return new Differences(
+                    baseline.changesFromFiles(files, withReportsOfStandIns(diff.servers())),
+                    retaggedServers(),
+                    List.of(),
+                    List.of());
+        }
+        if (previous instanceof PreviousConfiguration.ClaimedTopology claimed) {
+            ResolvedTopology running = asItRuns(claimed.topology());
+            return differencesFrom(
+                    claimed.topology(), baseline.changesFromTopology(claimed.name(), running, claimed.revisions()));
+        }
+        if (previous instanceof PreviousConfiguration.AppliedTopology applied) {
+            return differencesFrom(applied.topology(), comparison.servers(asItRuns(applied.topology()), target));
+        }
+        List<ServerName> absent = Lists.without(absentServers(target), removed);
+        if (!absent.isEmpty()) {
+            notices.add(Messages.format("""
+                %s will be added as [a new server with an empty store|new servers with empty stores]. If a
+                failover removed [it|them], do not apply this plan: use `stretchc plan --rebuild SITE` instead.""", absent));
+        }
+        noteManualStops(scope.filter(undeclaredServers()));
+        List<ServerChange> reported = comparison.servers(snapshot, target);
+        if (installed.files().isEmpty()) {
+            return new Differences(reported, List.of(), List.of(), List.of());
+        }
+        return new Differences(
+                baseline.changesFromHosts(installed.files(), installed.compareFiles(comparison, target), reported),
+                retaggedServers(),
+                installed.undeclared(),
+                List.of());
+    }
+
+    /** The files of a cluster have no configuration of a stand-in, so its own report counts. */
+    private List<ServerChange> withReportsOfStandIns(List<ServerChange> changes) {
+        if (standIns.isEmpty()) {
+            return changes;
+        }
+        return Stream.concat(
+                        changes.stream().filter(change -> !standIns.contains(change.name())),
+                        comparison.servers(snapshot, target).stream()
+                                .filter(change -> standIns.contains(change.name())))
+                .toList();
+    }
+
+    private Differences differencesFrom(ResolvedTopology previous, List<ServerChange> changes) {
+        return new Differences(
+                changes,
+                retaggedServers(),
+                findLeavingServers(asItRuns(previous).backbone()),
+                DroppedSettings.between(previous, target));
+    }
+
+    /** Returns the declared servers that neither run nor are peers of the meta group. */
+    private List<ServerName> absentServers(ResolvedTopology topology) {
+        return ServerModel.names(topology.backbone().voters()).stream()
+                .filter(name ->
+                        snapshot.server(name).isEmpty() && !snapshot.meta().mayHaveMember(name))
+                .toList();
+    }
+
+    private List<ServerName> undeclaredServers() {
+        return snapshot.ownClusterServers().stream()
+                .map(ServerState::name)
+                .filter(name ->
+                        target.backbone().all().noneMatch(model -> model.name().equals(name)))
+                .toList();
+    }
+
+    /** Returns the servers that run with other tags than the topology gives them, such as drained ones. */
+    private List<ServerName> retaggedServers() {
+        return target.backbone().servers().stream()
+                .filter(model -> snapshot.server(model.name())
+                        .filter(server -> !Tag.areEquivalent(server.tags(), model.tags()))
+                        .isPresent())
+                .map(ServerModel::name)
+                .toList();
+    }
+
+    /** Lifecycle commands cannot stop a server whose host no topology names. */
+    private void noteManualStops(List<ServerName> leaving) {
+        if (!leaving.isEmpty() && target.source().lifecycle().kind() == Lifecycle.Kind.COMMAND) {
+            notices.add(Messages.format("""
+                Stopping %s will be a manual step, because the topology no longer has [its host|their hosts]. To
+                automate it, pass the previous topology with `--from OLD`.""", leaving));
+        }
+    }
+
+    /** Describes the running servers that only the previous topology declares, so that a driver can stop them. */
+    private List<Scenario.Former> findLeavingServers(ClusterModel previous) {
+        if (hosting == Hosting.LOCAL) {
+            return List.of();
+        }
+        var membership = new MembershipView(previous, snapshot);
+        return membership.responding().stream()
+                .filter(server ->
+                        target.backbone().all().noneMatch(model -> model.name().equals(server.name())))
+                .flatMap(server -> membership.declarationOf(server).stream())
+                .filter(model -> model.site() != null)
+                .map(model -> new Scenario.Former(
+                        model.name(),
+                        model.role(),
+                        Objects.requireNonNull(model.site()),
+                        model.host(),
+                        model.storeDir(),
+                        comparison
+                                .compiler()
+                                .servers(previous, model::equals)
+                                .get(0)
+                                .text()))
+                .toList();
+    }
+
+    private List<Refusal> findRefusals(List<ServerChange> changes) {
+        List<StreamsAtRisk> risks = StreamsAtRisk.of(snapshot, target, changes);
+        if (!risks.isEmpty()) {
+            return risks.stream()
+                    .map(risk -> new Refusal(Refusal.Reason.UNSUPPORTED_CHANGE, risk.sentence(), risk.remedy()))
+                    .toList();
+        }
+        var obstacles = new ArrayList<>(TopologyComparison.findRolloutObstacles(changes, target.backbone()));
+        for (ServerChange change : changes) {
+            change.sharesAddressWith()
+                    .filter(former -> snapshot.server(former).isPresent())
+                    .ifPresent(former -> obstacles.add(describeAddressConflict(change.name(), former)));
+        }
+        return obstacles.stream()
+                .map(obstacle -> new Refusal(Refusal.Reason.UNSUPPORTED_CHANGE, obstacle, ""))
+                .toList();
+    }
+
+    private static String describeAddressConflict(ServerName server, ServerName former) {
+        return Messages.format("""
+                New server `%s` has the same address as `%s`, which must keep running until its streams have
+                moved. Give `%s` other ports or another host.""", server, former, server);
+    }
+
+    private Scenario.Converge buildScenario(
+            List<ServerChange> changes, Differences differences, ChangeScope scope, Restarts restarts) {
+        var restart = new TreeSet<>(serversWithEffect(changes, Effect.RESTART));
+        // A new server that already runs joined during an interrupted change, with an unknown configuration.
+        restart.addAll(filterRunning(serversWithEffect(changes, Effect.NEW)));
+        if (restarts == Restarts.ALL) {
+            restart.addAll(filterRunning(
+                    scope.filter(ServerModel.names(target.backbone().servers()))));
+        }
+        var reload = new TreeSet<>(serversWithEffect(changes, Effect.RELOAD));
+        reload.addAll(scope.filter(differences.retagged()));
+        reload.removeAll(restart);
+        List<ServerName> reloadRoutes = changes.stream()
+                .filter(ServerChange::changesOnlyRoutes)
+                .map(ServerChange::name)
+                .filter(name -> reload.contains(name) && !differences.retagged().contains(name))
+                .sorted()
+                .toList();
+        reloadRoutes.forEach(reload::remove);
+        var scenario = new Scenario.Converge(
+                List.copyOf(reload),
+                List.copyOf(restart),
+                reloadRoutes,
+                scope.targetedServers(),
+                scope.targetedStreams(),
+                differences.leaving().stream()
+                        .filter(former -> scope.includes(former.server()))
+                        .toList(),
+                changedSettingNames(changes));
+        List<ServerName> rebooted = restarts == Restarts.HOSTS
+                ? filterRunning(
+                        scope.filter(ServerModel.names(target.backbone().all().toList()).stream()
+                                .distinct()
+                                .toList()))
+                : List.of();
+        return scenario.dropping(differences.dropped()).rebooting(rebooted);
+    }
+
+    /** Servers do not report their users and permissions, so only a previous topology has the old values of those. */
+    private List<ConfigurationChange> findConfigurationChanges(
+            List<ServerChange> changes, List<ObservedConfiguration> observed, @Nullable ResolvedTopology previous) {
+        var found = new ArrayList<>(ConfigurationChanges.ofServers(changes, observed));
+        if (previous != null && changes.stream().anyMatch(ServerChange::accountsChange)) {
+            found.addAll(ConfigurationChanges.ofAccounts(comparison.accounts(asItRuns(previous), target)));
+        }
+        return List.copyOf(found);
+    }
+
+    private List<ServerName> filterRunning(List<ServerName> servers) {
+        return servers.stream()
+                .filter(name -> snapshot.server(name).isPresent())
+                .toList();
+    }
+
+    private static List<ServerName> serversWithEffect(List<ServerChange> changes, Effect effect) {
+        return changes.stream()
+                .filter(change -> change.effect() == effect)
+                .map(ServerChange::name)
+                .toList();
+    }
+
+    /** All servers share the settings of accounts, so these are named once, as {@code accounts}. */
+    private static List<String> changedSettingNames(List<ServerChange> changes) {
+        var names = new TreeSet<String>();
+        for (ServerChange change : changes) {
+            change.settings().forEach(setting -> names.add(setting.change().name()));
+            if (change.accountsChange()) {
+                names.add(Scenario.Converge.ACCOUNTS);
+            }
+        }
+        return List.copyOf(names);
+    }
+}

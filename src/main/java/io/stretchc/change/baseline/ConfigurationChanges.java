@@ -1,0 +1,74 @@
+package io.stretchc.change.baseline;
+
+import io.stretchc.change.diff.PermissionChange;
+import io.stretchc.change.diff.ServerChange;
+import io.stretchc.change.diff.TopologyDiff;
+import io.stretchc.compiler.compile.SettingChange;
+import io.stretchc.compiler.compile.SettingChange.How;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.ConfigurationChange;
+import io.stretchc.recovery.plan.ObservedConfiguration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Collects the old and new values that the summary of a plan shows for servers and accounts. */
+final class ConfigurationChanges {
+    private ConfigurationChanges() {}
+
+    /** Returns each distinct change once, with its servers. Settings whose observed values the plan has are left out. */
+    static List<ConfigurationChange> ofServers(List<ServerChange> servers, List<ObservedConfiguration> observed) {
+        Map<ServerName, List<String>> observedSettings = observed.stream()
+                .collect(Collectors.toMap(
+                        ObservedConfiguration::server,
+                        configuration -> configuration.changes().stream()
+                                .map(ObservedConfiguration.ReportedChange::setting)
+                                .toList()));
+        var serversByChange = new LinkedHashMap<SettingChange, List<ServerName>>();
+        for (ServerChange server : servers) {
+            List<String> known = observedSettings.getOrDefault(server.name(), List.of());
+            server.settings().stream()
+                    .map(ServerChange.ClassifiedChange::change)
+                    .filter(change -> !known.contains(change.name()))
+                    .forEach(change -> serversByChange
+                            .computeIfAbsent(change, key -> new ArrayList<>())
+                            .add(server.name()));
+        }
+        return serversByChange.entrySet().stream()
+                .map(entry -> ConfigurationChange.of(List.copyOf(entry.getValue()), entry.getKey()))
+                .toList();
+    }
+
+    static List<ConfigurationChange> ofAccounts(TopologyDiff.Accounts accounts) {
+        return Stream.concat(
+                        accounts.settingsBesidesPermissions().stream()
+                                .map(change -> ConfigurationChange.of(List.of(), change)),
+                        accounts.permissions().stream().map(ConfigurationChanges::ofPermission))
+                .toList();
+    }
+
+    private static ConfigurationChange ofPermission(PermissionChange change) {
+        String owner = change.user() == null ? "account " : "user " + change.user() + " of ";
+        return new ConfigurationChange(
+                List.of(),
+                change.rule() + " of " + owner + change.account(),
+                kindOf(change),
+                change.describeBefore(ConfigurationChanges::join),
+                change.describeAfter(ConfigurationChanges::join));
+    }
+
+    private static How kindOf(PermissionChange change) {
+        if (change.before().isEmpty()) {
+            return How.ADDED;
+        }
+        return change.after().isEmpty() ? How.REMOVED : How.CHANGED;
+    }
+
+    private static String join(List<String> values) {
+        return values.stream().map(Messages::sanitizeSentence).collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,87 @@
+package io.stretchc.change.baseline;
+
+import io.stretchc.change.diff.ServerChange;
+import io.stretchc.change.diff.ServerChange.ReloadGap;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.compiler.conf.ConfBlock;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.language.topology.AccountSpec;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.PlanWarning;
+import io.stretchc.recovery.plan.WarningKind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Turns a reload into a restart where connected leaf nodes would miss the change, and explains the restarts for
+ * changes that servers would accept in a reload. Where the changes are not all known, it warns instead.
+ */
+final class InsufficientReloads {
+    private final ConnectedLeafNodes leafNodes;
+    private final boolean mayLoseLastGlobalMapping;
+    private final SortedMap<String, SortedSet<String>> settingsByReason = new TreeMap<>();
+
+    /**
+     * Creates the check for a target topology.
+     *
+     * @param access its normalized {@code accounts.conf}
+     */
+    InsufficientReloads(ResolvedTopology target, ClusterSnapshot snapshot, ConfBlock access) {
+        leafNodes = new ConnectedLeafNodes(target, snapshot, access);
+        mayLoseLastGlobalMapping = access.block("mappings").isEmpty()
+                && target.backbone().access().accounts().stream().anyMatch(AccountSpec::isGlobal);
+    }
+
+    ServerChange restartIfNeeded(ServerChange change) {
+        var reasons = new TreeMap<String, String>();
+        change.settingsWith(ReloadGap.LEAF_NODES)
+                .filter(setting -> leafNodes.mayUse(setting.change()) && leafNodes.mayBeOn(change.name()))
+                .forEach(setting -> reasons.put(
+                        setting.change().name(),
+                        "a reload does not apply it to the connected leaf nodes, which may use it"));
+        change.settingsWith(ReloadGap.ALL_CLIENTS)
+                .forEach(setting ->
+                        reasons.put(setting.change().name(), setting.verdict().basis()));
+        reasons.forEach((setting, reason) ->
+                settingsByReason.computeIfAbsent(reason, key -> new TreeSet<>()).add(setting));
+        return reasons.isEmpty() ? change : change.withRestart();
+    }
+
+    /**
+     * Names the changes that would need a restart, and that servers do not report. The digest cannot reveal them beside
+     * a reported change.
+     *
+     * @param reloaded the servers that only reload, and whose earlier configurations are unknown
+     */
+    Optional<PlanWarning> describeUnchecked(List<ServerName> reloaded) {
+        var changes = new ArrayList<String>();
+        if (leafNodes.mayExist() && reloaded.stream().anyMatch(leafNodes::mayBeOn)) {
+            changes.add("changes permissions, stream imports or mappings that connected leaf nodes use");
+        }
+        if (mayLoseLastGlobalMapping && !reloaded.isEmpty()) {
+            changes.add("removes the last mapping of the global account");
+        }
+        if (changes.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                PlanWarning.of(WarningKind.RELOAD_MAY_BE_INSUFFICIENT, """
+                A reload may not be enough for %s, whose earlier [configuration is|configurations are] unknown. Not
+                checked: whether the topology also %s. To check that, pass what the servers run with `--from OLD`. To
+                restart them instead, run `stretchc plan --restart TOPOLOGY`.""", reloaded, String.join(", or ", changes)));
+    }
+
+    /** Returns a sentence for each reason that {@link #restartIfNeeded} has found. */
+    List<String> notices() {
+        return settingsByReason.entrySet().stream()
+                .map(entry -> Messages.format(
+                        "The change of %s needs a restart, because %s.", entry.getValue(), entry.getKey()))
+                .toList();
+    }
+}

@@ -1,0 +1,29 @@
+package io.stretchc.change.baseline;
+
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.importer.ServerConf;
+import java.util.List;
+
+/** What is known of the configuration that the servers ran before a change, beyond what they report themselves. */
+public sealed interface PreviousConfiguration {
+    /** Only the settings and digests that the servers report are known. */
+    record Unknown() implements PreviousConfiguration {}
+
+    /**
+     * Configuration files that the operator says the servers run.
+     *
+     * @param name the argument of {@code --from}, for messages
+     */
+    record ConfigurationFiles(String name, List<ServerConf> files) implements PreviousConfiguration {}
+
+    /**
+     * A topology that the operator says the servers run. Each server is checked against it.
+     *
+     * @param name the argument of {@code --from}, for messages
+     */
+    record ClaimedTopology(String name, ResolvedTopology topology, TopologyRevisions revisions)
+            implements PreviousConfiguration {}
+
+    /** The topology that stretchc itself last applied to a local cluster. It is trusted without a check. */
+    record AppliedTopology(ResolvedTopology topology) implements PreviousConfiguration {}
+}

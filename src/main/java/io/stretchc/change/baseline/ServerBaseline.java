@@ -1,0 +1,272 @@
+package io.stretchc.change.baseline;
+
+import io.stretchc.change.diff.LiveMatch;
+import io.stretchc.change.diff.LiveMatch.Verdict;
+import io.stretchc.change.diff.ServerChange;
+import io.stretchc.change.diff.ServerChange.Effect;
+import io.stretchc.change.diff.TopologyComparison;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.cluster.status.ReplacementResolver;
+import io.stretchc.cluster.status.RunningStandbys;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.importer.ServerConf;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.ObservedConfiguration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Works out which configuration each server runs, and from that, how it must change. {@code --from} is only a hint. For
+ * each running server, the first of these that applies is its baseline:
+ *
+ * <ol>
+ *   <li>The target topology, if the server's digest confirms it. The server needs no change.
+ *   <li>{@code --from}, if the digest confirms that.
+ *   <li>An earlier Git revision of {@code --from}, if the server last loaded its configuration while that revision was
+ *       current, and reports nothing that contradicts it. This finds unapplied commits even without a digest.
+ *   <li>{@code --from}, if the server reports nothing that contradicts it.
+ *   <li>What the server reports. If only its digest differs, the setting is unknown and the server restarts.
+ * </ol>
+ */
+final class ServerBaseline {
+    private final TopologyComparison comparison;
+    private final ClusterSnapshot snapshot;
+    private final ResolvedTopology target;
+    private final Map<ServerName, LiveMatch> againstTarget;
+    private final SortedSet<ServerName> confirmed = new TreeSet<>();
+    private final SortedSet<ServerName> contradicting = new TreeSet<>();
+    private final SortedMap<String, List<ServerName>> onEarlierRevision = new TreeMap<>();
+    private final Map<String, Optional<Candidate>> candidatesByRevision = new HashMap<>();
+    private final List<String> notices = new ArrayList<>();
+
+    /** A topology that servers may run: how they match it, and how the target differs from it. */
+    private record Candidate(Map<ServerName, LiveMatch> matches, Map<ServerName, ServerChange> changes) {}
+
+    ServerBaseline(TopologyComparison comparison, ClusterSnapshot snapshot, ResolvedTopology target) {
+        this.comparison = comparison;
+        this.snapshot = snapshot;
+        this.target = target;
+        this.againstTarget = LiveMatch.of(comparison, snapshot, target);
+        againstTarget.forEach((server, match) -> {
+            if (match.verdict() == Verdict.CONFIRMED) {
+                confirmed.add(server);
+            }
+        });
+    }
+
+    /** Returns the changes of all servers, given the topology that {@code --from} names. */
+    List<ServerChange> changesFromTopology(String name, ResolvedTopology from, TopologyRevisions revisions) {
+        Map<ServerName, LiveMatch> againstFrom = LiveMatch.of(comparison, snapshot, from);
+        var changes = new ArrayList<ServerChange>();
+        for (ServerChange declared : comparison.servers(from, target)) {
+            changes.add(correctByTopology(declared, againstFrom.get(declared.name()), revisions));
+        }
+        noteMismatches(name);
+        return changes;
+    }
+
+    private ServerChange correctByTopology(
+            ServerChange declared, @Nullable LiveMatch claimed, TopologyRevisions revisions) {
+        ServerName server = declared.name();
+        LiveMatch live = againstTarget.get(server);
+        if (live == null) {
+            return declared;
+        }
+        if (live.verdict() == Verdict.CONFIRMED) {
+            return live.difference();
+        }
+        if (claimed == null) {
+            return declared; // the server has joined since, and restarts with its configuration
+        }
+        if (claimed.verdict() == Verdict.CONFIRMED) {
+            confirmed.add(server);
+            return declared;
+        }
+        Optional<ServerChange> fromEarlier = findChangeFromEarlierRevision(declared, revisions);
+        if (fromEarlier.isPresent()) {
+            return fromEarlier.get();
+        }
+        if (!contradicts(claimed)) {
+            return declared;
+        }
+        contradicting.add(server);
+        return contradicts(live) ? live.addTo(declared) : declared;
+    }
+
+    private Optional<ServerChange> findChangeFromEarlierRevision(ServerChange declared, TopologyRevisions revisions) {
+        ServerName server = declared.name();
+        Optional<String> revision =
+                snapshot.server(server).flatMap(ServerBaseline::loadTime).flatMap(revisions::findSupersededRevisionAt);
+        Optional<Candidate> earlier = revision.flatMap(name -> candidatesByRevision.computeIfAbsent(
+                name, key -> revisions.read(key).map(this::toCandidate)));
+        if (revision.isEmpty() || earlier.isEmpty()) {
+            return Optional.empty();
+        }
+        LiveMatch match = earlier.get().matches().get(server);
+        ServerChange change = earlier.get().changes().get(server);
+        if (match == null || contradicts(match) || change == null || change.equals(declared)) {
+            return Optional.empty();
+        }
+        if (match.verdict() != Verdict.CONFIRMED && change.effect().compareTo(declared.effect()) < 0) {
+            return Optional.empty(); // a load time alone is too weak a reason to plan less
+        }
+        onEarlierRevision
+                .computeIfAbsent(revision.get(), key -> new ArrayList<>())
+                .add(server);
+        return Optional.of(change);
+    }
+
+    /** Returns when a server last loaded its configuration; empty if it did not report a valid time. */
+    private static Optional<Instant> loadTime(ServerState server) {
+        try {
+            return Optional.ofNullable(server.now().configLoadTime())
+                    .map(time -> OffsetDateTime.parse(time).toInstant());
+        } catch (DateTimeParseException e) {
+            return Optional.empty();
+        }
+    }
+
+    private Candidate toCandidate(ResolvedTopology revision) {
+        ResolvedTopology running = RunningStandbys.withStandInsAsServers(
+                ReplacementResolver.of(revision, snapshot).topology(), snapshot);
+        return new Candidate(
+                LiveMatch.of(comparison, snapshot, running),
+                comparison.servers(running, target).stream()
+                        .collect(Collectors.toMap(ServerChange::name, Function.identity())));
+    }
+
+    /** Returns the changes of all servers, given the configuration files that {@code --from} names. */
+    List<ServerChange> changesFromFiles(
+            PreviousConfiguration.ConfigurationFiles from, List<ServerChange> declaredChanges) {
+        var digests = new HashMap<String, String>();
+        from.files().stream()
+                .filter(file -> file.digest() != null)
+                .forEach(file -> digests.put(file.name(), file.digest()));
+        var changes = new ArrayList<ServerChange>();
+        for (ServerChange declared : declaredChanges) {
+            changes.add(correctByDigest(declared, digests.get(declared.name().text())));
+        }
+        noteMismatches(from.name());
+        return changes;
+    }
+
+    /**
+     * Returns the changes of all servers, given the files that a driver has read from their hosts.
+     *
+     * @param ofFiles how those files differ from the target
+     * @param reported the changes that the reports of the servers show, which count for the other servers
+     */
+    List<ServerChange> changesFromHosts(
+            List<ServerConf> files, Map<ServerName, ServerChange> ofFiles, List<ServerChange> reported) {
+        var digests = new HashMap<String, @Nullable String>();
+        files.forEach(file -> digests.put(file.name(), file.digest()));
+        var changes = new ArrayList<ServerChange>();
+        for (ServerChange change : reported) {
+            ServerChange ofFile = ofFiles.get(change.name());
+            if (ofFile == null) {
+                changes.add(change);
+            } else {
+                changes.add(correctByDigest(ofFile, digests.get(change.name().text())));
+                confirmed.add(change.name());
+            }
+        }
+        return changes;
+    }
+
+    private ServerChange correctByDigest(ServerChange declared, @Nullable String fileDigest) {
+        ServerName server = declared.name();
+        LiveMatch live = againstTarget.get(server);
+        if (live == null) {
+            return declared;
+        }
+        if (live.verdict() == Verdict.CONFIRMED) {
+            return live.difference();
+        }
+        Optional<String> runningDigest =
+                snapshot.server(server).map(state -> state.now().configDigest());
+        if (runningDigest.isEmpty() || fileDigest == null) {
+            return live.differsOnlyByDigest() ? declared : live.addTo(declared);
+        }
+        if (runningDigest.get().equals(fileDigest)) {
+            confirmed.add(server);
+            return declared;
+        }
+        contradicting.add(server);
+        return contradicts(live) ? live.addTo(declared) : declared;
+    }
+
+    private boolean contradicts(LiveMatch match) {
+        boolean acceptsOtherDigests = target.source().acceptsOtherConfigurations();
+        return match.verdict() == Verdict.CONTRADICTED && !(acceptsOtherDigests && match.differsOnlyByDigest());
+    }
+
+    private void noteMismatches(String from) {
+        onEarlierRevision.forEach((revision, servers) -> notices.add(Messages.format("""
+                %s last loaded [its|their] configuration before `%s` was committed. The plan uses `%s` as the
+                baseline there.""", servers, from, revision)));
+        if (!contradicting.isEmpty()) {
+            notices.add(Messages.format("""
+                %s [is|are] not running `%s`. The plan uses the live configuration as the baseline there.""", contradicting, from));
+        }
+    }
+
+    /** Returns sentences about the servers whose baseline turned out not to be {@code --from}. */
+    List<String> notices() {
+        return notices;
+    }
+
+    /** Returns whether a server's own report is all that is known of the configuration that it runs. */
+    boolean restsOnReport(ServerName server, PreviousConfiguration previous) {
+        return previous instanceof PreviousConfiguration.Unknown
+                ? !confirmed.contains(server)
+                : contradicting.contains(server);
+    }
+
+    /** Names the servers that stay unchanged although only a part of their configuration could be compared. */
+    Optional<String> describeUnchecked(Collection<ServerChange> changes) {
+        List<ServerState> servers = changes.stream()
+                .filter(change -> change.effect() == Effect.NONE && !confirmed.contains(change.name()))
+                .flatMap(change -> snapshot.server(change.name()).stream())
+                .toList();
+        if (servers.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean hasDigests = servers.stream().allMatch(server -> server.now().configDigest() != null);
+        String cause = hasDigests
+                ? "Comparing the configuration digest needs all of its variables and included files."
+                : "nats-server reports a configuration digest only from version 2.11.";
+        List<ServerName> names = servers.stream().map(ServerState::name).toList();
+        return Optional.of(Messages.format("""
+                Not checked on %s: users, permissions, secrets and other settings that servers do not report. %s""", names, cause));
+    }
+
+    /** Returns what these servers run now, which {@code apply} checks before it replaces their configurations. */
+    List<ObservedConfiguration> observedConfigurations(Collection<ServerName> servers) {
+        var observed = new ArrayList<ObservedConfiguration>();
+        for (ServerName name : new TreeSet<>(servers)) {
+            LiveMatch match = againstTarget.get(name);
+            if (match != null) {
+                snapshot.server(name)
+                        .ifPresent(
+                                server -> observed.add(ObservedConfiguration.of(server, match.reportedDifferences())));
+            }
+        }
+        return observed;
+    }
+}

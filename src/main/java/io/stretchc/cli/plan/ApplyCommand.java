@@ -1,0 +1,258 @@
+package io.stretchc.cli.plan;
+
+import io.stretchc.application.apply.ApplyOptions;
+import io.stretchc.application.apply.ApplyRun;
+import io.stretchc.application.plan.Comparisons;
+import io.stretchc.application.plan.ConfigChangeGoal;
+import io.stretchc.application.plan.PlanCreator;
+import io.stretchc.application.plan.PlanRequest;
+import io.stretchc.application.plan.RecommendationPresenter;
+import io.stretchc.application.session.Console;
+import io.stretchc.application.session.ExitCode;
+import io.stretchc.application.session.FileArgument;
+import io.stretchc.application.session.PlanFile;
+import io.stretchc.cli.common.AbstractCommand;
+import io.stretchc.cli.common.ConnectionOptions;
+import io.stretchc.cli.common.OptionChecks;
+import io.stretchc.cli.common.UsageException;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.status.DisplayedArgument;
+import io.stretchc.compiler.resolve.FailureScope;
+import io.stretchc.importer.InputKind;
+import io.stretchc.nats.CredentialsException;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.codec.PlanCodec;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.run.Recorder.RecorderFault;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code stretchc apply}: applies a plan to a live cluster. */
+@Command(
+        name = "apply",
+        description = {
+            "Apply a plan to a live cluster, or resume an interrupted apply.",
+            "Checks the preconditions and the result of each step, and skips steps that would change"
+                    + " nothing. If the cluster changes, plans the rest again within the limits of the approval."
+                    + " Progress is recorded in a journal; after an interruption, run the same command again to resume."
+        },
+        footerHeading = AbstractCommand.EXAMPLES,
+        footer = {
+            "  stretchc apply plan.yaml",
+            "  stretchc apply plan.yaml --dry-run",
+            "  stretchc apply plan.yaml --approve 3f2a9c1d07be --attest-lost us --reason \"fire, power is cut\""
+        })
+public final class ApplyCommand extends AbstractCommand {
+    /** Where the plan is written if the argument is a topology. */
+    private static final String DEFAULT_PLAN_FILE = "plan.yaml";
+
+    @Parameters(
+            index = "0",
+            paramLabel = "PLAN",
+            description = "Plan file. Given a topology file, creates the next plan as `plan.yaml` and applies it.")
+    private String planFile;
+
+    @Option(
+            names = "--dry-run",
+            description = "Show what each step would do, without changing the cluster or writing files.")
+    private boolean dryRun;
+
+    @Option(
+            names = "--exact",
+            description = "Run only the listed steps. Refuse the plan if the cluster has changed since it was created.")
+    private boolean exact;
+
+    @Option(
+            names = "--approve",
+            paramLabel = "ID",
+            description = "Approve the plan without a prompt. ID is at least the first 12 characters of the plan id.")
+    private @Nullable String approvedId;
+
+    @Option(
+            names = "--yes",
+            description =
+                    "Approve the plan without a prompt, unless it has irreversible steps, or skips or repeats messages.")
+    private boolean yes;
+
+    @Option(
+            names = "--attest-lost",
+            paramLabel = "SITE",
+            description = "Declare a site lost: confirm that its servers are down and fenced, so that they cannot"
+                    + " restart. Requires --reason.")
+    private List<String> attestedSites = List.of();
+
+    @Option(
+            names = "--reason",
+            paramLabel = "TEXT",
+            description = "How you verified that the site is down. Recorded in the journal.")
+    private @Nullable String reason;
+
+    @Option(
+            names = "--topology",
+            paramLabel = "FILE",
+            description = "Topology that the plan was created from (default: searched for in the current directory,"
+                    + " the plan's directory and topologies/).")
+    private @Nullable String topologyFile;
+
+    @Option(names = "--journal", paramLabel = "FILE", description = "Journal file (default: PLAN.journal.jsonl).")
+    private @Nullable String journalFile;
+
+    @Option(
+            names = "--copies-made",
+            description = "Confirm that you have already backed up the stores of the surviving servers.")
+    private boolean copiesMade;
+
+    @Option(names = "--no-copy-stores", description = "Skip the store backup of the surviving servers.")
+    private boolean noCopies;
+
+    @Option(
+            names = "--stores-empty",
+            description = "Confirm that servers which must start with an empty store have no data. Required without"
+                    + " a terminal if `lifecycle` has commands but no `set_aside`.")
+    private boolean storesEmpty;
+
+    @Option(
+            names = "--copies",
+            paramLabel = "DIR",
+            description = "Directory for store backups (default: PLAN.stores). Each run creates a subdirectory.")
+    private @Nullable String copiesDirectory;
+
+    @Option(
+            names = "--backups",
+            paramLabel = "DIR",
+            description = "Directory of the stream backups that the plan restores, as passed to `plan`.")
+    private @Nullable String backupsDirectory;
+
+    @Option(
+            names = "--backup-to",
+            paramLabel = "DIR",
+            description = "Back up every stream that has a leader to DIR first. Changes nothing if the backup fails.")
+    private @Nullable String backupTarget;
+
+    @Option(
+            names = "--no-lock",
+            description = "Do not acquire the cluster lock. Use this only if the lock cannot be checked and no other"
+                    + " apply is running.")
+    private boolean noLock;
+
+    @Option(
+            names = "--pause-after",
+            paramLabel = "STEP",
+            description = "Pause after the step with this id, and exit with code 5. `show --steps` lists the ids.")
+    private @Nullable String pauseAfter;
+
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            description = "Directory of the compiled server configurations (default: out).")
+    private String configDirectory = "out";
+
+    @Option(
+            names = "--moves",
+            paramLabel = "N",
+            description = "Maximum number of concurrent stream moves (default: 32, or up to 128 for small streams that"
+                    + " do not accept writes).")
+    private @Nullable Integer maxMoves;
+
+    @Option(
+            names = "--move-bytes",
+            paramLabel = "MB",
+            description = "Maximum total size of concurrent stream moves, in MB (default: 64). A larger stream"
+                    + " moves alone. Streams that do not accept writes may exceed it.")
+    private long maxMoveMegabytes = 64L;
+
+    @Mixin
+    private final ConnectionOptions connectionOptions = new ConnectionOptions();
+
+    @Override
+    protected ExitCode run(Console console) throws QueryFault, CredentialsException, RecorderFault {
+        checkUsage();
+        if (FileArgument.kindOf(planFile) != InputKind.TOPOLOGY) {
+            return apply(console, planFile, topologyFile);
+        }
+        ExitCode planning = createPlan(console, planFile);
+        boolean hasChanges = planning == ExitCode.DIFFERENT;
+        return hasChanges ? apply(console, DEFAULT_PLAN_FILE, planFile) : planning;
+    }
+
+    private void checkUsage() {
+        // Suggested commands have "..." as a placeholder for the reason.
+        boolean hasReason = reason != null && !reason.isBlank() && !reason.equals("...");
+        if (!attestedSites.isEmpty() && !hasReason) {
+            throw new UsageException(
+                    "`--attest-lost` requires `--reason`\n\nDescribe how you verified that the site is down.");
+        }
+        if (copiesMade && noCopies) {
+            throw new UsageException("`--copies-made` and `--no-copy-stores` cannot be used together");
+        }
+        if (maxMoves != null) {
+            OptionChecks.requireAtLeast("--moves", maxMoves, 1);
+        }
+        OptionChecks.requireAtLeast("--move-bytes", maxMoveMegabytes, 0);
+        if (planFile.equals("-") && journalFile == null) {
+            throw new UsageException("a plan from standard input requires `--journal`");
+        }
+    }
+
+    private ExitCode apply(Console console, String file, @Nullable String topology)
+            throws QueryFault, CredentialsException, RecorderFault {
+        PlanCodec.Reading.Good reading = PlanFile.read(file, console);
+        Plan plan = reading.plan();
+        if (pauseAfter != null
+                && plan.steps().stream().noneMatch(step -> step.id().text().equals(pauseAfter))) {
+            throw new UsageException("the plan has no step " + Messages.quote(pauseAfter)
+                    + "\n\nTo list the step ids, run: stretchc show " + DisplayedArgument.quote(file) + " --steps");
+        }
+        return new ApplyRun(console, toApplyOptions(file, topology), plan, reading.id(), Comparisons.of(console)).run();
+    }
+
+    /** Creates the next plan for a topology and prints its summary. Returns {@code DIFFERENT} if it has steps. */
+    private ExitCode createPlan(Console console, String topology) {
+        var request = new PlanRequest(
+                topology,
+                /* snapshot= */ null,
+                /* since= */ null,
+                DEFAULT_PLAN_FILE,
+                /* detailedExitCode= */ true,
+                /* isAppliedNext= */ true,
+                connectionOptions.connection());
+        return new PlanCreator(console, request)
+                .createRecommendedPlan(
+                        ConfigChangeGoal.withDefaults(console),
+                        new RecommendationPresenter.Answers(attestedSites, List.of()),
+                        null,
+                        backupsDirectory);
+    }
+
+    private ApplyOptions toApplyOptions(String file, @Nullable String topology) {
+        return new ApplyOptions(
+                file,
+                topology,
+                approvedId,
+                yes,
+                attestedSites.stream()
+                        .map(site -> FailureScope.encode(List.of(site)))
+                        .toList(),
+                reason,
+                copiesMade,
+                noCopies,
+                storesEmpty,
+                copiesDirectory,
+                backupsDirectory,
+                backupTarget,
+                dryRun,
+                exact,
+                noLock,
+                pauseAfter,
+                journalFile,
+                configDirectory,
+                maxMoves,
+                maxMoveMegabytes,
+                /* isPlanShown= */ !file.equals(planFile),
+                connectionOptions.connection());
+    }
+}

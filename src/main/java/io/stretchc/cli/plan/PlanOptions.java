@@ -1,0 +1,56 @@
+package io.stretchc.cli.plan;
+
+import io.stretchc.application.plan.PlanCreator;
+import io.stretchc.application.plan.PlanRequest;
+import io.stretchc.application.session.Console;
+import io.stretchc.cli.common.ConnectionOptions;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The options that {@code plan} and all of its scenarios share. */
+final class PlanOptions {
+
+    @Option(
+            names = {"-o", "--output"},
+            paramLabel = "FILE",
+            description =
+                    "Save the plan to this file. Without it, a terminal gets only the summary, and a pipe gets the plan.")
+    @Nullable
+    String outputFile;
+
+    @Option(names = "--detailed-exitcode", description = "Exit with code 3 if the plan has changes.")
+    boolean detailedExitCode;
+
+    @Option(
+            names = "--snapshot",
+            paramLabel = "FILE",
+            description = "Plan from a snapshot saved by `observe`, instead of the live cluster.")
+    @Nullable
+    String snapshotFile;
+
+    @Option(
+            names = "--since",
+            paramLabel = "FILE",
+            description = "A snapshot from before the loss. The plan then also names lost streams and consumers"
+                    + " that no server lists.")
+    @Nullable
+    String earlierSnapshotFile;
+
+    @Mixin
+    final ConnectionOptions connectionOptions = new ConnectionOptions();
+
+    /** Prepares planning for a topology with these options. */
+    PlanCreator planMaking(Console console, String topologyFile) {
+        return new PlanCreator(
+                console,
+                new PlanRequest(
+                        topologyFile,
+                        snapshotFile,
+                        earlierSnapshotFile,
+                        outputFile,
+                        detailedExitCode,
+                        /* isAppliedNext= */ false,
+                        connectionOptions.connection()));
+    }
+}

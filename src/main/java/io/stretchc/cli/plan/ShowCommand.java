@@ -1,0 +1,117 @@
+package io.stretchc.cli.plan;
+
+import io.stretchc.application.apply.JournalFile;
+import io.stretchc.application.session.Console;
+import io.stretchc.application.session.ExitCode;
+import io.stretchc.application.session.PlanFile;
+import io.stretchc.application.session.Resources;
+import io.stretchc.cli.common.AbstractCommand;
+import io.stretchc.cli.common.UsageException;
+import io.stretchc.recovery.codec.PlanCodec;
+import io.stretchc.render.HtmlPlan;
+import io.stretchc.render.MarkdownPlan;
+import io.stretchc.render.PlanView;
+import io.stretchc.render.ShellPlan;
+import io.stretchc.render.TextPlan;
+import io.stretchc.render.layout.Screen;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code stretchc show}: displays a plan. */
+@Command(
+        name = "show",
+        description = {
+            "Show a saved plan: its changes, the data at risk and its steps.",
+            "Does not connect to the cluster. Rejects a plan file that was edited."
+        },
+        footerHeading = AbstractCommand.EXAMPLES,
+        footer = {
+            "  stretchc show plan.yaml",
+            "  stretchc show plan.yaml --details",
+            "  stretchc show plan.yaml --format markdown > plan.md"
+        })
+public final class ShowCommand extends AbstractCommand {
+
+    @Parameters(index = "0", paramLabel = "PLAN", description = "Plan file; - for standard input.")
+    private String planFile;
+
+    @Option(names = "--steps", description = "Also list the steps, one per line (text only).")
+    private boolean steps;
+
+    @Option(
+            names = "--details",
+            description = "Also show the reason, checks and commands of each step, and shorten no table (text only).")
+    private boolean details;
+
+    @Option(
+            names = "--format",
+            paramLabel = "FORMAT",
+            description = "text (default), markdown, json, html, or shell for a runbook script.")
+    private Format format = Format.text;
+
+    @Option(
+            names = "--journal",
+            paramLabel = "FILE",
+            description = "Show the progress of each step from this journal of `apply` (text, markdown and html).")
+    private @Nullable String journalFile;
+
+    /** Lists the steps with similar ones grouped. It dates from when the default was to show all details. */
+    @Option(names = "--summary", hidden = true)
+    private boolean summary;
+
+    /** The constants are spelled as the user types them. */
+    public enum Format {
+        text,
+        markdown,
+        json,
+        html,
+        shell
+    }
+
+    @Override
+    protected ExitCode run(Console console) {
+        if (journalFile != null && (format == Format.json || format == Format.shell)) {
+            throw new UsageException("--journal requires the format text, markdown or html.");
+        }
+        if ((steps || details || summary) && format != Format.text) {
+            throw new UsageException("--steps, --details and --summary require the format text.");
+        }
+        PlanCodec.Reading.Good reading = PlanFile.read(planFile, console);
+        PlanView view = new PlanView(reading.plan(), reading.id(), planFile.equals("-") ? "plan.yaml" : planFile);
+        if (journalFile != null) {
+            view = view.with(JournalFile.readStepStates(journalFile, reading));
+        }
+        if (format == Format.html) {
+            view = PlanFile.findTopology(view.plan(), planFile, console)
+                    .map(view::from)
+                    .orElse(view);
+        }
+        console.print(
+                format == Format.text
+                        ? TextPlan.render(view, console.screen(), stepDetail())
+                        : render(view, format, console.screen()));
+        return ExitCode.OK;
+    }
+
+    private TextPlan.StepDetail stepDetail() {
+        if (details) {
+            return TextPlan.StepDetail.FULL;
+        }
+        if (summary) {
+            return TextPlan.StepDetail.GROUPS;
+        }
+        return steps || journalFile != null ? TextPlan.StepDetail.TITLES : TextPlan.StepDetail.COUNT;
+    }
+
+    static String render(PlanView view, Format format, Screen screen) {
+        return switch (format) {
+            case text -> TextPlan.render(view, screen);
+            case markdown -> MarkdownPlan.render(view);
+            case json -> new PlanCodec().json(view.plan(), view.id());
+            case html -> HtmlPlan.render(view, Resources.page("plan"));
+            case shell -> ShellPlan.render(view);
+        };
+    }
+}

@@ -1,0 +1,138 @@
+package io.stretchc.cli.status;
+
+import io.stretchc.application.plan.Comparisons;
+import io.stretchc.application.plan.ConfigChangeGoal;
+import io.stretchc.application.session.Console;
+import io.stretchc.application.session.ExitCode;
+import io.stretchc.application.session.LiveHosts;
+import io.stretchc.application.session.LiveTopology;
+import io.stretchc.change.baseline.ChangePlanner;
+import io.stretchc.change.diff.ChangeReview;
+import io.stretchc.change.diff.ServerChange;
+import io.stretchc.change.diff.TopologyComparison;
+import io.stretchc.change.diff.TopologyDiff;
+import io.stretchc.change.survival.SiteLossTables;
+import io.stretchc.cli.common.AbstractCommand;
+import io.stretchc.cli.common.ReportFormat;
+import io.stretchc.cluster.host.ServerLocation;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.status.ReachabilityText;
+import io.stretchc.cluster.status.ReplacementResolver;
+import io.stretchc.compiler.compile.StreamUpdateRules;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.nats.CredentialsException;
+import io.stretchc.release.KnownVersions;
+import io.stretchc.render.diff.DiffBaseline;
+import io.stretchc.render.diff.JsonDiff;
+import io.stretchc.render.diff.MarkdownDiff;
+import io.stretchc.render.diff.TextDiff;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code stretchc drift}: compares a live cluster with its topology. */
+@Command(
+        name = "drift",
+        description = {
+            "Compare a live cluster with its topology: servers, configurations, tags, streams and consumers.",
+            "Streams that the topology does not declare are listed, but are not drift.",
+            "Makes no changes. Exits with code 3 if there is drift, so it can run as a scheduled job."
+        },
+        footerHeading = AbstractCommand.EXAMPLE,
+        footer = "  stretchc drift topologies/stretch.yaml")
+public final class DriftCommand extends AbstractCommand {
+
+    @Parameters(index = "0", paramLabel = "TOPOLOGY", description = "Topology file.")
+    private String topologyFile;
+
+    @Option(names = "--format", paramLabel = "F", description = "Output format: text (default), markdown or json.")
+    private ReportFormat format = ReportFormat.text;
+
+    @Mixin
+    private final ClusterSourceOptions source = new ClusterSourceOptions();
+
+    @Override
+    protected ExitCode run(Console console) throws QueryFault, CredentialsException {
+        return source.compareWithHosts(
+                console, topologyFile, (topology, live) -> report(console, topology, source.observe(console, live)));
+    }
+
+    private ExitCode report(Console console, LiveTopology declared, ClusterSnapshot snapshot) throws QueryFault {
+        if (!snapshot.partiallyObservedServers().isEmpty()) {
+            throw QueryFault.lost("cannot check for drift: the state of the cluster is incomplete\n\n"
+                    + ReachabilityText.describePartiallyObserved(snapshot.partiallyObservedServers())
+                    + "\n\nRun this command again, preferably on a machine close to the servers.");
+        }
+        LiveTopology current = declared.withCurrentNames(snapshot);
+        ResolvedTopology desired = current.topology();
+        ResolvedTopology labTopology = ConfigChangeGoal.readAppliedTopology(console, declared);
+        ResolvedTopology applied = labTopology == null
+                ? null
+                : ReplacementResolver.of(labTopology, snapshot).topology();
+        List<ServerName> unreachable = ChangePlanner.findUnreachableServers(applied, desired, snapshot);
+        TopologyComparison comparison = Comparisons.of(console);
+        TopologyDiff reported = comparison
+                .of(
+                        snapshot,
+                        applied,
+                        desired,
+                        declared.declaredVersion(),
+                        SiteLossTables.ofObserved(desired, snapshot))
+                .withoutUnreachable(unreachable);
+        TopologyDiff diff = declared.hosts()
+                .map(hosts -> addHostDifferences(console, reported, hosts, snapshot, desired))
+                .orElse(reported);
+        console.print(
+                switch (format) {
+                    case text -> TextDiff.render(diff, ChangeReview.NONE, DiffBaseline.LIVE_CLUSTER, console.screen());
+                    case markdown ->
+                        MarkdownDiff.render(diff, ChangeReview.NONE, DiffBaseline.LIVE_CLUSTER, topologyFile);
+                    case json -> JsonDiff.render(diff, ChangeReview.NONE);
+                });
+
+        String clusterArguments = source.clusterArguments(topologyFile);
+        if (!unreachable.isEmpty()) {
+            console.say("To diagnose the unreachable servers, run: stretchc status " + clusterArguments);
+            return ExitCode.DIFFERENT;
+        }
+        Optional<String> advice = current.findFailbackAdvice(snapshot, clusterArguments)
+                .or(() -> declared.findVersionAdvice(snapshot, clusterArguments));
+        if (advice.isPresent()) {
+            console.say(advice.get());
+        } else if (diff.hasDifferences() && format == ReportFormat.text && canBePlanned(diff, snapshot)) {
+            console.say("To plan the correction, run: stretchc plan " + clusterArguments + " -o plan.yaml");
+        }
+        return diff.hasDifferences() ? ExitCode.DIFFERENT : ExitCode.OK;
+    }
+
+    private static TopologyDiff addHostDifferences(
+            Console console,
+            TopologyDiff reported,
+            LiveHosts hosts,
+            ClusterSnapshot snapshot,
+            ResolvedTopology desired) {
+        hosts.warnOfUnreachableHosts("only what their servers report was compared");
+        List<ServerLocation> unprepared = Stream.concat(
+                        snapshot.oldestVersion().stream().flatMap(version -> hosts.findOutdated(version).stream()),
+                        hosts.inventory().findUnfencedLostServers().stream())
+                .toList();
+        return hosts.readInstalledState(snapshot)
+                .addTo(reported, Comparisons.of(console), desired)
+                .withUnpreparedHosts(unprepared);
+    }
+
+    private static boolean canBePlanned(TopologyDiff diff, ClusterSnapshot snapshot) {
+        ServerVersion version = snapshot.oldestVersion().orElseGet(KnownVersions::newest);
+        return diff.servers().stream().noneMatch(s -> s.effect() == ServerChange.Effect.IMPOSSIBLE)
+                && diff.streams().stream()
+                        .flatMap(stream -> stream.settings().stream())
+                        .allMatch(change -> StreamUpdateRules.accepts(change, version));
+    }
+}

@@ -1,0 +1,205 @@
+package io.stretchc.cli.status;
+
+import io.stretchc.application.backup.SavedStreams;
+import io.stretchc.application.plan.RecommendationPresenter;
+import io.stretchc.application.session.Console;
+import io.stretchc.application.session.ExitCode;
+import io.stretchc.application.session.LiveSource;
+import io.stretchc.application.session.LiveTopology;
+import io.stretchc.backups.store.BackupException;
+import io.stretchc.change.survival.FaultTolerance;
+import io.stretchc.cli.common.AbstractCommand;
+import io.stretchc.cli.common.OptionChecks;
+import io.stretchc.cli.common.UsageException;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.snapshot.Census;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.status.ClusterState;
+import io.stretchc.cluster.status.ClusterStatus;
+import io.stretchc.cluster.status.Guidance;
+import io.stretchc.cluster.status.ReachabilityText;
+import io.stretchc.cluster.status.ReplacementResolver;
+import io.stretchc.cluster.status.StatusReader;
+import io.stretchc.cluster.status.Survey;
+import io.stretchc.nats.CredentialsException;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.render.layout.ErrorText;
+import io.stretchc.render.layout.Screen;
+import io.stretchc.render.status.JsonStatus;
+import io.stretchc.render.status.MetricsStatus;
+import io.stretchc.render.status.TextStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code stretchc status}: compares the live cluster with its topology. */
+@Command(
+        name = "status",
+        description = {"Show the health of a cluster, the impact on clients, and the next step.", "Makes no changes."},
+        footerHeading = AbstractCommand.EXAMPLES,
+        footer = {
+            "  stretchc status topologies/stretch.yaml",
+            "  stretchc status topologies/stretch.yaml --watch",
+            "  stretchc status topologies/stretch.yaml --since before.json",
+            "  stretchc status topologies/stretch.yaml --snapshot snapshot.json --format json",
+            "  stretchc status topologies/stretch.yaml --format openmetrics > stretchc.prom"
+        })
+public final class StatusCommand extends AbstractCommand {
+    /** The constants are spelled as the user types them. */
+    enum Format {
+        text,
+        json,
+        openmetrics
+    }
+
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "TOPOLOGY",
+            description = "Topology file (default: $STRETCHC_TOPOLOGY, or that of the running lab).")
+    private @Nullable String topologyFile;
+
+    @Option(
+            names = "--watch",
+            paramLabel = "SECONDS",
+            arity = "0..1",
+            fallbackValue = "3",
+            description = "Refresh at this interval (default: 3) until interrupted. In a file or a pipe, print"
+                    + " the status only when it changes.")
+    private @Nullable Integer watchSeconds;
+
+    @Option(names = "--exit-code", description = "Exit with code 3 unless the cluster is healthy.")
+    private boolean usesExitCode;
+
+    @Option(names = "--wide", description = "Also list every server, and every stream that has a problem.")
+    private boolean isWide;
+
+    @Option(
+            names = "--format",
+            paramLabel = "F",
+            description = "Output format: text, json, or openmetrics (for the Prometheus node exporter).")
+    private Format format = Format.text;
+
+    @Option(
+            names = "--backups",
+            paramLabel = "DIR",
+            description = "With --format openmetrics: also report the age of each stream's backup in this directory.")
+    private @Nullable String backupsDirectory;
+
+    @Mixin
+    private final SinceOption since = new SinceOption();
+
+    @Mixin
+    private final ClusterSourceOptions source = new ClusterSourceOptions();
+
+    @Override
+    protected ExitCode run(Console console) throws QueryFault, CredentialsException, BackupException {
+        checkUsage();
+        SavedStreams backups = backupsDirectory == null ? null : SavedStreams.below(backupsDirectory);
+        String file = source.connectionOptions.chooseTopologyFile(console, topologyFile);
+        return source.compare(console, file, (topology, live) -> {
+            ClusterSnapshot baseline = since.read(console, topology);
+            var context = new StatusContext(console, topology, baseline, source.clusterArguments(file));
+            if (watchSeconds == null) {
+                return printOnce(context, live, backups);
+            }
+            boolean isRedrawn = console.terminal().out() && format == Format.text;
+            new Watcher(console, isRedrawn ? Watcher.Mode.REDRAW : Watcher.Mode.APPEND_CHANGES, Watcher::trySleep)
+                    .run(() -> observeAndRender(context, live), Duration.ofSeconds(watchSeconds));
+            return ExitCode.OK;
+        });
+    }
+
+    private void checkUsage() {
+        OptionChecks.requireInRange("--watch", watchSeconds, 1, 3600);
+        if (watchSeconds != null && !source.isLive()) {
+            throw new UsageException("--watch needs a live cluster, so it cannot be used with --snapshot");
+        }
+        if (watchSeconds != null && format == Format.openmetrics) {
+            throw new UsageException(
+                    "--watch cannot be used with --format openmetrics\n\nRun the command from a timer instead.");
+        }
+        if (backupsDirectory != null && format != Format.openmetrics) {
+            throw new UsageException(
+                    "--backups needs --format openmetrics\n\nThe age of backups is reported only as a metric.");
+        }
+    }
+
+    private ExitCode printOnce(StatusContext context, LiveSource live, @Nullable SavedStreams backups)
+            throws QueryFault, CredentialsException {
+        Console console = context.console();
+        Survey survey = source.isLive() ? live.surveyHealth() : source.survey(console, context.topology(), live);
+        ClusterSnapshot snapshot = survey.snapshot();
+        LiveTopology current = context.topology().withCurrentNames(snapshot);
+        if (ClusterSourceOptions.reportOtherClusters(console, current.census(snapshot))) {
+            return ExitCode.REFUSED;
+        }
+        ClusterStatus status = context.status(survey);
+
+        if (format == Format.openmetrics) {
+            Instant now = console.clock().now();
+            console.print(MetricsStatus.render(
+                    status,
+                    FaultTolerance.of(current.topology(), snapshot),
+                    backups == null ? new TreeMap<>() : backups.savedUntil(snapshot, now),
+                    source.isLive() ? now : null));
+        } else {
+            console.print(render(console, status));
+        }
+        return usesExitCode && status.state() != ClusterState.HEALTHY ? ExitCode.DIFFERENT : ExitCode.OK;
+    }
+
+    /** Observes once for {@code --watch}. A failure becomes part of the output, and the watch continues. */
+    private String observeAndRender(StatusContext context, LiveSource live) {
+        try {
+            Survey survey = live.surveyHealth();
+            ClusterSnapshot snapshot = survey.snapshot();
+            Census census = context.topology().withCurrentNames(snapshot).census(snapshot);
+            return census.hasForeignClusters()
+                    ? renderFailure("refused", String.join(" ", ReachabilityText.describe(census)))
+                    : render(context.console(), context.status(survey));
+        } catch (QueryFault | CredentialsException e) {
+            return renderFailure("out of reach", e.getMessage());
+        }
+    }
+
+    /**
+     * What every observation is compared with.
+     *
+     * @param baseline the snapshot of {@code --since}
+     * @param clusterArguments the arguments for suggested commands to the same cluster
+     */
+    private record StatusContext(
+            Console console,
+            LiveTopology topology,
+            @Nullable ClusterSnapshot baseline,
+            String clusterArguments) {
+        ClusterStatus status(Survey survey) {
+            ClusterSnapshot snapshot = survey.snapshot();
+            Guidance guidance = RecommendationPresenter.guidance(console, topology, snapshot, clusterArguments)
+                    .withTopologyEdits(ReplacementResolver.of(topology.topology(), snapshot)
+                            .notes());
+            return StatusReader.read(
+                    topology.withCurrentNames(snapshot).topology(), survey, baseline, clusterArguments, guidance);
+        }
+    }
+
+    private String renderFailure(String state, String reason) {
+        return format == Format.json
+                ? JsonStatus.renderFailure(state, Messages.toOneLine(reason))
+                : ErrorText.render(reason, Screen.FILE) + "\n";
+    }
+
+    private String render(Console console, ClusterStatus status) {
+        if (format == Format.json) {
+            return JsonStatus.render(status);
+        }
+        return new TextStatus(console.screen(), isWide ? TextStatus.Layout.WIDE : TextStatus.Layout.COMPACT)
+                .render(status);
+    }
+}

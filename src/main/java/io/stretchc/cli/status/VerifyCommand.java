@@ -1,0 +1,163 @@
+package io.stretchc.cli.status;
+
+import io.stretchc.application.importer.RunningSettings;
+import io.stretchc.application.plan.RecommendationPresenter;
+import io.stretchc.application.session.Console;
+import io.stretchc.application.session.ExitCode;
+import io.stretchc.application.session.FailoverReadiness;
+import io.stretchc.application.session.LiveSource;
+import io.stretchc.application.session.LiveTopology;
+import io.stretchc.cli.common.AbstractCommand;
+import io.stretchc.cli.common.ViewFormat;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.status.CheckContext;
+import io.stretchc.cluster.status.ConfigComparison;
+import io.stretchc.cluster.status.Finding;
+import io.stretchc.cluster.status.HealthChecks;
+import io.stretchc.cluster.status.ReplacementResolver;
+import io.stretchc.cluster.status.StatusReader;
+import io.stretchc.cluster.status.Survey;
+import io.stretchc.cluster.status.Verdict;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.nats.CredentialsException;
+import io.stretchc.render.status.VerifyView;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code stretchc verify}: checks the invariants of a healthy cluster. */
+@Command(
+        name = "verify",
+        description = {
+            "Run all health checks on a cluster, and print PASS, FAIL or UNKNOWN for each.",
+            "Makes no changes. Exits with code 3 if a check fails."
+        },
+        footerHeading = AbstractCommand.EXAMPLES,
+        footer = {
+            "  stretchc verify topologies/stretch.yaml",
+            "  stretchc verify topologies/stretch.yaml --since before.json",
+            "  stretchc verify topologies/stretch.yaml --config /etc/nats/nats.conf",
+            "  stretchc verify topologies/stretch.yaml --snapshot snapshot.json --format json"
+        })
+public final class VerifyCommand extends AbstractCommand {
+    /** How often the cluster is observed at most, so that a transient violation can pass. */
+    private static final int MAX_OBSERVATIONS = 4;
+
+    private static final Duration OBSERVATION_INTERVAL = Duration.ofSeconds(1);
+
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "TOPOLOGY",
+            description = "Topology file (default: $STRETCHC_TOPOLOGY, or that of the running lab).")
+    private @Nullable String topologyFile;
+
+    @Mixin
+    private final SinceOption since = new SinceOption();
+
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description = "A running server's configuration file, or a directory of them, to compare with the"
+                    + " topology. Repeatable. By default, only the settings that servers report are compared.")
+    private List<String> configFiles = List.of();
+
+    @Option(names = "--strict", description = "Also exit with code 3 if a result is UNKNOWN.")
+    private boolean strict;
+
+    @Option(
+            names = "--allow-failover",
+            description =
+                    "Exit with code 0 if the cluster is failed over, and only the checks fail that need the lost servers.")
+    private boolean allowsFailover;
+
+    @Option(names = "--format", paramLabel = "F", description = "Output format: text or json.")
+    private ViewFormat format = ViewFormat.text;
+
+    @Mixin
+    private final ClusterSourceOptions source = new ClusterSourceOptions();
+
+    @Override
+    protected ExitCode run(Console console) throws QueryFault, CredentialsException {
+        String file = source.connectionOptions.chooseTopologyFile(console, topologyFile);
+        return source.compareWithHosts(
+                console, file, (topology, live) -> verify(console, topology, live, source.clusterArguments(file)));
+    }
+
+    private ExitCode verify(Console console, LiveTopology declared, LiveSource live, String clusterArguments)
+            throws QueryFault, CredentialsException {
+        ClusterSnapshot baseline = since.read(console, declared);
+        Survey survey = source.survey(console, declared, live);
+        ClusterSnapshot snapshot = survey.snapshot();
+        ConfigComparison configurations = RunningSettings.of(declared, snapshot, configFiles, console);
+        ClusterSnapshot previous = null;
+        for (int observations = 1; ; observations++) {
+            LiveTopology current = declared.withCurrentNames(snapshot);
+            if (ClusterSourceOptions.reportOtherClusters(console, current.census(snapshot))) {
+                return ExitCode.REFUSED;
+            }
+            var context = new CheckContext(current.topology(), snapshot, previous, baseline, configurations);
+            List<Finding> findings = HealthChecks.evaluateInvariants(context);
+            boolean shouldRetry = source.isLive() && observations < MAX_OBSERVATIONS && hasTransientViolation(findings);
+            if (!shouldRetry || !Watcher.trySleep(OBSERVATION_INTERVAL)) {
+                if (source.isLive()) {
+                    snapshot = live.withMessageFlow(survey).snapshot();
+                    context = new CheckContext(current.topology(), snapshot, previous, baseline, configurations);
+                    findings = HealthChecks.evaluateInvariants(context);
+                }
+                var all = new ArrayList<>(findings);
+                ReplacementResolver replacements = ReplacementResolver.of(declared.topology(), snapshot);
+                declared.hosts().ifPresent(hosts -> all.addAll(new FailoverReadiness(hosts).check(replacements)));
+                List<ServerName> removed = findRemovedServers(console, declared, context, clusterArguments);
+                VerifyView view = VerifyView.of(declared.topology(), all)
+                        .withExpected(
+                                StatusReader.findExpected(context, findings, removed),
+                                StatusReader.findLostServers(context, removed));
+                return report(console, declared, snapshot, view, clusterArguments);
+            }
+            previous = snapshot;
+            survey = live.survey();
+            snapshot = survey.snapshot();
+        }
+    }
+
+    /** Only the planner can tell servers that a failover removed from those that are new in the topology. */
+    private static List<ServerName> findRemovedServers(
+            Console console, LiveTopology declared, CheckContext context, String arguments) {
+        return context.membership().unreachable().isEmpty()
+                ? List.of()
+                : RecommendationPresenter.guidance(console, declared, context.snapshot(), arguments)
+                        .removedServers();
+    }
+
+    private ExitCode report(
+            Console console,
+            LiveTopology declared,
+            ClusterSnapshot snapshot,
+            VerifyView view,
+            String clusterArguments) {
+        ReplacementResolver.of(declared.topology(), snapshot).notes().forEach(console::say);
+        format.print(console, view::renderJson, screen -> view.renderText(screen, clusterArguments));
+        if (format == ViewFormat.text) {
+            LiveTopology current = declared.withCurrentNames(snapshot);
+            current.findFailbackAdvice(snapshot, clusterArguments).ifPresent(console::say);
+            if (source.isLive() && HealthChecks.needsPlan(current.topology(), snapshot)) {
+                console.say("Next: stretchc status " + clusterArguments);
+            }
+        }
+        boolean isAllowed = allowsFailover && view.failsOnlyByFailover();
+        boolean fails = (view.count(Verdict.BROKEN) > 0 && !isAllowed) || (strict && view.count(Verdict.UNKNOWN) > 0);
+        return fails ? ExitCode.DIFFERENT : ExitCode.OK;
+    }
+
+    private static boolean hasTransientViolation(List<Finding> findings) {
+        return findings.stream()
+                .anyMatch(f -> f.verdict() != Verdict.HOLDS && f.invariant().canBeTransient());
+    }
+}

@@ -1,0 +1,340 @@
+package io.stretchc.recovery.plan.converge;
+
+import io.stretchc.cluster.snapshot.ConsumerState;
+import io.stretchc.compiler.compile.ConsumerEdit;
+import io.stretchc.compiler.compile.SettingChange;
+import io.stretchc.compiler.compile.StreamRequest;
+import io.stretchc.compiler.compile.StreamSettingChange;
+import io.stretchc.compiler.compile.StreamSettings;
+import io.stretchc.compiler.conf.ConfNormalizer;
+import io.stretchc.language.jetstream.DeclaredSettings;
+import io.stretchc.language.jetstream.WorkQueueFilters;
+import io.stretchc.language.topology.ConsumerSpec;
+import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.ConsumerDifference;
+import io.stretchc.recovery.plan.ConsumerLoss;
+import io.stretchc.recovery.plan.LossEntry;
+import io.stretchc.recovery.plan.Refusal;
+import io.stretchc.recovery.plan.WarningKind;
+import io.stretchc.recovery.plan.builder.LossReport;
+import io.stretchc.recovery.plan.builder.PlanBuilder;
+import io.stretchc.recovery.plan.builder.PlanFindings;
+import io.stretchc.recovery.plan.builder.StepDraft;
+import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.recovery.plan.context.PlanningContext;
+import io.stretchc.recovery.plan.context.StreamAssessment;
+import io.stretchc.recovery.steps.ShellWord;
+import io.stretchc.release.ServerFact;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Plans the steps that give an existing stream its declared consumers. Deletions come first and creations last, because
+ * a stream can limit the number of its consumers, and a work queue rejects overlapping filters. Only wider filters
+ * precede an edit that gives the stream new subjects or sources, so that no consumer moves past their first messages.
+ */
+final class ConsumerPlanner {
+    private static final String DELIVER_SUBJECT = "deliver_subject";
+    private static final String INACTIVE_THRESHOLD = "inactive_threshold";
+    private static final List<String> DISRUPTIVE_SETTINGS =
+            List.of(DELIVER_SUBJECT, INACTIVE_THRESHOLD, ConsumerEdit.PAUSE_UNTIL, StreamRequest.REPLICAS);
+
+    private final PlanningContext context;
+    private final StreamAssessment stream;
+    private final StreamSpec spec;
+    private final List<ConsumerDifference> differences;
+    private final List<String> deadlocked;
+    private final List<ConsumerDifference> earlyWidenings;
+
+    /**
+     * Compares the consumers of a stream with their declarations.
+     *
+     * @param droppedSettings the settings that only the previous topology declared, which return to their defaults
+     * @param edit the change of the stream itself in the same plan
+     */
+    ConsumerPlanner(
+            PlanningContext context,
+            StreamAssessment stream,
+            StreamSpec spec,
+            List<String> droppedSettings,
+            StreamEditPlanner edit) {
+        this.context = context;
+        this.stream = stream;
+        this.spec = spec;
+        List<ConsumerDifference> byKind = ConsumerDifference.findAll(stream.state(), spec, droppedSettings).stream()
+                .sorted(Comparator.comparing(ConsumerDifference::kind))
+                .toList();
+        var order = spec.config().retention().equals("workqueue")
+                ? ConsumerOrder.ofWorkQueue(stream.state(), byKind)
+                : new ConsumerOrder(byKind, List.of());
+        differences = order.differences();
+        deadlocked = order.deadlocked();
+        earlyWidenings = edit.changesInput() && canWidenFirst()
+                ? differences.stream()
+                        .filter(ConsumerDifference::onlyWidensFilter)
+                        .toList()
+                : List.of();
+    }
+
+    /** In a work queue, a wider filter may have to wait until another consumer has released its subjects. */
+    private boolean canWidenFirst() {
+        boolean mayOverlap = stream.state().config().isWorkQueue()
+                && differences.stream()
+                        .anyMatch(difference -> difference.kind().losesPosition() || difference.narrowsFilter());
+        return !mayOverlap
+                && context.runningVersions().stream().allMatch(ServerFact.FILTERS_INDEPENDENT_OF_SUBJECTS::isTrueFor);
+    }
+
+    /** Returns what {@code validate} cannot find, because it depends on the consumers that run. */
+    List<Refusal> findRefusals() {
+        return Stream.of(
+                        refuseUnknownSettings(),
+                        refuseTooManyConsumers().stream(),
+                        refuseOverlappingFilters(),
+                        refuseLossOfInterest(),
+                        refuseDeadlock().stream())
+                .flatMap(refusals -> refusals)
+                .toList();
+    }
+
+    private Optional<Refusal> refuseTooManyConsumers() {
+        long limit = spec.config().settings().number("max_consumers");
+        long created = count(ConsumerDifference.Kind.CREATE);
+        long total = stream.state().consumers().size() + created - count(ConsumerDifference.Kind.DELETE);
+        if (created == 0 || limit <= 0 || total <= limit) {
+            return Optional.empty();
+        }
+        return Optional.of(Refusal.of(Refusal.Reason.UNSUPPORTED_CHANGE, """
+                Stream `%s` cannot get its new consumers: with the undeclared ones, it would have %s, but allows %s.
+
+                Raise its `max_consumers`, or declare other consumers absent.""", stream.id(), total, limit));
+    }
+
+    private Stream<Refusal> refuseLossOfInterest() {
+        return differences.stream()
+                .filter(difference -> hasInterestRetention() && skipsFollowers(difference))
+                .map(difference -> Refusal.of(Refusal.Reason.UNSUPPORTED_CHANGE, """
+                    A new filter of consumer `%s` could lose messages of the interest stream `%s`. On this version of
+                    nats-server, all replicas but one would discard the new messages that only this consumer needs.
+
+                    Add a consumer with the new filter under another name, and declare this one absent in a later change. Or
+                    upgrade first: `stretchc explain --versions` lists the affected versions.""", difference.name(), stream.id()));
+    }
+
+    private boolean skipsFollowers(ConsumerDifference difference) {
+        return difference.kind() == ConsumerDifference.Kind.UPDATE
+                && difference.changes().stream().anyMatch(change -> ConsumerEdit.FILTERS.contains(change.setting()))
+                && spec.replicas() > 1
+                && stateOf(difference).replicas() != 1
+                && context.runningVersions().stream().anyMatch(ServerFact.FILTER_UPDATE_SKIPS_FOLLOWERS::isTrueFor);
+    }
+
+    private Optional<Refusal> refuseDeadlock() {
+        return deadlocked.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Refusal.of(Refusal.Reason.UNSUPPORTED_CHANGE, """
+        Work queue `%s` would reject the new filters of %s: each overlaps the old filter of another.
+
+        Apply two separate changes: first give one of them a filter that no other has.""", stream.id(), deadlocked));
+    }
+
+    private long count(ConsumerDifference.Kind kind) {
+        return differences.stream()
+                .filter(difference -> difference.kind() == kind)
+                .count();
+    }
+
+    private Stream<Refusal> refuseOverlappingFilters() {
+        if (!spec.config().retention().equals("workqueue")) {
+            return Stream.empty();
+        }
+        var filters = new WorkQueueFilters();
+        stream.state().consumers().stream()
+                .filter(consumer -> spec.consumer(consumer.name()).isEmpty() && !consumer.isListedOnly())
+                .forEach(consumer ->
+                        filters.add(consumer.name(), ConsumerSpec.filtersOf(new StreamSettings(consumer.json())::get)));
+        var refusals = new ArrayList<Refusal>();
+        for (ConsumerDifference difference : differences) {
+            if (difference.kind() != ConsumerDifference.Kind.DELETE) {
+                filters.add(difference.name(), difference.declared().filters())
+                        .ifPresent(other -> refusals.add(Refusal.of(
+                                Refusal.Reason.UNSUPPORTED_CHANGE, """
+                                Work queue `%s` would reject consumer `%s`: the undeclared consumer `%s` gets some of the same messages.
+
+                                Change its filter, or declare the other consumer absent.""", stream.id(), difference.name(), other)));
+            }
+        }
+        return refusals.stream();
+    }
+
+    private Stream<Refusal> refuseUnknownSettings() {
+        return differences.stream()
+                .filter(difference -> difference.kind() == ConsumerDifference.Kind.UNKNOWN)
+                .map(difference -> Refusal.ofLiteral(
+                        Refusal.Reason.STREAM_NOT_SETTLED,
+                        """
+                        The settings of consumer `%s` of stream `%s` are unknown: no reachable server has a replica of it.
+
+                        If it was just created, run this command again. If it is lost, delete it with `nats consumer rm -f -- %s`,
+                        and the next plan creates it.""",
+                        difference.name(),
+                        stream.id().path(),
+                        ShellWord.joinQuoted(stream.name(), difference.name())));
+    }
+
+    /** Adds the steps that precede the edit of the stream. */
+    void addEarlySteps(PlanBuilder steps, PlanFindings findings) {
+        earlyWidenings.forEach(difference -> addUpdate(difference, steps, findings));
+    }
+
+    /** Adds the other steps, with their entries in the loss report. */
+    void addSteps(PlanBuilder steps, PlanFindings findings) {
+        for (ConsumerDifference difference : Lists.without(differences, earlyWidenings)) {
+            switch (difference.kind()) {
+                case DELETE -> addDeletion(difference, steps, findings);
+                case UPDATE -> addUpdate(difference, steps, findings);
+                case RECREATE -> addRecreation(difference, steps, findings);
+                case CREATE ->
+                    steps.consumers()
+                            .create(stream.id(), difference.declared())
+                            .addWithReason("The consumer is in the topology, but not in the cluster.");
+                case UNKNOWN -> throw new IllegalStateException("The plan was refused for " + difference.name());
+            }
+        }
+        findDeletedMessages().ifPresent(findings::addLoss);
+    }
+
+    private void addDeletion(ConsumerDifference difference, PlanBuilder steps, PlanFindings findings) {
+        String reason = "The topology declares the consumer absent. " + describePosition(difference);
+        steps.consumers().delete(stream.id(), difference.name()).addWithReason(reason);
+        findings.addLoss(toLoss(difference, ConsumerLoss.Outcome.DELETED, reason));
+    }
+
+    private void addUpdate(ConsumerDifference difference, PlanBuilder steps, PlanFindings findings) {
+        StepDraft step = steps.consumers().edit(stream.id(), difference.name(), difference.changes());
+        String undo = "restore the previous settings";
+        Set<String> settings =
+                difference.changes().stream().map(StreamSettingChange::setting).collect(Collectors.toSet());
+        String reason = describe(difference.changes()) + " The consumer keeps its position.";
+        warnOfUpdate(difference, settings, findings);
+        if (deletesMessages(difference)) {
+            step.irreversible()
+                    .addWithReason(reason + " The stream deletes the messages that only the old filter needs.");
+        } else if (ConsumerEdit.FILTERS.stream().anyMatch(settings::contains)) {
+            step.disruptive(undo).addWithReason(reason + " The new filter applies from there on.");
+        } else if (DISRUPTIVE_SETTINGS.stream().anyMatch(settings::contains)) {
+            step.disruptive(undo).addWithReason(reason);
+        } else {
+            step.safe(undo).addWithReason(reason);
+        }
+    }
+
+    private void warnOfUpdate(ConsumerDifference difference, Set<String> settings, PlanFindings findings) {
+        if (skipsFollowers(difference)) {
+            findings.warn(WarningKind.CONSUMER_MAY_STALL, """
+                Consumer `%s` of stream `%s` can stall after its next leader election: on this version, a new filter keeps
+                its followers from noticing new messages. Restart the servers after this plan, with `plan --restart`.""", difference.name(), stream.id());
+        }
+        if (settings.contains(DELIVER_SUBJECT)) {
+            findings.warn(WarningKind.SUBSCRIBERS_MUST_STOP, """
+        Stop the subscribers of consumer `%s` of stream `%s` before you apply this plan. nats-server rejects a new
+        `deliver_subject` while the old one has subscribers.""", difference.name(), stream.id());
+        }
+        long threshold = difference.declared().settings().number(INACTIVE_THRESHOLD);
+        if (settings.contains(INACTIVE_THRESHOLD) && threshold > 0) {
+            String messages = hasInterestRetention() ? " and the messages that only it needs" : "";
+            findings.warn(
+                    WarningKind.CONSUMER_MAY_EXPIRE,
+                    """
+        Consumer `%s` of stream `%s` will be deleted, with its position%s, once no client has used it for %s. Check
+        that its clients run.""",
+                    difference.name(),
+                    stream.id(),
+                    messages,
+                    ConfNormalizer.formatNanos(threshold));
+        }
+    }
+
+    private boolean deletesMessages(ConsumerDifference difference) {
+        return hasInterestRetention() && (difference.kind().losesPosition() || difference.narrowsFilter());
+    }
+
+    /** The edit of the stream comes first, and may change its retention. */
+    private boolean hasInterestRetention() {
+        return spec.config().retention().equals("interest");
+    }
+
+    private void addRecreation(ConsumerDifference difference, PlanBuilder steps, PlanFindings findings) {
+        List<String> immutable = ConsumerEdit.findImmutable(difference.changes()).stream()
+                .map(StreamSettingChange::setting)
+                .toList();
+        String reason = Messages.format(
+                        "nats-server cannot update %s, so the consumer is deleted and created again.", immutable)
+                + " " + describePosition(difference) + " "
+                + describeNewStart(difference.declared().settings());
+        steps.consumers()
+                .recreate(stream.id(), stateOf(difference), difference.changes())
+                .addWithReason(describe(difference.changes()) + " " + reason);
+        findings.addLoss(toLoss(difference, ConsumerLoss.Outcome.LOST, reason));
+    }
+
+    private String describePosition(ConsumerDifference difference) {
+        ConsumerState.Now position = stateOf(difference).now();
+        if (position == null) {
+            return "Its position, which is unknown because it has no leader, is lost.";
+        }
+        return Messages.format(
+                "Its position is lost: it has acknowledged up to sequence %s, and has %s left to process.",
+                position.ackFloor(), Messages.formatCount(position.pending() + position.ackPending(), "message"));
+    }
+
+    private static String describeNewStart(DeclaredSettings settings) {
+        return switch (settings.text("deliver_policy")) {
+            case "all" -> "It then delivers all stored messages, including those that were already processed.";
+            case "new" -> "It then delivers only new messages, and skips those that were left.";
+            case "by_start_sequence" -> "It then starts at sequence " + settings.number("opt_start_seq") + ".";
+            case "by_start_time" -> "It then starts at " + Messages.quote(settings.text("opt_start_time")) + ".";
+            case "last_per_subject" -> "It then starts with the last message of each subject, and skips earlier ones.";
+            default -> "It then starts with the last message, and skips earlier ones.";
+        };
+    }
+
+    /** An interest stream deletes the messages that no remaining consumer needs, also during a recreation. */
+    private Optional<LossEntry> findDeletedMessages() {
+        List<ConsumerState> deleted = differences.stream()
+                .filter(this::deletesMessages)
+                .map(this::stateOf)
+                .toList();
+        if (deleted.isEmpty()) {
+            return Optional.empty();
+        }
+        long unacknowledged = deleted.stream()
+                .map(consumer -> Optional.ofNullable(consumer.now()))
+                .mapToLong(position ->
+                        position.map(now -> now.pending() + now.ackPending()).orElse(stream.messages()))
+                .sum();
+        return Optional.of(LossReport.forDeletedInterest(
+                stream, deleted.stream().map(ConsumerState::name).toList(), unacknowledged));
+    }
+
+    private ConsumerState stateOf(ConsumerDifference difference) {
+        return stream.state().consumer(difference.name()).orElseThrow();
+    }
+
+    private ConsumerLoss toLoss(ConsumerDifference difference, ConsumerLoss.Outcome outcome, String reason) {
+        return new ConsumerLoss(stream.account(), stream.name(), List.of(difference.name()), outcome, reason);
+    }
+
+    private static String describe(List<StreamSettingChange> changes) {
+        return changes.stream()
+                .flatMap(change -> change.details().stream())
+                .map(SettingChange::describe)
+                .collect(Collectors.joining(", ", "", "."));
+    }
+}

@@ -1,9 +1,0 @@
-package io.stretchc.render;
-
-/** What a topology is compared with. */
-public enum DiffBaseline {
-    /** The running cluster, or a snapshot of it. */
-    LIVE_CLUSTER,
-    /** Another version of the topology. */
-    OTHER_TOPOLOGY
-}

@@ -1,0 +1,237 @@
+package io.stretchc.render.status;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.stretchc.cluster.status.Finding;
+import io.stretchc.cluster.status.Invariant;
+import io.stretchc.cluster.status.ProblemKind;
+import io.stretchc.cluster.status.Remedy;
+import io.stretchc.cluster.status.Verdict;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.json.JsonResult;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.render.layout.FindingGroup;
+import io.stretchc.render.layout.Screen;
+import io.stretchc.render.layout.TextLines;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * The results of {@code verify}, and their rendering as text and JSON.
+ *
+ * @param findings the findings, those of violated invariants first
+ * @param accepted the number of violated invariants that the topology accepts; their findings are omitted
+ * @param expected the violations that a failover or a drain has made on purpose, and that last until the failback
+ * @param lostServers the servers that the cluster has failed over from
+ */
+public record VerifyView(
+        String cluster, List<Finding> findings, int accepted, Set<Finding> expected, List<ServerName> lostServers) {
+    private static final int MAX_LISTED = 10;
+    private static final int FILE_COLUMNS = 90;
+    private static final String EXPECTED =
+            "Expected until failback. When the servers can return, run `stretchc plan TOPOLOGY`.";
+
+    public VerifyView {
+        findings = findings.stream().sorted().toList();
+    }
+
+    private record Document(
+            @JsonProperty("cluster") String cluster,
+            @JsonProperty("broken") long violated,
+            @JsonProperty("unknown") long unknown,
+            @JsonProperty("hold") long satisfied,
+            @JsonProperty("accepted") Optional<Integer> accepted,
+            @JsonProperty("failed_over_from") Optional<List<String>> lostServers,
+            @JsonProperty("findings") List<FindingJson> findings) {}
+
+    private record FindingJson(
+            @JsonProperty("code") String code,
+            @JsonProperty("title") String title,
+            @JsonProperty("verdict") Verdict verdict,
+            @JsonProperty("subject") String subject,
+            @JsonProperty("account_name") Optional<String> accountName,
+            @JsonProperty("expected") Optional<Boolean> expected,
+            @JsonProperty("evidence") String evidence,
+            @JsonProperty("way_out") Optional<String> remedy) {}
+
+    /** Creates the view without the violations that the topology accepts. Only IV108 can be accepted. */
+    public static VerifyView of(ResolvedTopology topology, List<Finding> findings) {
+        List<Finding> reported = findings.stream()
+                .filter(finding -> !isAccepted(finding, topology))
+                .toList();
+        return new VerifyView(
+                topology.backbone().name(),
+                reported,
+                reported.size() < findings.size() ? 1 : 0,
+                new LinkedHashSet<>(),
+                List.of());
+    }
+
+    /** Marks the expected violations. While servers are lost, the hosts cannot be ready for the failover of the topology. */
+    public VerifyView withExpected(Set<Finding> violations, List<ServerName> lost) {
+        Set<Finding> all = new LinkedHashSet<>(violations);
+        findingsWith(Verdict.BROKEN).stream()
+                .filter(finding -> finding.invariant().needsHosts() && !lost.isEmpty())
+                .forEach(all::add);
+        return new VerifyView(cluster, findings, accepted, all, lost);
+    }
+
+    /** Returns whether the cluster is failed over, and no check fails for another reason, such as a drain. */
+    public boolean failsOnlyByFailover() {
+        return !lostServers.isEmpty()
+                && findingsWith(Verdict.BROKEN).stream()
+                        .allMatch(finding -> expected.contains(finding)
+                                && (finding.problem() == null
+                                        || finding.problem().kind() != ProblemKind.DRAINED));
+    }
+
+    private static boolean isAccepted(Finding finding, ResolvedTopology topology) {
+        return finding.invariant() == Invariant.IV108
+                && finding.verdict() == Verdict.BROKEN
+                && topology.source().acceptsOtherConfigurations();
+    }
+
+    /** Returns the number of findings with this verdict. */
+    public long count(Verdict verdict) {
+        return findingsWith(verdict).size();
+    }
+
+    private long countInvariants(Verdict verdict) {
+        return findingsWith(verdict).stream()
+                .map(Finding::invariant)
+                .distinct()
+                .filter(invariant -> verdict != Verdict.HOLDS || holdsEverywhere(invariant))
+                .count();
+    }
+
+    private boolean holdsEverywhere(Invariant invariant) {
+        return findings.stream()
+                .allMatch(finding -> finding.invariant() != invariant || finding.verdict() == Verdict.HOLDS);
+    }
+
+    private List<Finding> findingsWith(Verdict verdict) {
+        return findings.stream().filter(f -> f.verdict() == verdict).toList();
+    }
+
+    public String renderJson() {
+        return JsonResult.document(new Document(
+                cluster,
+                countInvariants(Verdict.BROKEN),
+                countInvariants(Verdict.UNKNOWN),
+                countInvariants(Verdict.HOLDS),
+                accepted > 0 ? Optional.of(accepted) : Optional.empty(),
+                Optional.of(lostServers.stream().map(ServerName::text).toList()).filter(names -> !names.isEmpty()),
+                findings.stream().map(this::toJson).toList()));
+    }
+
+    private FindingJson toJson(Finding finding) {
+        Invariant invariant = finding.invariant();
+        Optional<String> remedy =
+                finding.verdict() == Verdict.BROKEN ? Optional.of(remedyOf(List.of(finding))) : Optional.empty();
+        return new FindingJson(
+                invariant.name(),
+                invariant.title(),
+                finding.verdict(),
+                finding.subject(),
+                Optional.of(finding.about().accountName())
+                        .filter(name -> !name.equals(finding.about().account())),
+                expected.contains(finding) ? Optional.of(true) : Optional.empty(),
+                finding.evidence(),
+                remedy);
+    }
+
+    /**
+     * Renders the invariants that hold, then the unknown ones. Violated ones come last, where they stay on the screen.
+     *
+     * @param commandArguments the topology file and the connection options, for the commands in remedies
+     */
+    public String renderText(Screen screen, String commandArguments) {
+        var text = new TextLines();
+        findingsWith(Verdict.HOLDS).forEach(finding -> text.add(renderPassed(finding, screen)));
+        for (Verdict verdict : List.of(Verdict.UNKNOWN, Verdict.BROKEN)) {
+            Map<Invariant, List<Finding>> byInvariant = findingsWith(verdict).stream()
+                    .collect(Collectors.groupingBy(Finding::invariant, TreeMap::new, Collectors.toList()));
+            byInvariant
+                    .values()
+                    .forEach(ofInvariant -> text.add("\n" + renderInvariant(ofInvariant, screen, commandArguments)));
+        }
+        text.add("\n");
+        text.addLine(
+                "%s: %s passed, %s failed%s, %s unknown%s",
+                Messages.sanitize(cluster),
+                countInvariants(Verdict.HOLDS),
+                countInvariants(Verdict.BROKEN),
+                describeExpected(),
+                countInvariants(Verdict.UNKNOWN),
+                accepted == 0 ? "" : ", " + accepted + " accepted in the topology");
+        return screen.wrapLines(text.toString());
+    }
+
+    /** Renders findings that have the same invariant and the same verdict. */
+    private String renderInvariant(List<Finding> findings, Screen screen, String commandArguments) {
+        Finding first = findings.get(0);
+        var text = new TextLines().add(renderHeading(first, screen));
+        List<FindingGroup<Finding>> groups = FindingGroup.group(findings, Finding::evidence, expected::contains);
+        for (FindingGroup<Finding> group : groups.stream().limit(MAX_LISTED).toList()) {
+            Finding shown = group.first();
+            String note = expected.contains(shown) && !expected.containsAll(findings) ? " (expected)" : "";
+            text.add(
+                    screen.wrapParagraph("    ", "      ", shown.about().displayed() + note + ": " + shown.evidence()));
+            text.add(group.renderOthers(
+                    screen, "      ", finding -> finding.about().displayed(), MAX_LISTED));
+        }
+        text.addOmittedCount("    ", groups.size() - MAX_LISTED);
+        if (first.verdict() == Verdict.BROKEN) {
+            // The arguments are inserted after wrapping, so that a command stays on one line in a file too.
+            Screen wrapping = screen.isTerminal() ? screen : new Screen(FILE_COLUMNS, screen.colour());
+            String remedy = wrapping.wrapParagraph("    fix: ", "      ", remedyOf(findings));
+            text.add(new Remedy(remedy).render(commandArguments));
+        }
+        return text.toString();
+    }
+
+    /** The usual remedy, such as starting a server, must not be applied to the result of a failover. */
+    private String remedyOf(List<Finding> ofInvariant) {
+        return expected.containsAll(ofInvariant)
+                ? EXPECTED
+                : ofInvariant.get(0).invariant().remedy();
+    }
+
+    private String describeExpected() {
+        List<Finding> violations = findingsWith(Verdict.BROKEN);
+        long count = violations.stream()
+                .collect(Collectors.groupingBy(Finding::invariant, LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .filter(expected::containsAll)
+                .count();
+        return count == 0 ? "" : " (" + count + " expected until failback)";
+    }
+
+    /** An invariant about hosts has a verdict for each site. */
+    private static String renderPassed(Finding finding, Screen screen) {
+        String heading = renderHeading(finding, screen);
+        return finding.invariant().needsHosts() ? heading.stripTrailing() + " (" + finding.subject() + ")\n" : heading;
+    }
+
+    private static String renderHeading(Finding finding, Screen screen) {
+        Screen.Colour colour = switch (finding.verdict()) {
+            case BROKEN -> Screen.Colour.RED;
+            case UNKNOWN -> Screen.Colour.YELLOW;
+            case HOLDS -> Screen.Colour.GREEN;
+        };
+        String verdict = switch (finding.verdict()) {
+            case BROKEN -> "FAIL   ";
+            case UNKNOWN -> "UNKNOWN";
+            case HOLDS -> "PASS   ";
+        };
+        return screen.highlight(colour, verdict) + " " + finding.invariant() + "  "
+                + finding.invariant().title() + "\n";
+    }
+}

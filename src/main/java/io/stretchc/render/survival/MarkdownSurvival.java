@@ -1,0 +1,55 @@
+package io.stretchc.render.survival;
+
+import io.stretchc.change.survival.SurvivalTable;
+import io.stretchc.render.layout.Markdown;
+import io.stretchc.render.layout.TextLines;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Renders a survival table as GitHub-flavoured Markdown, for a pull request. */
+public final class MarkdownSurvival {
+    private MarkdownSurvival() {}
+
+    public static String render(SurvivalTable table) {
+        var text = new TextLines();
+        text.addLine("# Fault tolerance of cluster %s", Markdown.escapeName(table.cluster()))
+                .add("\n");
+        text.addLine("%s.", Markdown.escapeName(SurvivalDescriptions.describeInput(table)));
+        SurvivalDescriptions.findGatewayCaveat(table)
+                .ifPresent(caveat -> text.add("\n" + Markdown.escapeSentence(caveat) + "\n"));
+        List<List<String>> losses = SurvivalDescriptions.lossRows(table).stream()
+                .map(MarkdownSurvival::escapeLossRow)
+                .toList();
+        text.add(Markdown.table(SurvivalDescriptions.lossHeader(table), losses));
+
+        SurvivalDescriptions.describeObstacles(table)
+                .forEach(obstacle -> text.add("\n" + Markdown.escapeSentence(obstacle) + "\n"));
+
+        List<List<String>> failures = SurvivalDescriptions.failureRows(table).stream()
+                .map(MarkdownSurvival::escapeNames)
+                .toList();
+        if (!failures.isEmpty()) {
+            text.add("\n## Simultaneous server failures\n"
+                    + Markdown.table(SurvivalDescriptions.FAILURE_HEADER, failures));
+        }
+
+        text.add("\n## Quorum\n");
+        List<List<String>> groups = SurvivalDescriptions.groupRows(table).stream()
+                .map(MarkdownSurvival::escapeNames)
+                .toList();
+        return text.add(Markdown.table(SurvivalDescriptions.GROUP_HEADER, groups))
+                .toString();
+    }
+
+    /** The last cell describes the recovery, and is the only one with commands in backticks. */
+    private static List<String> escapeLossRow(List<String> cells) {
+        int last = cells.size() - 1;
+        var escaped = new ArrayList<>(escapeNames(cells.subList(0, last)));
+        escaped.add(Markdown.escapeSentence(cells.get(last)));
+        return escaped;
+    }
+
+    private static List<String> escapeNames(List<String> cells) {
+        return cells.stream().map(Markdown::escapeName).toList();
+    }
+}

@@ -1,0 +1,224 @@
+package io.stretchc.render.survival;
+
+import io.stretchc.change.survival.GroupOutcome;
+import io.stretchc.change.survival.LossCase;
+import io.stretchc.change.survival.RaftGroup;
+import io.stretchc.change.survival.ServerFailures;
+import io.stretchc.change.survival.SurvivalAnalysis;
+import io.stretchc.change.survival.SurvivalTable;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.platform.text.StreamPath;
+import io.stretchc.render.layout.Grouping;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The texts that the renderers of a {@link SurvivalTable} share. Names are not escaped; each renderer does that. */
+final class SurvivalDescriptions {
+    /** The header for {@link #failureRows}. */
+    static final List<String> FAILURE_HEADER =
+            List.of("Loss of any", "Meta group down", "Stream unavailable", "Stream data lost", "Worst case");
+
+    /** The header for {@link #groupRows}. */
+    static final List<String> GROUP_HEADER = List.of("Raft group", "Peers", "Loses quorum on the loss of");
+
+    private static final int MAX_NAMES = 6;
+
+    private SurvivalDescriptions() {}
+
+    /** Describes what the table was computed from: the size of the cluster, and whether it was observed or declared. */
+    static String describeInput(SurvivalTable table) {
+        String size = Messages.formatCount(table.servers(), "server") + " in "
+                + Messages.formatCount(table.sites(), "site") + ", " + Messages.formatCount(table.streams(), "stream");
+        String origin = table.observed()
+                ? " and " + Messages.formatCount(table.consumers(), "durable consumer") + " (observed placement)"
+                : " (worst-case placement)";
+        String version = table.version() == null ? "" : ", nats-server " + table.version();
+        return size + origin + version;
+    }
+
+    /** Returns the caveat for a meta group that spans gateways, or empty if the table covers all meta peers. */
+    static Optional<String> findGatewayCaveat(SurvivalTable table) {
+        if (table.metaGroupSharedWith().isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(Messages.format("""
+                The meta group results are incomplete: gateways share the meta group with %s, but only the peers in
+                cluster `%s` are counted. Streams can be created, changed and moved while more than half of the peers in
+                all clusters are up. The stream results are not affected. To count all peers, run
+                `stretchc simulate TOPOLOGY --live`.""", table.metaGroupSharedWith(), table.cluster()));
+    }
+
+    /** Returns the header for {@link #lossRows}. */
+    static List<String> lossHeader(SurvivalTable table) {
+        return table.consumers() > 0
+                ? List.of("Loss of", "Meta group", "Streams", "Consumers", "Recovery")
+                : List.of("Loss of", "Meta group", "Streams", "Recovery");
+    }
+
+    /**
+     * Returns a row for each loss. Single servers whose loss has the same effect share a row, to keep the table short.
+     */
+    static List<List<String>> lossRows(SurvivalTable table) {
+        var rows = new ArrayList<List<String>>();
+        for (List<SurvivalTable.Row> losses : Grouping.byKey(table.losses(), row -> groupingKey(row, table))) {
+            List<String> names = losses.stream()
+                    .map(row -> describeLoss(row.effect().loss()))
+                    .toList();
+            var cells = new ArrayList<String>();
+            cells.add((names.size() > 1 ? "any one of " : "") + listNames(names));
+            cells.addAll(effectCells(losses.get(0), table));
+            rows.add(cells);
+        }
+        return rows;
+    }
+
+    private static Object groupingKey(SurvivalTable.Row row, SurvivalTable table) {
+        LossCase loss = row.effect().loss();
+        boolean isSingleServer = loss.sites().isEmpty() && loss.servers().size() == 1;
+        return List.of(isSingleServer ? "" : describeLoss(loss), effectCells(row, table));
+    }
+
+    private static List<String> effectCells(SurvivalTable.Row row, SurvivalTable table) {
+        var cells = new ArrayList<String>();
+        cells.add(describeMetaGroup(row.effect(), table));
+        cells.add(describeImpact(row.effect(), RaftGroup.Kind.STREAM, table.streams()));
+        if (table.consumers() > 0) {
+            cells.add(describeImpact(row.effect(), RaftGroup.Kind.CONSUMER, table.consumers()));
+        }
+        cells.add(describeRecovery(row.recovery()));
+        return cells;
+    }
+
+    /** The obstacle of an impossible recovery is too long for a cell; see {@link #describeObstacles}. */
+    private static String describeRecovery(SurvivalTable.@Nullable Recovery recovery) {
+        if (recovery == null) {
+            return "not needed";
+        }
+        return recovery.obstacle() == null ? recovery.text() : recovery.method();
+    }
+
+    /** Returns a sentence for each obstacle that makes a recovery impossible. */
+    static List<String> describeObstacles(SurvivalTable table) {
+        List<SurvivalTable.Row> refused = table.losses().stream()
+                .filter(row -> row.recoveryObstacle().isPresent())
+                .toList();
+        return Grouping.byKey(refused, SurvivalTable.Row::recoveryObstacle).stream()
+                .map(rows -> Messages.format(
+                        "The topology does not provide for recovery from the loss of %s. %s",
+                        rows.stream()
+                                .map(row -> describeLoss(row.effect().loss()))
+                                .toList(),
+                        rows.get(0).recoveryObstacle().orElseThrow()))
+                .toList();
+    }
+
+    /**
+     * Returns a row for each set of Raft groups with the same peers: their names, the peers, and the losses that stop
+     * them.
+     */
+    static List<List<String>> groupRows(SurvivalTable table) {
+        return table.breakingPoints().stream()
+                .filter(breaking -> breaking.group().size() > 0)
+                .map(breaking ->
+                        List.of(listGroups(breaking), describePeers(breaking.group()), listStoppingLosses(breaking)))
+                .toList();
+    }
+
+    static String describeLoss(LossCase loss) {
+        var parts = new ArrayList<String>();
+        loss.sites().forEach(site -> parts.add("site " + site));
+        loss.singleServers().forEach(server -> parts.add(server.text()));
+        return String.join(" + ", parts);
+    }
+
+    static String describeMetaGroup(SurvivalAnalysis.Effect effect, SurvivalTable table) {
+        RaftGroup metaGroup = table.breakingPoints().get(0).group();
+        if (metaGroup.size() == 0) {
+            return "none";
+        }
+        return effect.meta().title() + ", " + effect.votersLeft() + "/" + metaGroup.size() + " up";
+    }
+
+    /** Describes how many streams or consumers have each outcome, of the {@code total} that the cluster has. */
+    static String describeImpact(SurvivalAnalysis.Effect effect, RaftGroup.Kind kind, int total) {
+        if (total == 0) {
+            return "none";
+        }
+        if (effect.count(kind, GroupOutcome.SURVIVES) == total) {
+            return "all available";
+        }
+        return effect.harm().getOrDefault(kind, Collections.emptyMap()).entrySet().stream()
+                .map(entry -> describeCount(entry.getKey(), entry.getValue()))
+                .collect(Collectors.joining(", "));
+    }
+
+    private static String describeCount(GroupOutcome outcome, int count) {
+        return count + " " + (outcome == GroupOutcome.NO_QUORUM ? "without quorum" : outcome.title());
+    }
+
+    /** Returns a row for each number of servers that fail at once. */
+    static List<List<String>> failureRows(SurvivalTable table) {
+        return table.failures().stream()
+                .map(failures -> List.of(
+                        Messages.formatCount(failures.count(), "server"),
+                        describeShare(failures.metaStops(), failures),
+                        describeShare(failures.streamsStop(), failures),
+                        describeShare(failures.streamsLost(), failures),
+                        failures.worst() == null ? "-" : describeLoss(failures.worst())))
+                .toList();
+    }
+
+    static String describeShare(long cases, ServerFailures failures) {
+        if (cases == 0) {
+            return "never";
+        }
+        return cases == failures.sets()
+                ? "always"
+                : Messages.formatNumber(cases) + " of " + Messages.formatNumber(failures.sets()) + " cases";
+    }
+
+    /** Describes the outcome of a loss for one group, and how many of its replicas remain. */
+    static String describeOutcome(RaftGroup group, LossCase loss) {
+        int worst = group.survivorsAtWorst(loss.servers());
+        int best = group.survivorsAtBest(loss.servers());
+        String remaining = worst == best
+                ? worst + "/" + group.size() + " up"
+                : worst + " to " + best + " of " + group.size() + " up, depending on placement";
+        return group.outcome(loss.servers()).title() + ", " + remaining;
+    }
+
+    static String nameOf(RaftGroup group) {
+        return switch (group.kind()) {
+            case META -> "meta group";
+            case STREAM -> StreamPath.of(group.account(), group.name());
+            case CONSUMER ->
+                "consumer " + group.consumerName() + " of " + StreamPath.of(group.account(), group.streamName());
+        };
+    }
+
+    private static String listGroups(SurvivalAnalysis.BreakingPoint breaking) {
+        return Messages.joinAbbreviated(
+                breaking.groups().stream().map(SurvivalDescriptions::nameOf).toList(), 4, 3);
+    }
+
+    private static String describePeers(RaftGroup group) {
+        return group.size() + (group.isPlacementKnown() ? ": " : " of ") + listNames(group.servers());
+    }
+
+    private static String listStoppingLosses(SurvivalAnalysis.BreakingPoint breaking) {
+        var losses = new ArrayList<>(breaking.losses().stream()
+                .map(SurvivalDescriptions::describeLoss)
+                .toList());
+        losses.add(breaking.servers() == 1 ? "any 1 peer" : "any " + breaking.servers() + " peers");
+        return String.join(" or ", losses);
+    }
+
+    private static String listNames(Collection<?> names) {
+        return Messages.joinAbbreviated(names, MAX_NAMES, MAX_NAMES - 1);
+    }
+}

@@ -1,0 +1,101 @@
+package io.stretchc.render.topology;
+
+import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.compiler.resolve.Role;
+import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.language.topology.GatewaySpec;
+import io.stretchc.language.topology.Placement;
+import io.stretchc.language.topology.PlacementName;
+import io.stretchc.language.topology.Site;
+import io.stretchc.language.topology.Tag;
+import io.stretchc.platform.text.Messages;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The labels that the diagrams of a topology share. Names are not escaped; each renderer does that. */
+final class GraphLabels {
+    private static final int MAX_STREAMS = 5;
+
+    private GraphLabels() {}
+
+    /**
+     * The standby servers of one role in a site.
+     *
+     * @param role the name of the role, in the plural if there are several servers
+     * @param servers their names, joined by commas
+     */
+    record StandbyLabel(String role, String servers) {}
+
+    static String siteLabel(Site site) {
+        String dataCentre = site.dc() == null ? "" : " · dc:" + site.dc();
+        String region = site.region() == null ? "" : " · region:" + site.region();
+        return site.name() + dataCentre + region;
+    }
+
+    static List<StandbyLabel> standbyLabels(ResolvedTopology topology, Site site) {
+        var labels = new ArrayList<StandbyLabel>();
+        for (Role role : Role.values()) {
+            List<String> names = topology.backbone().standbys(role).stream()
+                    .filter(server -> site.name().equals(server.site()))
+                    .map(server -> server.name().text())
+                    .toList();
+            if (!names.isEmpty()) {
+                labels.add(new StandbyLabel(role.title() + (names.size() == 1 ? "" : "s"), String.join(", ", names)));
+            }
+        }
+        return labels;
+    }
+
+    /** Returns the tags of a server without its unique tag and without those that the label of its site shows. */
+    static List<String> distinguishingTags(ResolvedTopology topology, Site site, ServerModel server) {
+        String uniquePrefix = topology.backbone().uniqueTag().prefix();
+        return server.tags().stream()
+                .filter(tag -> !Tag.isUnique(tag, uniquePrefix))
+                .filter(tag -> !tag.equals("dc:" + site.dc()) && !tag.equals("region:" + site.region()))
+                .toList();
+    }
+
+    /** Returns whether the server can hold replicas of streams with this placement. */
+    static boolean canHost(ServerModel server, Placement placement) {
+        return server.votes() && Tag.matches(server.tags(), placement.tags());
+    }
+
+    static String placementLabel(ResolvedTopology topology, Placement placement) {
+        String leaders = placement.preferredSite() == null ? "" : ", leaders in " + placement.preferredSite();
+        return placement.name() + " (" + String.join(", ", placement.tags()) + "): "
+                + listStreams(topology, placement.name()) + leaders;
+    }
+
+    /** Returns the label for the streams without a placement, or empty if there are none. */
+    static Optional<String> unplacedStreamsLabel(ResolvedTopology topology) {
+        if (topology.source().streams().stream().allMatch(stream -> stream.placement() != null)) {
+            return Optional.empty();
+        }
+        return Optional.of("no placement: " + listStreams(topology, null));
+    }
+
+    private static String listStreams(ResolvedTopology topology, @Nullable PlacementName placement) {
+        List<String> streams = topology.source().streams().stream()
+                .filter(stream -> Objects.equals(placement, stream.placement()))
+                .map(stream -> stream.name() + " R" + stream.replicas())
+                .toList();
+        return streams.isEmpty() ? "no streams" : Messages.joinAbbreviated(streams, MAX_STREAMS, MAX_STREAMS);
+    }
+
+    /** Returns the other clusters that gateways connect to. */
+    static List<GatewaySpec.Remote> gatewayRemotes(ResolvedTopology topology) {
+        GatewaySpec gateway = topology.backbone().gateway();
+        return gateway == null
+                ? List.of()
+                : gateway.remotesExcept(topology.backbone().name());
+    }
+
+    static String leafClusterLabel(ClusterModel leaf) {
+        return "leaf cluster " + leaf.name() + ", "
+                + Messages.formatCount(leaf.servers().size(), "server");
+    }
+}

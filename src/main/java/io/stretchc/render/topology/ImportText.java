@@ -1,0 +1,260 @@
+package io.stretchc.render.topology;
+
+import io.stretchc.change.diff.ServerChange;
+import io.stretchc.compiler.compile.SettingChange;
+import io.stretchc.importer.SecretFiles;
+import io.stretchc.importer.ServerConf;
+import io.stretchc.importer.TopologyImporter;
+import io.stretchc.importer.deployment.UnverifiedPart;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.render.layout.Screen;
+import io.stretchc.render.layout.TextLines;
+import io.stretchc.render.layout.TextTable;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Renders the report of {@code import}: what the operator must complete, and which settings the topology changes. */
+public final class ImportText {
+    /** A value that is, or ends in, a reference to an environment variable. */
+    private static final Pattern VARIABLE_REFERENCE = Pattern.compile("(.*:)?[$]\\w+");
+
+    private final Screen screen;
+    private final TextLines text = new TextLines();
+
+    private ImportText(Screen screen) {
+        this.screen = screen;
+    }
+
+    /** A changed setting, with its position in the configuration of each server that has this change. */
+    private record Difference(SettingChange change, List<String> positions) {}
+
+    /**
+     * Renders the report.
+     *
+     * @param changes the differences between the imported configurations and those that the topology compiles to
+     * @param streamDifferences a sentence for each difference in streams and consumers
+     * @param unverified the parts of the input that could not be compared
+     * @param assumedRelease the name that was assumed for a Helm release; null if none was needed
+     * @param secrets the files and variables that the servers read besides their configurations
+     * @param secretsDirectory where the files with secrets were written, or null if they were not
+     */
+    public static String render(
+            List<ServerChange> changes,
+            List<String> streamDifferences,
+            List<UnverifiedPart> unverified,
+            @Nullable String assumedRelease,
+            List<ServerConf> servers,
+            TopologyImporter.Imported imported,
+            SecretFiles secrets,
+            @Nullable String secretsDirectory,
+            Screen screen) {
+        var report = new ImportText(screen);
+        report.addTable(
+                "Servers do not report these settings. Add the ones that you use to the topology:",
+                "KEY",
+                "NOT REPORTED",
+                imported.unreported());
+        report.addSecretFiles(secrets, secretsDirectory);
+        report.addVariables(secrets, secretsDirectory);
+        String source = imported.unreported().isEmpty() ? "the imported files" : "the reported settings";
+        Collection<Difference> differences = findDifferences(changes, servers);
+        report.addDifferences(differences, source, servers.size());
+        report.addUnverified(unverified);
+        report.addStreamDifferences(streamDifferences);
+        if (differences.isEmpty() && unverified.isEmpty() && streamDifferences.isEmpty()) {
+            report.addConclusion(source, assumedRelease, servers);
+        }
+        return screen.wrapLines(report.text.toString());
+    }
+
+    private void addConclusion(String source, @Nullable String assumedRelease, List<ServerConf> servers) {
+        if (assumedRelease != null) {
+            text.add("\nThe topology fits only a Helm release named " + Messages.quote(assumedRelease)
+                    + ": under another name, the servers have other names and routes, and are other JetStream peers."
+                    + " Check the name with `helm list`, and import again with `--helm-release NAME`.\n");
+            return;
+        }
+        text.add("\nThe compiled configurations are equivalent to " + source + ".\n");
+        if (!servers.stream().allMatch(ServerConf::hasExplicitName)) {
+            text.add("They add `server_name`, which replaces a name that nats-server generates at each start.\n");
+        }
+    }
+
+    /** Renders the report for files that define streams, but no servers. */
+    public static String renderOnlyStreams(List<String> differences, Screen screen) {
+        var report = new ImportText(screen);
+        report.addStreamDifferences(differences);
+        report.text.add(
+                "\nThe files have no servers, so the result is only a part of a topology. Copy it into yours, and run `stretchc validate` on that.\n");
+        return screen.wrapLines(report.text.toString());
+    }
+
+    private void addStreamDifferences(List<String> differences) {
+        if (!differences.isEmpty()) {
+            text.add("\nThe topology does not reproduce all streams and consumers:\n\n" + String.join("\n", differences)
+                    + "\n");
+        }
+    }
+
+    private void addSecretFiles(SecretFiles secrets, @Nullable String directory) {
+        var origins = new TreeMap<String, String>();
+        for (String file : secrets.contentByFile().keySet()) {
+            origins.put(
+                    file,
+                    "from " + Messages.sanitizeSentence(secrets.originsByFile().getOrDefault(file, "the route URLs")));
+        }
+        if (origins.isEmpty()) {
+            return;
+        }
+        addTable(
+                "Secrets are not stored in the topology. Servers read them from these files next to `accounts.conf`, which needs no restart:",
+                "FILE",
+                "SECRETS",
+                origins);
+        text.add(
+                directory == null
+                        ? "\nTo write these files, run this command again with `--secrets DIR`.\n"
+                        : "\nThe files are in " + Messages.quote(directory)
+                                + ". Copy them to each host before you deploy.\n");
+    }
+
+    private void addVariables(SecretFiles secrets, @Nullable String directory) {
+        var existing = new TreeMap<>(secrets.existingVariables());
+        existing.replaceAll((name, position) -> Messages.sanitizeSentence(position));
+        addTable("Servers still need these environment variables:", "VARIABLE", "USED IN", existing);
+
+        var missing = new TreeMap<>(secrets.missingVariables());
+        missing.replaceAll((name, position) -> position.isEmpty()
+                ? "the URLs with user and password; the compiled file has an example"
+                : "the value at " + Messages.sanitizeSentence(position));
+        addTable(
+                "Secrets are not stored in the topology. Set these environment variables for the servers, which read them only at startup:",
+                "VARIABLE",
+                "VALUE",
+                missing);
+        if (!secrets.missingValues().isEmpty()) {
+            text.add(
+                    directory == null
+                            ? "\nTo write these values to a file, run this command again with `--secrets DIR`.\n"
+                            : "\nThe values are in " + Messages.quote(directory + "/" + SecretFiles.VARIABLES_FILE)
+                                    + ". Their quotes are part of them.\n");
+        }
+    }
+
+    private void addUnverified(List<UnverifiedPart> unverified) {
+        if (unverified.isEmpty()) {
+            return;
+        }
+        text.add("\nThe topology may change what the servers do, because these parts could not be compared:\n\n");
+        for (UnverifiedPart part : unverified) {
+            text.addLine("%s: %s", Messages.sanitizeSentence(part.location()), part.problem());
+            text.addLine("    fix: %s", part.fix());
+        }
+    }
+
+    /** Adds a table below its introduction, unless it has no rows. */
+    private void addTable(String introduction, String keyHeading, String valueHeading, Map<String, String> rows) {
+        if (rows.isEmpty()) {
+            return;
+        }
+        TextTable table = screen.newTable().addRow(keyHeading, valueHeading);
+        rows.forEach(table::addRow);
+        text.add("\n" + introduction + "\n\n" + table.render(""));
+    }
+
+    private void addDifferences(Collection<Difference> differences, String source, int serverCount) {
+        if (differences.isEmpty()) {
+            return;
+        }
+        text.add("\nThe compiled configurations differ from " + source + ":\n\n");
+        for (Difference difference : differences) {
+            long otherPositions = difference.positions().stream().distinct().count() - 1;
+            String others =
+                    otherPositions == 0 ? "" : " (and " + Messages.formatCount(otherPositions, "more place") + ")";
+            text.addLine(
+                    "%s: %s%s",
+                    Messages.sanitizeSentence(difference.positions().get(0)),
+                    difference.change().describe(),
+                    others);
+            text.addLine("    fix: %s", suggestFix(difference, serverCount));
+        }
+    }
+
+    /** Merges the changes that several servers have in common. */
+    private static Collection<Difference> findDifferences(List<ServerChange> changes, List<ServerConf> servers) {
+        var byDescription = new LinkedHashMap<String, Difference>();
+        for (ServerChange server : changes) {
+            for (ServerChange.ClassifiedChange setting : server.settings()) {
+                SettingChange change = setting.change();
+                Difference difference = byDescription.computeIfAbsent(
+                        change.describe(), unused -> new Difference(change, new ArrayList<>()));
+                difference.positions().add(findPosition(servers, server.name().text(), change.name()));
+            }
+        }
+        return byDescription.values();
+    }
+
+    /** Returns where the server's configuration has the setting, or else the name of the server. */
+    private static String findPosition(List<ServerConf> servers, String serverName, String setting) {
+        return servers.stream()
+                .filter(server -> server.name().equals(serverName))
+                .flatMap(server -> Stream.ofNullable(server.settings().findLocation(setting)))
+                .map(Object::toString)
+                .findFirst()
+                .orElse(serverName);
+    }
+
+    /** Says what the operator can do about a setting that the topology does not reproduce. */
+    private static String suggestFix(Difference difference, int serverCount) {
+        SettingChange change = difference.change();
+        if (isChangeOf(change, "cluster.name", SettingChange.How.ADDED)) {
+            return "Set `cluster.name` to the name that you want. Without one, nats-server generates a name.";
+        }
+        if (isChangeOf(change, "cluster.listen", SettingChange.How.ADDED)) {
+            return "No action needed. The compiled configuration also listens for routes, so that you can add servers later.";
+        }
+        if (isChangeOf(change, "cluster.routes", SettingChange.How.CHANGED)) {
+            return "No action needed if the old routes reach all servers. The compiled configuration lists each server.";
+        }
+        if (isChangeOf(change, "cluster.routes", SettingChange.How.ADDED)) {
+            return "No action needed, unless the server is started with `--routes`: remove that option, because the compiled configuration lists each server.";
+        }
+        if (VARIABLE_REFERENCE.matcher(change.before()).matches()) {
+            return "Set this environment variable, and import again. The topology needs its value.";
+        }
+        String topLevelKey = change.name().replaceFirst("\\..*", "");
+        return switch (topLevelKey) {
+            case "operator", "resolver", "resolver_preload", "resolver_tls", "include", "system_account" ->
+                "Move the setting to the file that `operator.include` names.";
+            case "accounts", "authorization", "no_auth_user" ->
+                "Keep all accounts in a separate file, and name it in `operator.include`.";
+            case "cluster", "tls", "gateway", "leafnodes", "websocket" ->
+                suggestFixForClusterWideSetting(difference, serverCount);
+            default ->
+                change.how() == SettingChange.How.REMOVED
+                        ? "Check the value and `--server-version`: a value of the wrong type, such as a size in quotes, and a setting that this version does not support are omitted."
+                        : "Set the value that you want in the topology.";
+        };
+    }
+
+    private static String suggestFixForClusterWideSetting(Difference difference, int serverCount) {
+        if (difference.positions().size() < serverCount) {
+            return "Use one value on all servers. A topology sets it for the entire cluster.";
+        }
+        if (serverCount == 1 && difference.change().name().startsWith("cluster")) {
+            return "Import the files of all servers together; a single server is compiled without a cluster. If they share one file, copy it for each server and set `server_name`.";
+        }
+        return "A topology cannot declare this setting.";
+    }
+
+    private static boolean isChangeOf(SettingChange change, String setting, SettingChange.How kind) {
+        return change.name().equals(setting) && change.how() == kind;
+    }
+}

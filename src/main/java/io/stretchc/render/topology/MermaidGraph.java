@@ -1,0 +1,127 @@
+package io.stretchc.render.topology;
+
+import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.language.topology.GatewaySpec;
+import io.stretchc.language.topology.Placement;
+import io.stretchc.language.topology.Site;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.render.layout.TextLines;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Draws a topology as a Mermaid flowchart, which GitHub and GitLab display in Markdown. */
+public final class MermaidGraph {
+    private static final String SPECIAL_CHARACTERS = "\"<>&#`";
+
+    private final ResolvedTopology topology;
+    private final TextLines text = new TextLines();
+
+    private MermaidGraph(ResolvedTopology topology) {
+        this.topology = topology;
+    }
+
+    public static String render(ResolvedTopology topology) {
+        var graph = new MermaidGraph(topology);
+        graph.text.addLine("flowchart TB");
+        graph.drawCluster();
+        graph.drawPlacements();
+        graph.drawConnectedClusters();
+        return graph.text.addLine("  classDef ready stroke-dasharray: 4 3").toString();
+    }
+
+    private void drawCluster() {
+        text.addLine("  subgraph cluster[%s]", quote(topology.backbone().name()));
+        List<Site> sites = topology.source().sites();
+        for (int i = 0; i < sites.size(); i++) {
+            drawSite(sites.get(i), i);
+        }
+        text.addLine("  end");
+    }
+
+    private void drawSite(Site site, int index) {
+        text.addLine("    subgraph site%s[%s]", index, quote(GraphLabels.siteLabel(site)));
+        for (ServerModel server : topology.backbone().serversIn(site.name())) {
+            String tags = String.join("\n", GraphLabels.distinguishingTags(topology, site, server));
+            drawNode("      ", nodeId(server), server.name() + (tags.isEmpty() ? "" : "\n" + tags));
+        }
+        String standbys = GraphLabels.standbyLabels(topology, site).stream()
+                .map(label -> label.role() + " " + label.servers())
+                .collect(Collectors.joining("\n"));
+        if (!standbys.isEmpty()) {
+            drawNode("      ", "ready" + index, standbys);
+            text.addLine("      class ready%s ready", index);
+        }
+        text.addLine("    end");
+    }
+
+    private void drawPlacements() {
+        List<Placement> placements = topology.source().placements();
+        for (int i = 0; i < placements.size(); i++) {
+            Placement placement = placements.get(i);
+            drawNode("  ", "placement" + i, GraphLabels.placementLabel(topology, placement));
+            List<String> hosts = findHostNodeIds(placement);
+            if (!hosts.isEmpty()) {
+                text.addLine("  placement%s -.- %s", i, String.join(" & ", hosts));
+            }
+        }
+    }
+
+    /** Returns the servers that match the placement. A site stands for its servers if all of them match. */
+    private List<String> findHostNodeIds(Placement placement) {
+        var nodeIds = new ArrayList<String>();
+        List<Site> sites = topology.source().sites();
+        for (int i = 0; i < sites.size(); i++) {
+            List<ServerModel> servers =
+                    topology.backbone().serversIn(sites.get(i).name());
+            List<String> matching = servers.stream()
+                    .filter(server -> GraphLabels.canHost(server, placement))
+                    .map(this::nodeId)
+                    .toList();
+            if (!matching.isEmpty() && matching.size() == servers.size()) {
+                nodeIds.add("site" + i);
+            } else {
+                nodeIds.addAll(matching);
+            }
+        }
+        return nodeIds;
+    }
+
+    private void drawConnectedClusters() {
+        List<ClusterModel> leafClusters = topology.leafClusters();
+        for (int i = 0; i < leafClusters.size(); i++) {
+            drawNode("  ", "leaf" + i, GraphLabels.leafClusterLabel(leafClusters.get(i)));
+            text.addLine("  leaf%s -->|leaf nodes| cluster", i);
+        }
+        List<GatewaySpec.Remote> remotes = GraphLabels.gatewayRemotes(topology);
+        for (int i = 0; i < remotes.size(); i++) {
+            drawNode("  ", "other" + i, "cluster " + remotes.get(i).name());
+            text.addLine("  other%s <-->|gateway| cluster", i);
+        }
+    }
+
+    private String nodeId(ServerModel server) {
+        return "server" + topology.backbone().servers().indexOf(server);
+    }
+
+    private void drawNode(String indent, String id, String label) {
+        text.add(indent + id + "[" + quote(label) + "]\n");
+    }
+
+    private static String quote(String label) {
+        return label.codePoints().mapToObj(MermaidGraph::escape).collect(Collectors.joining("", "\"", "\""));
+    }
+
+    /** The only escapes that Mermaid has are numeric HTML entities, written without the ampersand. */
+    private static String escape(int codePoint) {
+        if (codePoint == '\n') {
+            return "<br/>";
+        }
+        if (SPECIAL_CHARACTERS.indexOf(codePoint) >= 0) {
+            return "#" + codePoint + ";";
+        }
+        return Messages.escapeControls(Character.toString(codePoint));
+    }
+}

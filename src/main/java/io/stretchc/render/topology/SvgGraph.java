@@ -1,0 +1,207 @@
+package io.stretchc.render.topology;
+
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.language.topology.Site;
+import io.stretchc.platform.text.Messages;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Draws a topology as an SVG image without scripts or external references. From top to bottom it shows the clusters
+ * behind gateways, the sites with their servers, the leaf clusters, and the placements. Each server names the
+ * placements that it matches. Sizes are in pixels.
+ */
+public final class SvgGraph {
+    private static final int COLUMN_WIDTH = 230;
+    private static final int GAP = 14;
+    private static final int LINE_HEIGHT = 16;
+    private static final int MAX_COLUMNS = 4;
+    private static final int MAX_LABEL_LENGTH = 34;
+    private static final int CHARACTER_WIDTH = 7;
+
+    private static final String STYLE = """
+        svg { font: 12px system-ui, sans-serif; color-scheme: light dark; max-width: 100%; height: auto; }
+        text { fill: #1c2430; } .faint { fill: #5b6675; } .name { font-weight: 600; }
+        rect { fill: #ffffff; stroke: #8b96a5; } .cluster { fill: #f6f8fa; } .site { fill: #e2effd; stroke: #0b62c4; }
+        .ready { fill: none; stroke-dasharray: 4 3; } line { stroke: #5b6675; stroke-width: 2; }
+        @media (prefers-color-scheme: dark) {
+          text { fill: #e3e8ee; } .faint { fill: #9aa6b4; } rect { fill: #11161d; stroke: #5b6675; }
+          .cluster { fill: #1a212a; } .site { fill: #11294a; stroke: #6cb2ff; } .ready { fill: none; }
+        }
+        """;
+
+    /** Where a connected cluster is drawn, relative to the cluster of the topology. */
+    private enum Position {
+        ABOVE,
+        BELOW
+    }
+
+    private final ResolvedTopology topology;
+    private final int columns;
+    private final int width;
+    private final StringBuilder body = new StringBuilder();
+
+    /** The top of the next element, and in the end the height of the image. */
+    private int nextY = GAP;
+
+    private SvgGraph(ResolvedTopology topology) {
+        this.topology = topology;
+        this.columns =
+                Math.max(2, Math.min(MAX_COLUMNS, topology.source().sites().size()));
+        this.width = columns * (COLUMN_WIDTH + GAP) + 3 * GAP;
+    }
+
+    public static String render(ResolvedTopology topology) {
+        List<String> gatewayLabels = GraphLabels.gatewayRemotes(topology).stream()
+                .map(remote -> "cluster " + remote.name() + " (gateway)")
+                .toList();
+        List<String> leafLabels = topology.leafClusters().stream()
+                .map(GraphLabels::leafClusterLabel)
+                .toList();
+
+        var graph = new SvgGraph(topology);
+        graph.drawConnectedClusters(gatewayLabels, Position.ABOVE);
+        graph.drawCluster();
+        graph.drawConnectedClusters(leafLabels, Position.BELOW);
+        graph.drawPlacements();
+        String title = escape("Cluster " + topology.backbone().name());
+        return """
+                <svg xmlns="http://www.w3.org/2000/svg" role="img" viewBox="0 0 %1$d %2$d" width="%1$d" height="%2$d">
+                <title>%3$s</title>
+                <style>
+                %4$s</style>
+                %5$s</svg>
+                """.formatted(graph.width, graph.nextY, title, STYLE, graph.body);
+    }
+
+    /** Draws rows of boxes, each with a line towards the cluster. */
+    private void drawConnectedClusters(List<String> labels, Position position) {
+        int height = 2 * LINE_HEIGHT;
+        for (int rowStart = 0; rowStart < labels.size(); rowStart += columns) {
+            int top = position == Position.ABOVE ? nextY : nextY + GAP;
+            for (int i = rowStart; i < Math.min(labels.size(), rowStart + columns); i++) {
+                int x = columnX(i - rowStart);
+                if (position == Position.ABOVE) {
+                    drawVerticalLine(x + COLUMN_WIDTH / 2, top + height, top + height + GAP);
+                } else {
+                    drawVerticalLine(x + COLUMN_WIDTH / 2, top, top - GAP);
+                }
+                body.append(rectangle("", x, top, COLUMN_WIDTH, height));
+                drawText("", x + 8, top + LINE_HEIGHT + 4, labels.get(i), MAX_LABEL_LENGTH);
+            }
+            nextY += height + GAP;
+        }
+    }
+
+    /**
+     * The height of a frame is known only after its content, so the frame is inserted before it, to be painted first.
+     */
+    private void drawCluster() {
+        int top = nextY;
+        int frameOffset = body.length();
+        drawText("name", 2 * GAP, nextY + LINE_HEIGHT + 2, topology.backbone().name(), MAX_LABEL_LENGTH);
+        nextY += 2 * LINE_HEIGHT;
+        List<Site> sites = topology.source().sites();
+        for (int rowStart = 0; rowStart < sites.size(); rowStart += columns) {
+            int bottom = nextY;
+            for (int i = rowStart; i < Math.min(sites.size(), rowStart + columns); i++) {
+                bottom = Math.max(bottom, drawSite(sites.get(i), columnX(i - rowStart), nextY));
+            }
+            nextY = bottom + GAP;
+        }
+        body.insert(frameOffset, rectangle("cluster", GAP, top, width - 2 * GAP, nextY - top));
+    }
+
+    /** Draws a site with its servers, and returns its bottom edge. */
+    private int drawSite(Site site, int x, int top) {
+        int frameOffset = body.length();
+        drawText("name", x + 10, top + LINE_HEIGHT + 2, GraphLabels.siteLabel(site), MAX_LABEL_LENGTH);
+        int y = top + LINE_HEIGHT + 12;
+        for (ServerModel server : topology.backbone().serversIn(site.name())) {
+            String placements = topology.source().placements().stream()
+                    .filter(placement -> GraphLabels.canHost(server, placement))
+                    .map(placement -> placement.name().text())
+                    .collect(Collectors.joining(", "));
+            String tags = String.join(", ", GraphLabels.distinguishingTags(topology, site, server));
+            y = drawServerBox(
+                    "",
+                    x,
+                    y,
+                    server.name().text(),
+                    List.of(tags, placements.isEmpty() ? "" : "placements: " + placements));
+        }
+        for (GraphLabels.StandbyLabel standby : GraphLabels.standbyLabels(topology, site)) {
+            y = drawServerBox("ready", x, y, "", List.of("standby: " + standby.role(), standby.servers()));
+        }
+        int bottom = y + 2;
+        body.insert(frameOffset, rectangle("site", x, top, COLUMN_WIDTH, bottom - top));
+        return bottom;
+    }
+
+    /** Draws a box with the name and the details that are not empty, and returns the top of the next box. */
+    private int drawServerBox(String cssClass, int x, int top, String name, List<String> details) {
+        int frameOffset = body.length();
+        int y = top;
+        for (String line : Stream.concat(Stream.of(name), details.stream()).toList()) {
+            if (!line.isEmpty()) {
+                y += LINE_HEIGHT;
+                drawText(line.equals(name) ? "name" : "faint", x + 16, y, line, MAX_LABEL_LENGTH);
+            }
+        }
+        body.insert(frameOffset, rectangle(cssClass, x + 8, top, COLUMN_WIDTH - 16, y - top + 8));
+        return y + 16;
+    }
+
+    private void drawPlacements() {
+        var labels = new ArrayList<String>();
+        topology.source()
+                .placements()
+                .forEach(placement -> labels.add(GraphLabels.placementLabel(topology, placement)));
+        GraphLabels.unplacedStreamsLabel(topology).ifPresent(labels::add);
+        if (!labels.isEmpty()) {
+            nextY += GAP + LINE_HEIGHT;
+            drawText("name", GAP, nextY, "Placements and their streams", MAX_LABEL_LENGTH);
+            for (String label : labels) {
+                nextY += LINE_HEIGHT;
+                drawText("faint", GAP, nextY + 2, label, (width - 2 * GAP) / CHARACTER_WIDTH);
+            }
+        }
+        nextY += GAP;
+    }
+
+    private void drawVerticalLine(int x, int fromY, int toY) {
+        body.append("<line x1=\"%1$d\" y1=\"%2$d\" x2=\"%1$d\" y2=\"%3$d\"/>\n".formatted(x, fromY, toY));
+    }
+
+    /** Draws a text. One that is too long is truncated, and gets a tooltip with the full text. */
+    private void drawText(String cssClass, int x, int y, String content, int maxLength) {
+        String visible = Messages.truncate(content, maxLength);
+        String tooltip =
+                visible.equals(Messages.escapeControls(content)) ? "" : "<title>" + escape(content) + "</title>";
+        body.append("<text%s x=\"%d\" y=\"%d\">%s%s</text>\n"
+                .formatted(classAttribute(cssClass), x, y, escape(visible), tooltip));
+    }
+
+    private static int columnX(int column) {
+        return 2 * GAP + column * (COLUMN_WIDTH + GAP);
+    }
+
+    private static String rectangle(String cssClass, int x, int y, int width, int height) {
+        return "<rect%s x=\"%d\" y=\"%d\" width=\"%d\" height=\"%d\" rx=\"5\"/>\n"
+                .formatted(classAttribute(cssClass), x, y, width, height);
+    }
+
+    private static String classAttribute(String cssClass) {
+        return cssClass.isEmpty() ? "" : " class=\"" + cssClass + "\"";
+    }
+
+    private static String escape(String text) {
+        return Messages.escapeControls(text)
+                .replace("&", "&amp;")
+                .replace("<", "&lt;")
+                .replace(">", "&gt;");
+    }
+}
