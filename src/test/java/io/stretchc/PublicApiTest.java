@@ -96,10 +96,10 @@ class PublicApiTest {
         for (Constructor<?> constructor : type.getConstructors()) {
             signatures.add("new" + parametersAndExceptions(constructor));
         }
-        for (Method method : type.getDeclaredMethods()) {
+        for (Method method : type.getMethods()) {
             boolean inheritedFromObject =
                     List.of("equals", "hashCode", "toString").contains(method.getName());
-            if (Modifier.isPublic(method.getModifiers()) && !method.isSynthetic() && !inheritedFromObject) {
+            if (!method.isSynthetic() && !inheritedFromObject) {
                 signatures.add(modifier(method.getModifiers()) + names(method.getGenericReturnType()) + " "
                         + method.getName() + parametersAndExceptions(method));
             }

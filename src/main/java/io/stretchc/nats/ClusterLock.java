@@ -201,7 +201,7 @@ public final class ClusterLock implements AutoCloseable {
 
     private boolean completesRoundTrip(ServerState server) {
         try {
-            Reply reply = query.ask("$SYS.REQ.SERVER." + server.now().id() + ".STATSZ", "", ROUND_TRIP_TIMEOUT);
+            Reply reply = query.ask("$SYS.REQ.SERVER." + server.live().id() + ".STATSZ", "", ROUND_TRIP_TIMEOUT);
             return reply instanceof Reply.Answer || reply instanceof Reply.NobodyThere;
         } catch (QueryFault e) {
             return false;

@@ -262,7 +262,7 @@ class RandomChangesTest {
                 "file",
                 "limits",
                 StreamRequest.of(spec, topology.source().placementTags(spec)));
-        return new StreamState(s.account(), s.name(), config, s.members(), s.consumers(), s.now());
+        return new StreamState(s.account(), s.name(), config, s.members(), s.consumers(), s.live());
     }
 
     /** Returns whether a plan was made, but failed its simulation. On a healthy cluster, that is a bug. */

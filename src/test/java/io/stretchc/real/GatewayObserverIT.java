@@ -78,7 +78,7 @@ final class GatewayObserverIT {
         assertThat(snapshot.cluster()).isEqualTo("PROD");
         assertThat(snapshot.servers()).hasSize(8);
         assertThat(snapshot.ownClusterServers()).hasSize(6).allMatch(s -> s.site() != null);
-        assertThat(snapshot.meta().now().leader()).isNotNull();
+        assertThat(snapshot.meta().live().leader()).isNotNull();
         assertThat(snapshot.meta().members())
                 .allMatch(Member::keepsUp)
                 .extracting(Member::label)

@@ -65,8 +65,8 @@ final class ManyStreamsIT {
                 assertThat(snapshot.streams())
                         .hasSize(STREAMS)
                         .allMatch(s -> s.members().size() == 1
-                                && s.now().leader() != null
-                                && Boolean.TRUE.equals(s.now().listed()));
+                                && s.live().leader() != null
+                                && Boolean.TRUE.equals(s.live().listed()));
                 assertThat(snapshot.gaps()).isEmpty();
             });
         }

@@ -146,18 +146,18 @@ final class NatsCliAgreementIT {
         assertThat(ours.domain()).isEqualTo(cells.get(3));
         List<StreamState> held = snapshot.streams().stream()
                 .filter(s ->
-                        s.now().replicas().stream().anyMatch(c -> c.server().equals(name)))
+                        s.live().replicas().stream().anyMatch(c -> c.server().equals(name)))
                 .toList();
         long consumers = held.stream().mapToLong(s -> s.consumers().size()).sum();
         long messages = held.stream()
-                .flatMap(s -> s.now().replicas().stream())
+                .flatMap(s -> s.live().replicas().stream())
                 .filter(c -> c.server().equals(name))
                 .mapToLong(StreamState.Replica::messages)
                 .sum();
         assertThat(List.of("" + held.size(), "" + consumers, "" + messages))
                 .as("streams, consumers, messages of " + name)
                 .isEqualTo(cells.subList(4, 7));
-        assertThat(ours.now().usage().storage() + " B").as("file of " + name).isEqualTo(cells.get(9));
+        assertThat(ours.live().usage().storage() + " B").as("file of " + name).isEqualTo(cells.get(9));
     }
 
     private static void assertMember(ClusterSnapshot snapshot, List<String> cells) {
@@ -166,22 +166,22 @@ final class NatsCliAgreementIT {
                 .findFirst()
                 .orElseThrow();
         assertThat(ours.peer()).isEqualTo(cells.get(2));
-        assertThat(new ServerName(cells.get(1)).equals(snapshot.meta().now().leader()))
+        assertThat(new ServerName(cells.get(1)).equals(snapshot.meta().live().leader()))
                 .isEqualTo(cells.get(3).equals("yes"));
-        assertThat(ours.now().current()).isEqualTo(Boolean.valueOf(cells.get(4)));
-        assertThat(!ours.now().offline()).isEqualTo(Boolean.valueOf(cells.get(5)));
-        assertThat("" + ours.now().lag()).isEqualTo(cells.get(7));
+        assertThat(ours.live().current()).isEqualTo(Boolean.valueOf(cells.get(4)));
+        assertThat(!ours.live().offline()).isEqualTo(Boolean.valueOf(cells.get(5)));
+        assertThat("" + ours.live().lag()).isEqualTo(cells.get(7));
     }
 
     private static void assertStream(NatsCli cli, ClusterSnapshot snapshot, String name) throws Exception {
         JsonNode info = cli.runForJson(
                 "--server", URL, "--user", "acc1", "--password", "stretch", "stream", "info", name, "--json");
         StreamState ours = ObservedCluster.findStream(snapshot, name);
-        assertThat(Objects.requireNonNull(ours.now().leader()).text())
+        assertThat(Objects.requireNonNull(ours.live().leader()).text())
                 .isEqualTo(info.path("cluster").path("leader").asText());
         assertGroup(info, ours.members());
         JsonNode state = info.path("state");
-        for (StreamState.Replica copy : ours.now().replicas()) {
+        for (StreamState.Replica copy : ours.live().replicas()) {
             assertThat(copy.messages()).isEqualTo(state.path("messages").asLong());
             assertThat(copy.bytes()).isEqualTo(state.path("bytes").asLong());
             assertThat(copy.firstSequence()).isEqualTo(state.path("first_seq").asLong());
@@ -202,18 +202,18 @@ final class NatsCliAgreementIT {
                 "--server", URL, "--user", "acc1", "--password", "stretch", "consumer", "info", "foo", "dur", "--json");
         ConsumerState ours =
                 ObservedCluster.findStream(snapshot, "foo").consumers().get(0);
-        ConsumerState.Now now = Objects.requireNonNull(ours.now());
-        assertThat(now.leader().text())
+        ConsumerState.Live live = Objects.requireNonNull(ours.live());
+        assertThat(live.leader().text())
                 .isEqualTo(info.path("cluster").path("leader").asText());
         assertGroup(info, ours.members());
-        assertThat(now.delivered())
+        assertThat(live.delivered())
                 .isEqualTo(info.path("delivered").path("stream_seq").asLong());
-        assertThat(now.deliveredConsumerSequence())
+        assertThat(live.deliveredConsumerSequence())
                 .isEqualTo(info.path("delivered").path("consumer_seq").asLong());
-        assertThat(now.ackFloor())
+        assertThat(live.ackFloor())
                 .isEqualTo(info.path("ack_floor").path("stream_seq").asLong());
-        assertThat(now.pending()).isEqualTo(info.path("num_pending").asLong());
-        assertThat(now.ackPending()).isEqualTo(info.path("num_ack_pending").asLong());
+        assertThat(live.pending()).isEqualTo(info.path("num_pending").asLong());
+        assertThat(live.ackPending()).isEqualTo(info.path("num_ack_pending").asLong());
     }
 
     private static void assertGroup(JsonNode info, List<Member> members) {
@@ -224,7 +224,7 @@ final class NatsCliAgreementIT {
                 .forEach(r ->
                         theirs.put(r.path("name").asText(), r.path("current").asBoolean()));
         var ours = new TreeMap<String, Boolean>();
-        members.forEach(m -> ours.put(m.label(), m.now().current()));
+        members.forEach(m -> ours.put(m.label(), m.live().current()));
         assertThat(ours).isEqualTo(theirs);
     }
 
@@ -264,14 +264,15 @@ final class NatsCliAgreementIT {
         ClusterSnapshot gathered = ObservedCluster.readSnapshot(file);
         var codec = new SnapshotCodec();
         assertThat(codec.fingerprint(gathered)).isEqualTo(codec.fingerprint(live));
-        assertThat(gathered.meta().now()).isEqualTo(live.meta().now());
+        assertThat(gathered.meta().live()).isEqualTo(live.meta().live());
         var ids = new TreeSet<String>();
         live.servers()
-                .forEach(s -> ids.add(s.now().id() + s.now().started() + s.now().configDigest() + s.site()));
+                .forEach(s ->
+                        ids.add(s.live().id() + s.live().started() + s.live().configDigest() + s.site()));
         assertThat(gathered.servers())
-                .allMatch(s ->
-                        ids.contains(s.now().id() + s.now().started() + s.now().configDigest() + s.site()));
-        assertThat(ObservedCluster.findStream(gathered, "foo").now().replicas())
-                .isEqualTo(ObservedCluster.findStream(live, "foo").now().replicas());
+                .allMatch(s -> ids.contains(
+                        s.live().id() + s.live().started() + s.live().configDigest() + s.site()));
+        assertThat(ObservedCluster.findStream(gathered, "foo").live().replicas())
+                .isEqualTo(ObservedCluster.findStream(live, "foo").live().replicas());
     }
 }

@@ -66,10 +66,10 @@ record ObservedCluster(Path home, Path topology, RealCluster cluster) implements
     static void assertComplete(ClusterSnapshot snapshot, int streams) {
         assertThat(snapshot.ownClusterServers()).hasSize(SERVERS.size());
         assertThat(snapshot.meta().size()).isEqualTo(SERVERS.size());
-        assertThat(snapshot.meta().now().leader()).isNotNull();
+        assertThat(snapshot.meta().live().leader()).isNotNull();
         assertThat(snapshot.streams())
                 .hasSize(streams)
-                .allMatch(stream -> stream.now().leader() != null);
+                .allMatch(stream -> stream.live().leader() != null);
         assertThat(snapshot.gaps()).isEmpty();
     }
 

@@ -140,7 +140,7 @@ final class ObserverIT {
                 .allMatch(server -> server.jetstream() == JetStream.ENABLED
                         && server.version().equals(expectedVersion)
                         && server.site() != null)
-                .allMatch(server -> (server.now().configDigest() == null)
+                .allMatch(server -> (server.live().configDigest() == null)
                         == (version.startsWith("2.9.") || version.startsWith("2.10.")))
                 .extracting(server -> server.name().text())
                 .containsExactlyElementsOf(ObservedCluster.SERVERS);
@@ -148,7 +148,7 @@ final class ObserverIT {
         assertThat(snapshot.meta().members())
                 .extracting(Member::label)
                 .containsExactlyInAnyOrderElementsOf(ObservedCluster.SERVERS);
-        assertThat(snapshot.meta().now().leader()).isNotNull();
+        assertThat(snapshot.meta().live().leader()).isNotNull();
         assertThat(snapshot.meta().members())
                 .allMatch(Member::keepsUp)
                 .allMatch(m -> m.name() != null && m.peer().equals(m.name().peerId()))
@@ -159,19 +159,19 @@ final class ObserverIT {
                 .allMatch(Member::keepsUp)
                 .extracting(Member::label)
                 .containsExactlyInAnyOrderElementsOf(placed);
-        assertThat(foo.now().listed()).isTrue();
+        assertThat(foo.live().listed()).isTrue();
         assertThat(foo.config().placementTags()).containsExactly("ha:1");
-        assertThat(foo.now().replicas())
+        assertThat(foo.live().replicas())
                 .hasSize(3)
                 .allMatch(c -> c.messages() == 5 && c.firstSequence() == 1 && c.lastSequence() == 5 && c.bytes() > 0);
         var consumer = foo.consumers().get(0);
         assertThat(consumer.durable()).isTrue();
         assertThat(consumer.members()).hasSize(3);
-        assertThat(consumer.now()).isNotNull().satisfies(n -> {
+        assertThat(consumer.live()).isNotNull().satisfies(n -> {
             assertThat(n.ackFloor()).isEqualTo(2);
             assertThat(n.delivered()).isBetween(2L, 5L);
         });
-        assertThat(ObservedCluster.findStream(snapshot, "KV_config").now().replicas())
+        assertThat(ObservedCluster.findStream(snapshot, "KV_config").live().replicas())
                 .hasSize(3);
         assertThat(ObservedCluster.findStream(snapshot, "lone").members())
                 .extracting(Member::label)
@@ -184,12 +184,12 @@ final class ObserverIT {
                 .extracting(server -> server.name().text())
                 .doesNotContain("us_1");
         assertThat(snapshot.gaps()).anyMatch(gap -> gap.isAboutServer(new ServerName("us_1")));
-        assertThat(snapshot.meta().now().leader()).isNotNull();
+        assertThat(snapshot.meta().live().leader()).isNotNull();
         StreamState lone = ObservedCluster.findStream(snapshot, "lone");
         assertThat(lone.members()).isEmpty();
-        assertThat(lone.now().listed()).isTrue();
+        assertThat(lone.live().listed()).isTrue();
         assertThat(lone.config().replicas()).isZero();
-        assertThat(ObservedCluster.findStream(snapshot, "foo").now().leader()).isNotNull();
+        assertThat(ObservedCluster.findStream(snapshot, "foo").live().leader()).isNotNull();
     }
 
     /**
@@ -201,7 +201,7 @@ final class ObserverIT {
                 .extracting(server -> server.name().text())
                 .containsExactly("emea_1", "emea_2", "emea_3");
         assertThat(snapshot.servers()).noneMatch(ServerState::claimsMetaLeadership);
-        assertThat(snapshot.meta().now().leader()).isNull();
+        assertThat(snapshot.meta().live().leader()).isNull();
         assertThat(snapshot.meta().size()).isEqualTo(6);
         List<String> members =
                 snapshot.meta().members().stream().map(Member::label).sorted().toList();
@@ -211,10 +211,10 @@ final class ObserverIT {
                                 ? List.of(ObservedCluster.SERVERS, List.of())
                                 : List.of(ObservedCluster.SERVERS));
         StreamState foo = ObservedCluster.findStream(snapshot, "foo");
-        assertThat(foo.now().leader()).isNull();
-        assertThat(foo.now().replicas()).hasSize(1).allMatch(c -> c.messages() == 5);
+        assertThat(foo.live().leader()).isNull();
+        assertThat(foo.live().replicas()).hasSize(1).allMatch(c -> c.messages() == 5);
         assertThat(foo.members()).hasSize(3).noneMatch(Member::keepsUp);
-        assertThat(foo.now().listed())
+        assertThat(foo.live().listed())
                 .as("without a meta leader there is no list")
                 .isNull();
         assertThat(snapshot.gaps()).extracting(Gap::subject).contains("account acc1", "server us_2");

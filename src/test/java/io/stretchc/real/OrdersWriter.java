@@ -83,7 +83,7 @@ final class OrdersWriter implements AutoCloseable {
     }
 
     private long lastSequenceOn(String server) throws IOException {
-        return operator.observe().stream("APP", "ORDERS").orElseThrow().now().replicas().stream()
+        return operator.observe().stream("APP", "ORDERS").orElseThrow().live().replicas().stream()
                 .filter(replica -> replica.server().text().equals(server))
                 .mapToLong(StreamState.Replica::lastSequence)
                 .max()

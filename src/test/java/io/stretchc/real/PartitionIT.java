@@ -144,7 +144,7 @@ final class PartitionIT {
 
     private static void assertLeaderlessSide(ClusterSnapshot side, String... servers) {
         assertThat(side.servers()).extracting(server -> server.name().text()).containsExactly(servers);
-        assertThat(side.meta().now().leader()).isNull();
+        assertThat(side.meta().live().leader()).isNull();
     }
 
     /** Observes the cluster through one server of the lab's network. */

@@ -174,7 +174,7 @@ final class StatusRemediesIT {
                             .snapshot()
                             .streams()
                             .get(0)
-                            .now()
+                            .live()
                             .replicas())
                     .hasSize(3)
                     .allMatch(rebuilt -> rebuilt.messages() == 5);
@@ -214,7 +214,7 @@ final class StatusRemediesIT {
             cluster.runAs("SHOP", commands.get(1));
 
             await().untilAsserted(
-                            () -> assertThat(observeOnlyStream(cluster).now().replicas())
+                            () -> assertThat(observeOnlyStream(cluster).live().replicas())
                                     .hasSize(2)
                                     .allMatch(replica -> replica.messages() == 3));
             awaitHealthy(cluster);

@@ -49,7 +49,7 @@ final class TenantLabIT {
 
         // Only an account's own credentials can list its streams.
         assertThat(runOk("observe", TOPOLOGY).snapshot().streams().stream()
-                        .map(stream -> stream.name() + " " + stream.now().listed()))
+                        .map(stream -> stream.name() + " " + stream.live().listed()))
                 .containsExactlyInAnyOrder("foo true", "LOAD_R3 null");
         Matcher creds = Pattern.compile("NATS_CREDS='(.*)'")
                 .matcher(runOk("lab", "env", "--account", "tenant2").out());

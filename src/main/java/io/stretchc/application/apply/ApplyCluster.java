@@ -166,7 +166,7 @@ final class ApplyCluster implements Cluster, AutoCloseable {
     }
 
     @Override
-    public Unheld unheld() throws QueryFault {
+    public LostStreams findLostStreams() throws QueryFault {
         var unlisted = new ArrayList<String>();
         NavigableMap<String, ClusterQuery> connections = connectAllAccounts(unlisted);
         ClusterSnapshot snapshot = new Observer(systemConnection(), connections, Timeouts.DEFAULT, console.clock()::now)
@@ -175,13 +175,13 @@ final class ApplyCluster implements Cluster, AutoCloseable {
         snapshot.gaps().stream()
                 .filter(gap -> gap.account().filter(connections::containsKey).isPresent())
                 .forEach(gap -> unlisted.add(Messages.sanitizeSentence(gap.subject() + ": " + gap.reason())));
-        return new Unheld(findStreamsWithoutReplica(snapshot), unlisted);
+        return new LostStreams(findStreamsWithoutReplica(snapshot), unlisted);
     }
 
     /** Throws if a server may have a replica that it has not reported. */
     static List<StreamState> findStreamsWithoutReplica(ClusterSnapshot snapshot) throws QueryFault {
         List<StreamState> withoutReplica = snapshot.streams().stream()
-                .filter(s -> s.now().replicas().isEmpty())
+                .filter(s -> s.live().replicas().isEmpty())
                 .toList();
         if (!withoutReplica.isEmpty() && !snapshot.hasAllStreamReports()) {
             throw QueryFault.unreachable(

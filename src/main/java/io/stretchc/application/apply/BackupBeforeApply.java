@@ -66,7 +66,7 @@ record BackupBeforeApply(Console console, Connection connection, ResolvedTopolog
     static void requireStreamsWithLeader(BackupView result, ClusterSnapshot snapshot, String directory)
             throws ApplyFailure {
         Set<StreamId> withLeader = snapshot.streams().stream()
-                .filter(stream -> stream.now().leader() != null)
+                .filter(stream -> stream.live().leader() != null)
                 .map(StreamId::of)
                 .collect(Collectors.toSet());
         List<String> unsaved = result.results().stream()

@@ -19,7 +19,7 @@ record CompiledComparison(LiveTopology topology, Console console) implements Pla
     @Override
     public boolean confirms(ServerName server, ClusterSnapshot snapshot) {
         return snapshot.server(server)
-                .map(state -> state.now().configDigest())
+                .map(state -> state.live().configDigest())
                 .filter(digest -> ExpectedDigests.of(
                                 topology,
                                 snapshot,

@@ -78,7 +78,7 @@ record ConfigurationDrift(
                 ? " (to compare it with the plan, set every environment variable that the configuration uses)"
                 : ": a setting that servers do not report has changed, such as a user or a permission";
         return snapshot.server(before.server())
-                .map(server -> server.now().configDigest())
+                .map(server -> server.live().configDigest())
                 .filter(digest -> !before.digest().isEmpty() && !digest.equals(before.digest()))
                 .map(digest ->
                         "server " + Messages.quote(before.server()) + " has a different configuration digest" + cause);

@@ -81,7 +81,7 @@ public record BackupRun(Console console, String outputDirectory, int parallel, i
         if (!accounts.hasCredentials(stream.account())) {
             return Optional.of(accounts.describeMissingCredentials(stream.account()));
         }
-        if (stream.now().leader() == null) {
+        if (stream.live().leader() == null) {
             return Optional.of("the stream has no leader");
         }
         if (stream.config().isMemoryStorage()
@@ -95,7 +95,7 @@ public record BackupRun(Console console, String outputDirectory, int parallel, i
      * Returns the version of the stream's leader, which writes the archive; the oldest supported one if it is unknown.
      */
     private static ServerVersion leaderVersion(StreamState stream, ClusterSnapshot snapshot) {
-        return Optional.ofNullable(stream.now().leader())
+        return Optional.ofNullable(stream.live().leader())
                 .flatMap(snapshot::server)
                 .map(ServerState::version)
                 .orElse(ServerFact.SUPPORTED.since());

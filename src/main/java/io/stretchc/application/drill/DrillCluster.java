@@ -74,7 +74,7 @@ record DrillCluster(DrillSession session, ClusterConnectionSettings credentials)
         return DrillShell.poll(LEADER_MOVE_TIMEOUT, LEADER_MOVE_POLL_INTERVAL, () -> {
             ClusterSnapshot snapshot = observe();
             // The meta leader moves first, because an observation is incomplete during its election.
-            if (!isInTargetSite(snapshot.meta().now().leader())) {
+            if (!isInTargetSite(snapshot.meta().live().leader())) {
                 stepDown(
                         credentials.system(),
                         META_STEP_DOWN,
@@ -89,7 +89,7 @@ record DrillCluster(DrillSession session, ClusterConnectionSettings credentials)
                         .findFirst();
                 if (successor.isPresent()
                         && !Applications.isJobStream(stream.name())
-                        && !isInTargetSite(stream.now().leader())) {
+                        && !isInTargetSite(stream.live().leader())) {
                     elsewhere.add("the leader of " + stream.name());
                     stepDown(credentialsFor(stream), "STREAM.LEADER.STEPDOWN." + stream.name(), successor.get());
                 }
@@ -104,7 +104,7 @@ record DrillCluster(DrillSession session, ClusterConnectionSettings credentials)
             ClusterSnapshot snapshot = observe();
             boolean anyReachable = session.target().servers().stream()
                     .anyMatch(server -> snapshot.server(server).isPresent());
-            if (anyReachable || isInTargetSite(snapshot.meta().now().leader())) {
+            if (anyReachable || isInTargetSite(snapshot.meta().live().leader())) {
                 return "a killed server is still reachable, or is still reported as meta leader";
             }
             return "";
@@ -115,7 +115,7 @@ record DrillCluster(DrillSession session, ClusterConnectionSettings credentials)
     void removeMetaPeer(ServerName server) throws DrillException {
         DrillShell.await(() -> {
             ClusterSnapshot snapshot = observe();
-            if (snapshot.meta().now().leader() != null && !snapshot.meta().hasMember(server.peerId())) {
+            if (snapshot.meta().live().leader() != null && !snapshot.meta().hasMember(server.peerId())) {
                 return "";
             }
             request(credentials.system(), "SERVER.REMOVE", peerRequest(server.text()));
@@ -142,7 +142,7 @@ record DrillCluster(DrillSession session, ClusterConnectionSettings credentials)
     }
 
     private static boolean isCurrentExcept(StreamState stream, ServerName excluded) {
-        return stream.now().leader() != null
+        return stream.live().leader() != null
                 && stream.members().stream()
                         .allMatch(member -> member.peer().equals(excluded.peerId()) || member.keepsUp());
     }
@@ -152,7 +152,7 @@ record DrillCluster(DrillSession session, ClusterConnectionSettings credentials)
         DrillShell.await(() -> {
             List<StreamState> streams = observe().streams();
             for (StreamState stream : streams) {
-                if (stream.hasMember(from) && stream.now().leader() != null) {
+                if (stream.hasMember(from) && stream.live().leader() != null) {
                     request(credentialsFor(stream), "STREAM.PEER.REMOVE." + stream.name(), peerRequest(from.text()));
                 }
             }

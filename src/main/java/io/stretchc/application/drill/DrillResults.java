@@ -144,7 +144,7 @@ final class DrillResults {
             ClusterSnapshot snapshot, String streamName, Collection<ServerName> lostServers) {
         return snapshot.streams().stream()
                 .filter(stream -> stream.name().equals(streamName))
-                .flatMap(stream -> stream.now().replicas().stream())
+                .flatMap(stream -> stream.live().replicas().stream())
                 .filter(replica -> !lostServers.contains(replica.server()))
                 .mapToLong(StreamState.Replica::lastSequence)
                 .max()

@@ -186,7 +186,7 @@ final class FaultInjector implements DrillApply.Supervisor {
     private void removeFollower(String streamName) throws DrillException {
         DrillCluster cluster = session.cluster();
         for (StreamState stream : session.observe().streams()) {
-            ServerName leader = stream.now().leader();
+            ServerName leader = stream.live().leader();
             List<Member> current =
                     stream.members().stream().filter(Member::keepsUp).toList();
             if (stream.name().equals(streamName) && leader != null && current.size() > 2) {

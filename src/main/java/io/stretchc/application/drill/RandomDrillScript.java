@@ -181,8 +181,8 @@ record RandomDrillScript(RandomDrill drill, boolean fullDiskSkipped) implements 
     private static long leaderMessageCount(ClusterSnapshot snapshot, String streamName) {
         return snapshot.streams().stream()
                 .filter(stream -> stream.name().equals(streamName))
-                .flatMap(stream -> stream.now().replicas().stream()
-                        .filter(replica -> replica.server().equals(stream.now().leader())))
+                .flatMap(stream -> stream.live().replicas().stream()
+                        .filter(replica -> replica.server().equals(stream.live().leader())))
                 .mapToLong(StreamState.Replica::messages)
                 .findFirst()
                 .orElse(-1);

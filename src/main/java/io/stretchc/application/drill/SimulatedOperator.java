@@ -280,7 +280,7 @@ final class SimulatedOperator {
      */
     private void recreateStreamsWithoutReplicas() throws DrillException {
         ClusterSnapshot snapshot = session.observe();
-        if (snapshot.meta().now().leader() == null) {
+        if (snapshot.meta().live().leader() == null) {
             return;
         }
         List<String> lost = snapshot.streams().stream()

@@ -217,7 +217,7 @@ final class TenantDrill {
 
     /** Counts the sites in which a peer of the stream runs and has a replica. */
     private static long countSites(StreamState stream, Map<ServerName, SiteName> sites) {
-        return stream.now().replicas().stream()
+        return stream.live().replicas().stream()
                 .map(StreamState.Replica::server)
                 .filter(stream::hasMember)
                 .map(sites::get)

@@ -48,7 +48,7 @@ final class ImportedStreams {
                     .forEach(consumer -> omissions.add(Messages.format(
                             "Consumer `%s` of `%s` is left out: no reachable server has a replica.",
                             consumer.name(), path)));
-            ServerName leader = stream.now().leader();
+            ServerName leader = stream.live().leader();
             streams.add(new StreamConf(
                     stream.account(),
                     JsonText.parseOrMissing(stream.config().json()),

@@ -38,7 +38,7 @@ public final class ReportedServers {
     static List<ServerConf> readAll(ClusterSnapshot snapshot) {
         var servers = new ArrayList<ServerConf>();
         for (ServerState server : snapshot.ownClusterServers()) {
-            String settings = server.now().settings();
+            String settings = server.live().settings();
             if (settings != null) {
                 ConfBlock conf = StreamRequest.settings(settings);
                 addOperatorAccounts(snapshot, conf);
@@ -77,7 +77,7 @@ public final class ReportedServers {
     static List<String> findUnreported(ClusterSnapshot snapshot) {
         return snapshot.meta().members().stream()
                 .filter(m -> snapshot.ownClusterServers().stream()
-                        .noneMatch(s -> m.is(s.name()) && s.now().settings() != null))
+                        .noneMatch(s -> m.is(s.name()) && s.live().settings() != null))
                 .map(Member::label)
                 .toList();
     }

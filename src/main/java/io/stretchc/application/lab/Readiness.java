@@ -168,7 +168,7 @@ public final class Readiness {
     }
 
     private static boolean lacksMetaQuorum(ClusterSnapshot snapshot) {
-        return snapshot.meta().now().leader() == null
+        return snapshot.meta().live().leader() == null
                 && snapshot.meta().size() > 0
                 && snapshot.ownClusterServers().size() < snapshot.meta().majority();
     }
@@ -243,7 +243,7 @@ public final class Readiness {
                 continue;
             }
             String title = "stream " + Messages.quote(StreamPath.of(stream.account(), stream.name()));
-            if (stream.now().leader() == null) {
+            if (stream.live().leader() == null) {
                 return title + " has a leader";
             }
             List<String> behind = stream.members().stream()

@@ -76,7 +76,7 @@ final class PlanBackups {
 
     private static boolean hasReplica(PlanInput input, String account, String name) {
         return input.snapshot().stream(account, name)
-                .filter(stream -> !stream.now().replicas().isEmpty())
+                .filter(stream -> !stream.live().replicas().isEmpty())
                 .isPresent();
     }
 

@@ -47,7 +47,7 @@ public final class ExpectedDigests {
             snapshot.server(model.name())
                     .filter(state -> LiveMatch.matchesWithClaimLimit(
                             topology, state, text, accounts, console.environment()::get))
-                    .map(state -> state.now().configDigest())
+                    .map(state -> state.live().configDigest())
                     .or(() -> ConfigDigest.of(text, accounts, console.environment()::get))
                     .ifPresent(digest -> digests.put(model.configPath(), digest));
         }
@@ -73,7 +73,7 @@ public final class ExpectedDigests {
     }
 
     private static Optional<String> reportedDigest(ServerModel server, ClusterSnapshot snapshot) {
-        return snapshot.server(server.name()).map(s -> s.now().configDigest());
+        return snapshot.server(server.name()).map(s -> s.live().configDigest());
     }
 
     private static SortedMap<String, String> ofLab(LocalCluster lab) {

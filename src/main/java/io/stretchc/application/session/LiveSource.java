@@ -71,7 +71,7 @@ public final class LiveSource implements AutoCloseable {
     public Survey surveyHealth() throws QueryFault, CredentialsException {
         Survey first = survey();
         ClusterSnapshot snapshot = first.snapshot();
-        boolean isOutage = snapshot.meta().now().leader() == null && !snapshot.hasNoMetaGroup();
+        boolean isOutage = snapshot.meta().live().leader() == null && !snapshot.hasNoMetaGroup();
         if (isOutage || !HealthChecks.needsSecondSnapshot(topology, snapshot)) {
             return withMessageFlow(first);
         }

@@ -111,7 +111,7 @@ public final class LostServerCheck {
     }
 
     private static boolean isObserved(String serverId, ClusterSnapshot snapshot) {
-        return snapshot.servers().stream().anyMatch(server -> server.now().id().equals(serverId));
+        return snapshot.servers().stream().anyMatch(server -> server.live().id().equals(serverId));
     }
 
     private static String withoutScheme(String url) {

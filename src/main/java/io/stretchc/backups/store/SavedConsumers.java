@@ -39,7 +39,7 @@ final class SavedConsumers {
     }
 
     private void add(ConsumerState state) {
-        ConsumerState.Now progress = state.now();
+        ConsumerState.Live progress = state.live();
         if (state.isListedOnly()) {
             unreachable.add(state.name());
         } else if (!state.durable()) {

@@ -116,7 +116,7 @@ final class ConnectedLeafNodes {
     /** Returns whether a server is known to have no other leaf connections than to these servers. */
     private boolean hasOnly(Set<String> leafNodes, ServerModel server) {
         Optional<ServerState> state = snapshot.server(server.name());
-        return state.map(running -> running.now().links())
+        return state.map(running -> running.live().links())
                 .map(ServerState.Links::leafNodes)
                 .map(leafNodes::containsAll)
                 .orElse(state.isEmpty() || !listens(server));

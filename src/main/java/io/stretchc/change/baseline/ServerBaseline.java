@@ -135,7 +135,7 @@ final class ServerBaseline {
     /** Returns when a server last loaded its configuration; empty if it did not report a valid time. */
     private static Optional<Instant> loadTime(ServerState server) {
         try {
-            return Optional.ofNullable(server.now().configLoadTime())
+            return Optional.ofNullable(server.live().configLoadTime())
                     .map(time -> OffsetDateTime.parse(time).toInstant());
         } catch (DateTimeParseException e) {
             return Optional.empty();
@@ -199,7 +199,7 @@ final class ServerBaseline {
             return live.difference();
         }
         Optional<String> runningDigest =
-                snapshot.server(server).map(state -> state.now().configDigest());
+                snapshot.server(server).map(state -> state.live().configDigest());
         if (runningDigest.isEmpty() || fileDigest == null) {
             return live.differsOnlyByDigest() ? declared : live.addTo(declared);
         }
@@ -247,7 +247,7 @@ final class ServerBaseline {
         if (servers.isEmpty()) {
             return Optional.empty();
         }
-        boolean hasDigests = servers.stream().allMatch(server -> server.now().configDigest() != null);
+        boolean hasDigests = servers.stream().allMatch(server -> server.live().configDigest() != null);
         String cause = hasDigests
                 ? "Comparing the configuration digest needs all of its variables and included files."
                 : "nats-server reports a configuration digest only from version 2.11.";

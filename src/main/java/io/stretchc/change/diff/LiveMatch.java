@@ -80,8 +80,8 @@ public record LiveMatch(Verdict verdict, ServerChange difference) {
             UnaryOperator<@Nullable String> environment) {
         return topology.source().lifecycle().kind() == Lifecycle.Kind.KUBERNETES
                 && ConfigDigest.of(
-                                ClaimLimit.addTo(compiled, server.now().usage().storageLimit()), accounts, environment)
-                        .filter(digest -> digest.equals(server.now().configDigest()))
+                                ClaimLimit.addTo(compiled, server.live().usage().storageLimit()), accounts, environment)
+                        .filter(digest -> digest.equals(server.live().configDigest()))
                         .isPresent();
     }
 }

@@ -134,7 +134,7 @@ final class SnapshotComparison {
     private List<ClassifiedChange> compareSettings(
             ServerModel server, ServerState state, ConfBlock compiled, String text, String accounts) {
         var settings = new ArrayList<ClassifiedChange>();
-        String runningDigest = state.now().configDigest();
+        String runningDigest = state.live().configDigest();
         String digest = digest(text, accounts);
         if (runningDigest == null || !(runningDigest.equals(digest) || isDigestOfChart(server, runningDigest))) {
             ServerConf reported = reportedConfiguration(state, compiled);
@@ -195,7 +195,7 @@ final class SnapshotComparison {
 
     /** Returns the settings that a server reported. Without a report, only its tags and its domain are known. */
     private static ServerConf reportedConfiguration(ServerState state, ConfBlock compiled) {
-        String settings = state.now().settings();
+        String settings = state.live().settings();
         if (settings != null) {
             return ServerConf.fromReport(StreamRequest.settings(settings));
         }

@@ -109,7 +109,7 @@ public record StreamsAtRisk(DestructiveChange change, List<String> affected) {
                         after.backbone().server(server).map(ServerModel::limits).orElse(null);
                 yield limits != null
                         && snapshot.server(server)
-                                .map(ServerState::now)
+                                .map(ServerState::live)
                                 .filter(n -> exceeds(n.usage().storage(), limits.maxFileStore())
                                         || exceeds(n.usage().memory(), limits.maxMemoryStore()))
                                 .isPresent();

@@ -42,14 +42,14 @@ public record CatchUp(
         long missingEntries = 0;
         for (StreamState stream : snapshot.streams()) {
             for (Member peer : peersOn(stream.members(), servers)) {
-                boolean isCurrent = stream.now().leader() != null && membership.isCurrent(peer);
+                boolean isCurrent = stream.live().leader() != null && membership.isCurrent(peer);
                 replicas.add(isCurrent);
-                missingEntries += isCurrent ? 0 : peer.now().lag();
+                missingEntries += isCurrent ? 0 : peer.live().lag();
             }
             for (ConsumerState consumer : stream.consumers()) {
                 for (Member peer : peersOn(consumer.members(), servers)) {
                     if (consumer.durable()) {
-                        replicas.add(consumer.now() != null && membership.isCurrent(peer));
+                        replicas.add(consumer.live() != null && membership.isCurrent(peer));
                     }
                 }
             }

@@ -156,7 +156,7 @@ public final class StopCheck {
                             "%s is catching up on `%s` (%s Raft [entry|entries] behind).",
                             name,
                             peer.label(),
-                            peer.now().lag());
+                            peer.live().lag());
                 }
             }
         }

@@ -44,7 +44,7 @@ public record FaultTolerance(OptionalInt streams, SortedMap<SiteName, Boolean> s
                     membership,
                     stream.members().size(),
                     stream.members(),
-                    stream.now().leader() != null);
+                    stream.live().leader() != null);
         }
 
         long margin(Set<ServerName> lost) {
@@ -62,7 +62,7 @@ public record FaultTolerance(OptionalInt streams, SortedMap<SiteName, Boolean> s
                                 .filter(n -> membership.server(n).isPresent())
                                 .toList())
                 : LiveGroup.of(
-                        membership, meta.size(), meta.members(), meta.now().leader() != null);
+                        membership, meta.size(), meta.members(), meta.live().leader() != null);
     }
 
     /** Computes the fault tolerance of an observed cluster. As in {@code ok-to-stop}, only current peers count. */
@@ -77,7 +77,7 @@ public record FaultTolerance(OptionalInt streams, SortedMap<SiteName, Boolean> s
         snapshot.streams().stream()
                 .flatMap(s -> s.consumers().stream())
                 .filter(ConsumerState::durable)
-                .forEach(c -> groups.add(LiveGroup.of(membership, c.members().size(), c.members(), c.now() != null)));
+                .forEach(c -> groups.add(LiveGroup.of(membership, c.members().size(), c.members(), c.live() != null)));
         groups.removeIf(g -> g.size() < 2);
         var sites = new TreeMap<SiteName, Boolean>();
         for (LossCase site : LossCase.ofSites(topology)) {

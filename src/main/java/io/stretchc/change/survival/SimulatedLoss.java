@@ -60,7 +60,7 @@ public final class SimulatedLoss {
         List<ServerState> survivors =
                 before.servers().stream().filter(s -> !lost.contains(s.name())).toList();
         MetaGroup meta = metaGroupAfterLoss(before.meta(), survivors, lost);
-        ServerName leader = meta.now().leader();
+        ServerName leader = meta.live().leader();
         return before.with(
                 survivors.stream()
                         .map(s -> withMetaView(s, leader, meta.size()))
@@ -68,20 +68,20 @@ public final class SimulatedLoss {
                 meta,
                 before.streams().stream()
                         .map(s -> streamAfterLoss(s, lost))
-                        .filter(s -> leader != null || !s.now().replicas().isEmpty())
+                        .filter(s -> leader != null || !s.live().replicas().isEmpty())
                         .toList());
     }
 
     private static MetaGroup metaGroupAfterLoss(MetaGroup before, List<ServerState> survivors, Set<ServerName> lost) {
         ServerName leader =
-                leaderAfterLoss(before.members(), before.size(), before.now().leader(), lost);
+                leaderAfterLoss(before.members(), before.size(), before.live().leader(), lost);
         boolean listsPeers =
                 leader != null || survivors.stream().anyMatch(s -> ServerFact.META_RESCUE.isTrueFor(s.version()));
         return new MetaGroup(before.size(), listsPeers ? before.members() : List.of(), ledBy(leader));
     }
 
-    private static MetaGroup.Now ledBy(@Nullable ServerName leader) {
-        return new MetaGroup.Now(leader, leader == null ? List.of() : List.of(leader));
+    private static MetaGroup.Live ledBy(@Nullable ServerName leader) {
+        return new MetaGroup.Live(leader, leader == null ? List.of() : List.of(leader));
     }
 
     private static StreamState streamAfterLoss(StreamState before, Set<ServerName> lost) {
@@ -90,23 +90,23 @@ public final class SimulatedLoss {
                 .filter(c -> !survivors(c.members(), lost).isEmpty())
                 .map(c -> c.with(c.members(), consumerStateAfterLoss(c, lost)))
                 .toList();
-        List<StreamState.Replica> copies = before.now().replicas().stream()
+        List<StreamState.Replica> copies = before.live().replicas().stream()
                 .filter(c -> !lost.contains(c.server()))
                 .toList();
         ServerName leader =
-                leaderAfterLoss(members, members.size(), before.now().leader(), lost);
+                leaderAfterLoss(members, members.size(), before.live().leader(), lost);
         boolean hasSurvivor = !survivors(members, lost).isEmpty();
         return before.with(
                 hasSurvivor ? members : List.of(),
                 consumers,
-                new StreamState.Now(before.now().listed(), leader, copies, null, List.of()));
+                new StreamState.Live(before.live().listed(), leader, copies, null, List.of()));
     }
 
-    private static ConsumerState.@Nullable Now consumerStateAfterLoss(ConsumerState before, Set<ServerName> lost) {
-        ConsumerState.Now now = before.now();
+    private static ConsumerState.@Nullable Live consumerStateAfterLoss(ConsumerState before, Set<ServerName> lost) {
+        ConsumerState.Live live = before.live();
         boolean hasQuorum = survivors(before.members(), lost).size()
                 >= Quorum.of(before.members().size());
-        return now == null || lost.contains(now.leader()) || !hasQuorum ? null : now;
+        return live == null || lost.contains(live.leader()) || !hasQuorum ? null : live;
     }
 
     /** Returns the previous leader if it survives, or else the first survivor; null without a quorum. */
@@ -127,28 +127,28 @@ public final class SimulatedLoss {
     }
 
     private static Member asOffline(Member member) {
-        var now = new Member.Now(
-                /* current= */ false, /* offline= */ true, member.now().lag(), TIME_SINCE_LOSS);
-        return new Member(member.name(), member.peer(), now);
+        var live = new Member.Live(
+                /* current= */ false, /* offline= */ true, member.live().lag(), TIME_SINCE_LOSS);
+        return new Member(member.name(), member.peer(), live);
     }
 
     private static ServerState withMetaView(ServerState server, @Nullable ServerName leader, int size) {
-        ServerState.MetaView view = server.now().meta();
+        ServerState.MetaView view = server.live().meta();
         return view == null
                 ? server
                 : server.with(
                         server.jetstream(),
-                        server.now().with(new ServerState.MetaView(leader, size, view.quorumNeeded(), view.rescue())));
+                        server.live().with(new ServerState.MetaView(leader, size, view.quorumNeeded(), view.rescue())));
     }
 
     private static ServerState healthyServer(ServerModel server, ClusterModel cluster, ServerVersion version) {
         ServerName name = server.name();
         List<String> tags = server.tags().stream().map(Tag::normalize).toList();
         var view = server.votes() ? new ServerState.MetaView(null, 0, 0, /* rescue= */ false) : null;
-        var now = new ServerState.Now(name.text(), "2026-01-01T00:00:00Z", null, view, 0, 0);
+        var live = new ServerState.Live(name.text(), "2026-01-01T00:00:00Z", null, view, 0, 0);
         var state = server.votes() ? ServerState.JetStream.ENABLED : ServerState.JetStream.DISABLED;
         return new ServerState(
-                name, name.peerId(), version, cluster.name(), cluster.domain(), server.site(), tags, state, now);
+                name, name.peerId(), version, cluster.name(), cluster.domain(), server.site(), tags, state, live);
     }
 
     private static StreamState healthyStream(
@@ -161,9 +161,9 @@ public final class SimulatedLoss {
         List<StreamState.Replica> copies = replicas.stream()
                 .map(s -> new StreamState.Replica(s, 1, 0, 1, 1))
                 .toList();
-        var now = new StreamState.Now(replicas.isEmpty() ? null : replicas.get(0), copies);
+        var live = new StreamState.Live(replicas.isEmpty() ? null : replicas.get(0), copies);
         return new StreamState(
-                spec.account().text(), spec.name().text(), config, currentMembers(replicas), List.of(), now);
+                spec.account().text(), spec.name().text(), config, currentMembers(replicas), List.of(), live);
     }
 
     /** Chooses the peers of a stream so that as many as possible are on lost servers. */
@@ -181,7 +181,7 @@ public final class SimulatedLoss {
     private static List<Member> currentMembers(Collection<ServerName> servers) {
         return servers.stream()
                 .map(s -> new Member(
-                        s, s.peerId(), new Member.Now(/* current= */ true, /* offline= */ false, 0, Duration.ZERO)))
+                        s, s.peerId(), new Member.Live(/* current= */ true, /* offline= */ false, 0, Duration.ZERO)))
                 .toList();
     }
 }

@@ -44,7 +44,7 @@ final class ReplicaCounts {
             return copies;
         }
         var unread = new TreeMap<>(copies.unread());
-        for (StreamState.Replica replica : stream.get().now().replicas()) {
+        for (StreamState.Replica replica : stream.get().live().replicas()) {
             unread.computeIfPresent(
                     replica.server().text(),
                     (server, reason) -> reason + "; the server reports "

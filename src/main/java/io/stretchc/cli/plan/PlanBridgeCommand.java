@@ -50,7 +50,7 @@ final class PlanBridgeCommand extends AbstractCommand {
     @Override
     protected ExitCode run(Console console) {
         var scenario = new Scenario.Bridge(FailureScope.encode(lost));
-        return options.planMaking(console, topology.file())
+        return options.newPlanCreator(console, topology.file())
                 .createPlan(PlanCreator.scenarioGoal(scenario), technique, null);
     }
 }

@@ -163,22 +163,22 @@ public final class PlanCommand extends AbstractCommand {
         List<PlanCreator.Goal> overridingGoals = overrides.goals(console, oldTopology);
         checkUsage(overridingGoals.size());
         String topologyArgument = arguments.isEmpty() ? null : arguments.get(0);
-        PlanCreator making =
-                options.planMaking(console, options.connectionOptions.chooseTopologyFile(console, topologyArgument));
+        PlanCreator creator = options.newPlanCreator(
+                console, options.connectionOptions.chooseTopologyFile(console, topologyArgument));
         if (!overridingGoals.isEmpty()) {
-            return making.createPlan(overridingGoals.get(0));
+            return creator.createPlan(overridingGoals.get(0));
         }
         if (!toDrain.isEmpty()) {
-            return making.createPlan(PlanCreator.drainGoal(toDrain));
+            return creator.createPlan(PlanCreator.drainGoal(toDrain));
         }
         if (upgradeVersion != null) {
-            return making.createPlan(making.upgradeGoal(upgradeVersion, direct));
+            return creator.createPlan(creator.upgradeGoal(upgradeVersion, direct));
         }
         var change = new ConfigChangeGoal(console, oldTopology, targets, chooseRestarts());
         if (lost.isEmpty() && (restart || reboot || !targets.isEmpty())) {
-            return making.createPlan(change);
+            return creator.createPlan(change);
         }
-        return making.createRecommendedPlan(
+        return creator.createRecommendedPlan(
                 change, new RecommendationPresenter.Answers(lost, unavailable), technique, backupsDirectory);
     }
 

@@ -44,7 +44,7 @@ final class PlanConvergeCommand extends AbstractCommand {
 
     @Override
     protected ExitCode run(Console console) {
-        return options.planMaking(console, topology.file())
+        return options.newPlanCreator(console, topology.file())
                 .createPlan(new ConfigChangeGoal(
                         console, oldTopology, targets, restart ? Restarts.ALL : Restarts.AS_NEEDED));
     }

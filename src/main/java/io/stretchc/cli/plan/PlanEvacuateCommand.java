@@ -34,7 +34,7 @@ final class PlanEvacuateCommand extends AbstractCommand {
 
     @Override
     protected ExitCode run(Console console) {
-        return options.planMaking(console, servers.topologyFile())
+        return options.newPlanCreator(console, servers.topologyFile())
                 .createPlan((topology, input) -> Planner.plan(
                         input,
                         new Scenario.Evacuate(servers.resolve(

@@ -28,6 +28,6 @@ final class PlanFailbackCommand extends AbstractCommand {
 
     @Override
     protected ExitCode run(Console console) {
-        return options.planMaking(console, topology.file()).createPlan(ConfigChangeGoal.withDefaults(console));
+        return options.newPlanCreator(console, topology.file()).createPlan(ConfigChangeGoal.withDefaults(console));
     }
 }

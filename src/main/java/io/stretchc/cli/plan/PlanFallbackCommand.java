@@ -52,7 +52,7 @@ final class PlanFallbackCommand extends AbstractCommand {
     protected ExitCode run(Console console) {
         List<StreamId> streamIds =
                 streams.stream().map(PlanFallbackCommand::parseStream).toList();
-        return options.planMaking(console, topology.file())
+        return options.newPlanCreator(console, topology.file())
                 .createPlan(PlanCreator.scenarioGoal(new Scenario.Fallback(streamIds, undo)));
     }
 

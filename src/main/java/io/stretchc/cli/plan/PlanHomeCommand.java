@@ -28,6 +28,7 @@ final class PlanHomeCommand extends AbstractCommand {
 
     @Override
     protected ExitCode run(Console console) {
-        return options.planMaking(console, topology.file()).createPlan(PlanCreator.scenarioGoal(new Scenario.Home()));
+        return options.newPlanCreator(console, topology.file())
+                .createPlan(PlanCreator.scenarioGoal(new Scenario.Home()));
     }
 }

@@ -41,7 +41,7 @@ final class PlanOptions {
     final ConnectionOptions connectionOptions = new ConnectionOptions();
 
     /** Prepares planning for a topology with these options. */
-    PlanCreator planMaking(Console console, String topologyFile) {
+    PlanCreator newPlanCreator(Console console, String topologyFile) {
         return new PlanCreator(
                 console,
                 new PlanRequest(

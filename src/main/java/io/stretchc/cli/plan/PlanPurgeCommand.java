@@ -34,7 +34,7 @@ final class PlanPurgeCommand extends AbstractCommand {
 
     @Override
     protected ExitCode run(Console console) {
-        return options.planMaking(console, topology.file())
+        return options.newPlanCreator(console, topology.file())
                 .createPlan(ConfigChangeGoal.purgeGoal(console, oldTopology));
     }
 }

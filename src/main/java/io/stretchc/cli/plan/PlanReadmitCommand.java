@@ -44,7 +44,7 @@ final class PlanReadmitCommand extends AbstractCommand {
         int last = arguments.size() - 1;
         List<ServerName> servers =
                 arguments.subList(0, last).stream().map(ServerName::new).toList();
-        return options.planMaking(console, arguments.get(last))
+        return options.newPlanCreator(console, arguments.get(last))
                 .createPlan(PlanCreator.scenarioGoal(new Scenario.Readmit(servers, keepStores)));
     }
 }

@@ -58,7 +58,7 @@ final class PlanRecoverCommand extends AbstractCommand {
     @Override
     protected ExitCode run(Console console) {
         var scenario = new Scenario.Recover(FailureScope.encode(lost));
-        return options.planMaking(console, topology.file())
+        return options.newPlanCreator(console, topology.file())
                 .createPlan(PlanCreator.scenarioGoal(scenario), technique, backupsDirectory);
     }
 }

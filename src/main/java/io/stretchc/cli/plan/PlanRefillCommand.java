@@ -31,6 +31,7 @@ final class PlanRefillCommand extends AbstractCommand {
 
     @Override
     protected ExitCode run(Console console) {
-        return options.planMaking(console, topology.file()).createPlan(PlanCreator.scenarioGoal(new Scenario.Refill()));
+        return options.newPlanCreator(console, topology.file())
+                .createPlan(PlanCreator.scenarioGoal(new Scenario.Refill()));
     }
 }

@@ -51,6 +51,6 @@ final class PlanReplaceCommand extends AbstractCommand {
         var lostServer = new ServerName(arguments.get(0));
         String topologyFile = arguments.get(1);
         var scenario = new Scenario.Replace(lostServer, successor == null ? null : new ServerName(successor));
-        return options.planMaking(console, topologyFile).createPlan(PlanCreator.scenarioGoal(scenario));
+        return options.newPlanCreator(console, topologyFile).createPlan(PlanCreator.scenarioGoal(scenario));
     }
 }

@@ -48,6 +48,6 @@ final class PlanRestoreCommand extends AbstractCommand {
     @Override
     protected ExitCode run(Console console) {
         var scenario = new Scenario.Restore(FailureScope.encode(sites), sameNames);
-        return options.planMaking(console, topology.file()).createPlan(PlanCreator.scenarioGoal(scenario));
+        return options.newPlanCreator(console, topology.file()).createPlan(PlanCreator.scenarioGoal(scenario));
     }
 }

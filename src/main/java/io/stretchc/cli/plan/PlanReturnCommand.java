@@ -41,6 +41,6 @@ final class PlanReturnCommand extends AbstractCommand {
     @Override
     protected ExitCode run(Console console) {
         var scenario = new Scenario.Return(FailureScope.encode(sites));
-        return options.planMaking(console, topology.file()).createPlan(PlanCreator.scenarioGoal(scenario));
+        return options.newPlanCreator(console, topology.file()).createPlan(PlanCreator.scenarioGoal(scenario));
     }
 }

@@ -42,7 +42,7 @@ final class PlanUpgradeCommand extends AbstractCommand {
 
     @Override
     protected ExitCode run(Console console) {
-        PlanCreator making = options.planMaking(console, topology.file());
-        return making.createPlan(making.upgradeGoal(targetVersion, direct));
+        PlanCreator creator = options.newPlanCreator(console, topology.file());
+        return creator.createPlan(creator.upgradeGoal(targetVersion, direct));
     }
 }

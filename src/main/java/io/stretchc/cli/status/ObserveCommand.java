@@ -91,11 +91,11 @@ public final class ObserveCommand extends AbstractCommand {
     }
 
     private static void printSummary(Console console, ClusterSnapshot snapshot) {
-        String leader = snapshot.meta().now().leader() == null
+        String leader = snapshot.meta().live().leader() == null
                 ? "no meta leader"
-                : "meta leader " + Messages.quote(snapshot.meta().now().leader());
+                : "meta leader " + Messages.quote(snapshot.meta().live().leader());
         long streamsWithLeader = snapshot.streams().stream()
-                .filter(s -> s.now().leader() != null)
+                .filter(s -> s.live().leader() != null)
                 .count();
         console.say(Messages.format(
                 """

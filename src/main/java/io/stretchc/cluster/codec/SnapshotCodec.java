@@ -76,7 +76,7 @@ public final class SnapshotCodec {
                 stream.consumers().stream().filter(ConsumerState::durable).toList();
         return durable.size() == stream.consumers().size()
                 ? stream
-                : stream.with(stream.members(), durable, stream.now());
+                : stream.with(stream.members(), durable, stream.live());
     }
 
     /** The result of reading a file. */

@@ -47,7 +47,7 @@ final class AccountLister {
      * So the wait is short, and nothing is requested while too few servers respond to elect a leader.
      */
     AccountLister(SortedMap<String, ClusterQuery> accounts, Timeouts timeouts, MetaGroup meta, int respondingServers) {
-        boolean hasMetaLeader = !meta.now().claims().isEmpty();
+        boolean hasMetaLeader = !meta.live().claims().isEmpty();
         this.lacksQuorum = !hasMetaLeader && respondingServers < meta.majority();
         this.accounts = accounts;
         this.requestTimeout = hasMetaLeader ? timeouts.request() : Timeouts.min(timeouts.request(), SHORT_TIMEOUT);

@@ -48,7 +48,7 @@ final class AccountReader {
         this.system = system;
         this.timeouts = timeouts;
         this.servers = servers.stream()
-                .sorted(Comparator.comparing((ServerState s) -> !s.now().id().equals(connectedId))
+                .sorted(Comparator.comparing((ServerState s) -> !s.live().id().equals(connectedId))
                         .thenComparing(ServerState::name))
                 .toList();
         this.gaps = gaps;
@@ -132,7 +132,8 @@ final class AccountReader {
             }
         }
         return servers.stream()
-                        .allMatch(server -> listingServers.contains(server.now().id()))
+                        .allMatch(
+                                server -> listingServers.contains(server.live().id()))
                 ? absent
                 : Set.of();
     }
@@ -208,13 +209,13 @@ final class AccountReader {
     /** Returns the {@code data} of the reply, or a missing node. */
     private JsonNode send(Request request) throws QueryFault {
         ServerState server = request.server();
-        if (unresponsive.containsKey(server.now().id())) {
+        if (unresponsive.containsKey(server.live().id())) {
             return JsonNodeFactory.instance.missingNode();
         }
         ClusterQuery.Reply reply = ServerReplyParser.request(
                 system, server, request.endpoint(), JsonText.toLine(request.options()), timeouts.request());
         if (!(reply instanceof ClusterQuery.Reply.Answer)) {
-            unresponsive.put(server.now().id(), server);
+            unresponsive.put(server.live().id(), server);
         }
         return reply.tree().path("data");
     }

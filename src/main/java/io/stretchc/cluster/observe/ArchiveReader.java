@@ -107,8 +107,8 @@ public final class ArchiveReader {
                 JsonNode data = varz.path("data");
                 ServerReplyParser.parseServer(varz.path("server"), data, expected, gaps)
                         .ifPresent(s -> {
-                            servers.put(s.now().id(), s);
-                            varzByServerId.put(s.now().id(), data);
+                            servers.put(s.live().id(), s);
+                            varzByServerId.put(s.live().id(), data);
                         });
             }
         }

@@ -50,7 +50,7 @@ record CatchUpProbe(ClusterQuery system, Timeouts timeouts) {
             return new Position(replica.lastSequence(), 0, replica.messages());
         }
 
-        static Position of(ConsumerState.Now consumer) {
+        static Position of(ConsumerState.Live consumer) {
             return new Position(consumer.deliveredConsumerSequence(), consumer.ackFloor(), consumer.ackPending());
         }
 
@@ -137,23 +137,23 @@ record CatchUpProbe(ClusterQuery system, Timeouts timeouts) {
         var finder = new LaggardFinder(servers, new ArrayList<>());
         finder.scan(
                 Group.META,
-                snapshot.meta().now().leader(),
+                snapshot.meta().live().leader(),
                 null,
                 snapshot.meta().members(),
                 Map.of());
         for (StreamState stream : snapshot.streams()) {
             var positions = new HashMap<String, Position>();
-            stream.now()
+            stream.live()
                     .replicas()
                     .forEach(replica -> positions.put(replica.server().peerId(), Position.of(replica)));
-            ServerName leader = stream.now().leader();
+            ServerName leader = stream.live().leader();
             Position target = leader == null ? null : positions.get(leader.peerId());
             finder.scan(new Group(stream.account(), stream.name(), ""), leader, target, stream.members(), positions);
             for (ConsumerState consumer : stream.consumers()) {
-                ConsumerState.Now now = consumer.now();
-                if (now != null) {
+                ConsumerState.Live live = consumer.live();
+                if (live != null) {
                     var group = new Group(stream.account(), stream.name(), consumer.name());
-                    finder.scan(group, now.leader(), Position.of(now), consumer.members(), Map.of());
+                    finder.scan(group, live.leader(), Position.of(live), consumer.members(), Map.of());
                 }
             }
         }
@@ -245,7 +245,7 @@ record CatchUpProbe(ClusterQuery system, Timeouts timeouts) {
             var group =
                     new Group(report.account(), report.name(), consumer.state().name());
             round.addPosition(group, server.peer(), Position.of(consumer.position()));
-            if (consumer.state().now() != null) {
+            if (consumer.state().live() != null) {
                 round.addLeaderView(group, consumer.state().members());
             }
         }

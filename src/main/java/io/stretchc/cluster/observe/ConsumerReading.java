@@ -24,13 +24,13 @@ record ConsumerReading(Set<String> filters, long delivered, long ackFloor, long 
     }
 
     static Optional<ConsumerReading> of(ConsumerState consumer) {
-        return Optional.ofNullable(consumer.now())
-                .map(now -> new ConsumerReading(
+        return Optional.ofNullable(consumer.live())
+                .map(live -> new ConsumerReading(
                         filtersOf(consumer.parsedConfig().toTree()),
-                        now.delivered(),
-                        now.ackFloor(),
-                        now.pending(),
-                        now.ackPending()));
+                        live.delivered(),
+                        live.ackFloor(),
+                        live.pending(),
+                        live.ackPending()));
     }
 
     private static Set<String> filtersOf(JsonNode config) {

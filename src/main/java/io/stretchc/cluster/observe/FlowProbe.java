@@ -53,13 +53,13 @@ public record FlowProbe(ClusterQuery system, Map<String, ClusterQuery> accounts,
             var flow = new MessageFlow(
                     copies.stream().map(CopyWatch::conclude).toList(), queue == null ? null : queue.conclude());
             return stream.with(
-                    stream.members(), stream.consumers(), stream.now().withFlow(flow));
+                    stream.members(), stream.consumers(), stream.live().withFlow(flow));
         }
     }
 
     /** Probes all streams. Without a meta leader it probes none, because an outage must not be prolonged. */
     public ClusterSnapshot probe(ClusterSnapshot snapshot) throws QueryFault {
-        if (snapshot.meta().now().leader() == null && !snapshot.hasNoMetaGroup()) {
+        if (snapshot.meta().live().leader() == null && !snapshot.hasNoMetaGroup()) {
             return snapshot;
         }
         return probe(

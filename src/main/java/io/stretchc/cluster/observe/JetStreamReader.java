@@ -230,7 +230,7 @@ record JetStreamReader(
             failures.add(Gap.ofServer(server.name(), "its JSZ request failed: " + description));
             return page;
         }
-        if (!page.path("server").path("id").asText().equals(server.now().id())) {
+        if (!page.path("server").path("id").asText().equals(server.live().id())) {
             failures.add(Gap.ofServer(server.name(), "its JSZ response came from another server"));
             return MISSING;
         }

@@ -123,7 +123,7 @@ public final class Observer {
 
     /** Returns whether a server reports its accounts, and the given one is not among them. */
     public static boolean lacksAccount(ServerState server, String account) {
-        String settings = server.now().settings();
+        String settings = server.live().settings();
         JsonNode accounts =
                 JsonText.parseOrMissing(settings == null ? "{}" : settings).path("accounts");
         return !accounts.isEmpty() && !accounts.has(account);
@@ -149,7 +149,7 @@ public final class Observer {
         responding.addAll(queryDirectly(findUnanswered(greetings, responding), expected, gaps));
         expected.findMissing(responding).forEach(name -> gaps.add(Gap.ofServer(name, "unreachable")));
         String connectedId = system.serverId();
-        String cluster = expected.selectCluster(responding, s -> s.now().id().equals(connectedId));
+        String cluster = expected.selectCluster(responding, s -> s.live().id().equals(connectedId));
         String domain = findDomain(responding, cluster);
 
         var reader = new JetStreamReader(
@@ -165,7 +165,7 @@ public final class Observer {
         var reports = new ArrayList<>(withoutStoppedServers(reader.readAll(responding, firstReading)));
 
         MetaGroup meta = RaftGroupParser.assembleMetaGroup(reports, domain);
-        boolean hasMetaLeader = !meta.now().claims().isEmpty();
+        boolean hasMetaLeader = !meta.live().claims().isEmpty();
         Set<String> peers = reports.stream().map(r -> r.state().peer()).collect(Collectors.toSet());
         AccountLister.ReplicaSource readAgain = () -> {
             var secondReading = new StreamCollector();
@@ -224,7 +224,7 @@ public final class Observer {
     }
 
     private List<ServerReport> withoutStoppedServers(List<ServerReport> reports) {
-        return reports.stream().filter(r -> !system.gone(r.state().now().id())).toList();
+        return reports.stream().filter(r -> !system.gone(r.state().live().id())).toList();
     }
 
     /** Returns the distinct servers that sent a greeting but did not reply to the ping. */
@@ -235,7 +235,7 @@ public final class Observer {
                 byId.putIfAbsent(greeting.id(), greeting);
             }
         }
-        responding.forEach(server -> byId.remove(server.now().id()));
+        responding.forEach(server -> byId.remove(server.live().id()));
         return List.copyOf(byId.values());
     }
 
@@ -316,7 +316,7 @@ public final class Observer {
             if (server.isEmpty()) {
                 gaps.add(Gap.ofCensus("a ping response is not from a nats-server"));
             }
-            server.ifPresent(s -> byId.putIfAbsent(s.now().id(), s));
+            server.ifPresent(s -> byId.putIfAbsent(s.live().id(), s));
         }
         return new ArrayList<>(byId.values());
     }

@@ -50,7 +50,7 @@ final class QueueWatch implements FlowProbe.Watch {
         List<ConsumerReading> consumers = stream.consumers().stream()
                 .flatMap(consumer -> ConsumerReading.of(consumer).stream())
                 .toList();
-        Optional<StreamState.Replica> leader = stream.replicaOn(stream.now().leader());
+        Optional<StreamState.Replica> leader = stream.replicaOn(stream.live().leader());
         isReadable =
                 leader.isPresent() && consumers.size() == stream.consumers().size();
         leader.map(replica -> sample(replica.messages(), replica.firstSequence(), replica.lastSequence(), consumers))

@@ -43,7 +43,7 @@ final class RaftGroupParser {
                 claimants.stream().map(s -> s.state().name()).distinct().toList();
         if (claims.size() == 1) {
             ServerReport leader = claimants.get(0);
-            return new MetaGroup(metaGroupSize(leader), metaMembers(leader), new MetaGroup.Now(claims.get(0), claims));
+            return new MetaGroup(metaGroupSize(leader), metaMembers(leader), new MetaGroup.Live(claims.get(0), claims));
         }
         List<Member> longestList = inDomain.stream()
                 .filter(s -> !s.meta().path("replicas").isEmpty())
@@ -52,7 +52,7 @@ final class RaftGroupParser {
                 .orElse(List.of());
         int size =
                 inDomain.stream().mapToInt(RaftGroupParser::metaGroupSize).max().orElse(0);
-        return new MetaGroup(size, longestList, new MetaGroup.Now(null, claims));
+        return new MetaGroup(size, longestList, new MetaGroup.Live(null, claims));
     }
 
     private static int metaGroupSize(ServerReport report) {
@@ -110,7 +110,7 @@ final class RaftGroupParser {
             members.add(member);
         }
         if (!listsSelf && (isLeader || members.size() < size)) {
-            members.add(new Member(self, self.peerId(), Member.Now.withoutLag(isLeader)));
+            members.add(new Member(self, self.peerId(), Member.Live.withoutLag(isLeader)));
         }
         return members;
     }
@@ -128,11 +128,11 @@ final class RaftGroupParser {
                 server, peer.isEmpty() ? server.peerId() : peer, parseReplicationState(replica, isReportedByLeader));
     }
 
-    private static Member.Now parseReplicationState(JsonNode replica, boolean isReportedByLeader) {
+    private static Member.Live parseReplicationState(JsonNode replica, boolean isReportedByLeader) {
         if (!isReportedByLeader) {
-            return Member.Now.withoutLag(/* current= */ false);
+            return Member.Live.withoutLag(/* current= */ false);
         }
-        return new Member.Now(
+        return new Member.Live(
                 replica.path("current").asBoolean(),
                 replica.path("offline").asBoolean(),
                 replica.path("lag").asLong(),

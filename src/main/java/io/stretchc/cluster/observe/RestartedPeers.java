@@ -20,7 +20,7 @@ final class RestartedPeers {
     /** Marks each meta peer as not keeping up if the leader last heard from it before its process started. */
     static ClusterSnapshot markUnconfirmed(ClusterSnapshot snapshot) {
         MetaGroup meta = snapshot.meta();
-        if (meta.now().leader() == null) {
+        if (meta.live().leader() == null) {
             return snapshot; // a follower's view has no meaningful times of contact
         }
         Map<String, Duration> uptimeByPeer = new HashMap<>();
@@ -33,11 +33,11 @@ final class RestartedPeers {
         List<Member> members = meta.members().stream()
                 .map(member -> isUnconfirmed(member, uptimeByPeer) ? member.withKeepsUp(false) : member)
                 .toList();
-        return snapshot.with(snapshot.servers(), new MetaGroup(meta.size(), members, meta.now()), snapshot.streams());
+        return snapshot.with(snapshot.servers(), new MetaGroup(meta.size(), members, meta.live()), snapshot.streams());
     }
 
     private static boolean isUnconfirmed(Member member, Map<String, Duration> uptimeByPeer) {
         Duration uptime = uptimeByPeer.get(member.peer());
-        return uptime != null && member.now().sinceLastContact().compareTo(uptime) > 0;
+        return uptime != null && member.live().sinceLastContact().compareTo(uptime) > 0;
     }
 }

@@ -57,16 +57,16 @@ record ServerReplies(
                 data.path("memory").asLong(),
                 data.path("config").path("max_storage").asLong(),
                 data.path("config").path("max_memory").asLong());
-        var now = new ServerState.Now(
-                identity.now().id(),
-                identity.now().started(),
+        var live = new ServerState.Live(
+                identity.live().id(),
+                identity.live().started(),
                 varz.path("config_digest").textValue(),
                 varz.path("config_load_time").textValue(),
                 meta.isMissingNode() ? null : RaftGroupParser.parseMetaView(meta, metaLog),
                 usage,
                 ReportedSettings.of(varz, accounts),
                 links());
-        return new ServerReport(identity.with(jetStreamState(), now), meta, ReportedSettings.isOperatorMode(varz));
+        return new ServerReport(identity.with(jetStreamState(), live), meta, ReportedSettings.isOperatorMode(varz));
     }
 
     private JetStream jetStreamState() {
@@ -77,7 +77,7 @@ record ServerReplies(
     }
 
     private @Nullable Links links() {
-        Links pinged = identity.now().links();
+        Links pinged = identity.live().links();
         if (pinged == null) {
             return null;
         }

@@ -41,7 +41,7 @@ final class ServerReplyParser {
             gaps.add(Gap.ofServer(name, "`" + version + "` is not a valid nats-server version"));
         }
         String start = statistics.path("start").textValue();
-        var now = new ServerState.Now(id, start, null, null, null, Usage.NONE, null, parseLinks(server, statistics));
+        var live = new ServerState.Live(id, start, null, null, null, Usage.NONE, null, parseLinks(server, statistics));
         return Optional.of(new ServerState(
                 name,
                 name.peerId(),
@@ -51,7 +51,7 @@ final class ServerReplyParser {
                 expected.sites().get(name),
                 JsonText.texts(server.path("tags")),
                 ServerState.JetStream.UNKNOWN,
-                now));
+                live));
     }
 
     /** Servers list their routes by name (2.9 to 2.15); VARZ only has their number. */
@@ -106,7 +106,7 @@ final class ServerReplyParser {
 
     static Reply request(ClusterQuery system, ServerState server, String endpoint, String payload, Duration timeout)
             throws QueryFault {
-        return system.ask(endpointSubject(server.now().id(), endpoint), payload, timeout);
+        return system.ask(endpointSubject(server.live().id(), endpoint), payload, timeout);
     }
 
     /**

@@ -38,7 +38,7 @@ final class StreamCollector {
     private static final BinaryOperator<StreamReport> PICK_STREAM_REPORT =
             moreAuthoritative(StreamReport::isLeader, StreamReport::members, StreamReport::server);
     private static final BinaryOperator<ConsumerReport> PICK_CONSUMER_REPORT = moreAuthoritative(
-            c -> c.state().now() != null,
+            c -> c.state().live() != null,
             c -> c.state().members(),
             c -> c.position().leader());
 
@@ -120,7 +120,7 @@ final class StreamCollector {
 
     /**
      * Stops believing the servers that claim to lead a stream only because they lack its assignment. Call it if there is
-     * no meta leader: that state then lasts. See {@link StreamState.Now#unassigned}.
+     * no meta leader: that state then lasts. See {@link StreamState.Live#unassigned}.
      */
     synchronized void discardClaimsWithoutAssignment() {
         entries.values().forEach(Entry::discardClaimsWithoutAssignment);
@@ -249,7 +249,7 @@ final class StreamCollector {
                 return bestReport.members();
             }
             return serversWithoutAssignment.stream()
-                    .map(server -> new Member(server, server.peerId(), Member.Now.withoutLag(/* current= */ false)))
+                    .map(server -> new Member(server, server.peerId(), Member.Live.withoutLag(/* current= */ false)))
                     .toList();
         }
 
@@ -292,7 +292,7 @@ final class StreamCollector {
             List<ConsumerState> all = Stream.concat(consumers.values().stream().map(ConsumerReport::state), unobserved)
                     .toList();
             List<StreamState.Origin> leaderOrigins = leader == null ? List.of() : reportedOrigins;
-            var now = new StreamState.Now(
+            var live = new StreamState.Live(
                     listed.isListed(account, name),
                     leader,
                     replicas,
@@ -302,7 +302,7 @@ final class StreamCollector {
                     unassigned,
                     findLatestCreation(),
                     null);
-            return new StreamState(account, name, bestReport.config(), members(), all, now);
+            return new StreamState(account, name, bestReport.config(), members(), all, live);
         }
     }
 

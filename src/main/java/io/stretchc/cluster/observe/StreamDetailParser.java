@@ -80,7 +80,7 @@ final class StreamDetailParser {
         JsonNode group = consumer.path("cluster");
         JsonNode delivered = consumer.path("delivered");
         JsonNode ackFloor = consumer.path("ack_floor");
-        var position = new ConsumerState.Now(
+        var position = new ConsumerState.Live(
                 server,
                 delivered.path("stream_seq").asLong(),
                 delivered.path("consumer_seq").asLong(),
@@ -91,8 +91,8 @@ final class StreamDetailParser {
         String name = consumer.path("name").asText();
         boolean durable = config.path("durable_name").isTextual();
         List<Member> members = parseMembers(group, server, replicas == 0 ? streamReplicas : replicas);
-        ConsumerState.Now now = isLeader(group, server) ? position : null;
-        var state = new ConsumerState(name, durable, replicas, CanonicalJson.of(config), members, now);
+        ConsumerState.Live live = isLeader(group, server) ? position : null;
+        var state = new ConsumerState(name, durable, replicas, CanonicalJson.of(config), members, live);
         return new StreamReport.ConsumerReport(state, position);
     }
 
@@ -116,7 +116,7 @@ final class StreamDetailParser {
 
     private static List<Member> parseMembers(JsonNode group, ServerName server, int replicas) {
         return group.isMissingNode()
-                ? List.of(new Member(server, server.peerId(), Member.Now.withoutLag(/* current= */ true)))
+                ? List.of(new Member(server, server.peerId(), Member.Live.withoutLag(/* current= */ true)))
                 : RaftGroupParser.parseMembers(group, server, replicas);
     }
 }

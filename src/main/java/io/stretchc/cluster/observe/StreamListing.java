@@ -41,9 +41,9 @@ record StreamListing(
     }
 
     /** Returns the state of a listed stream for which no server reports a replica. */
-    StreamState.Now stateWithoutReplicas(String account, String stream) {
+    StreamState.Live stateWithoutReplicas(String account, String stream) {
         String reason = offlineReasons.getOrDefault(account, new TreeMap<>()).get(stream);
-        return new StreamState.Now(/* listed= */ true, null, List.of(), reason, List.of());
+        return new StreamState.Live(/* listed= */ true, null, List.of(), reason, List.of());
     }
 
     /** Returns the listed consumers of a stream that are not among the observed ones. */

@@ -95,7 +95,7 @@ final class StreamLocator {
 
     /** Asks the leader of the copying stream, which has loaded the account. */
     private JsonNode importsOf(String account, StreamState copy) throws QueryFault {
-        Optional<ServerState> leader = Optional.ofNullable(copy.now().leader()).flatMap(snapshot::server);
+        Optional<ServerState> leader = Optional.ofNullable(copy.live().leader()).flatMap(snapshot::server);
         if (!importsByAccount.containsKey(account) && leader.isPresent()) {
             String options =
                     JsonText.toLine(JsonNodeFactory.instance.objectNode().put("account", account));

@@ -109,7 +109,7 @@ final class StreamReadings {
                         report.stream(),
                         JsonText.parseOrMissing(stream.config().json()),
                         report.time(),
-                        stream.now().latestCreation()))
+                        stream.live().latestCreation()))
                 .toList();
         return ofLeaders.size() == 1 ? Optional.of(ofLeaders.get(0)) : Optional.empty();
     }

@@ -41,5 +41,5 @@ record StreamReport(
      * @param state has a position only if this server is the consumer's leader
      * @param position the position of this server's replica
      */
-    record ConsumerReport(ConsumerState state, ConsumerState.Now position) {}
+    record ConsumerReport(ConsumerState state, ConsumerState.Live position) {}
 }

@@ -66,7 +66,7 @@ public final class UnsettledGroups {
      * enough servers can finish is worth waiting for.
      */
     private boolean isEmpty() {
-        if (snapshot.meta().now().leader() == null) {
+        if (snapshot.meta().live().leader() == null) {
             return snapshot.meta().size() == 0
                     || respondingPeers.size() < snapshot.meta().majority();
         }
@@ -77,7 +77,7 @@ public final class UnsettledGroups {
 
     /** Returns the snapshot with the later state of its unsettled groups, and without those that are gone. */
     private ClusterSnapshot updateFrom(ClusterSnapshot later) {
-        if (snapshot.meta().now().leader() == null
+        if (snapshot.meta().live().leader() == null
                 || !findRespondingPeers(later).equals(respondingPeers)) {
             return later; // More than these groups has changed.
         }
@@ -96,15 +96,15 @@ public final class UnsettledGroups {
                         ? later.flatMap(state -> state.consumer(consumer.name())).stream()
                         : Stream.of(consumer))
                 .toList();
-        return Optional.of(stream.with(stream.members(), consumers, stream.now()));
+        return Optional.of(stream.with(stream.members(), consumers, stream.live()));
     }
 
     private boolean isUnsettled(StreamState stream) {
-        boolean isIncomplete = stream.now().leader() == null
-                || Boolean.FALSE.equals(stream.now().listed())
-                || stream.now().replicas().size() < stream.members().size()
+        boolean isIncomplete = stream.live().leader() == null
+                || Boolean.FALSE.equals(stream.live().listed())
+                || stream.live().replicas().size() < stream.members().size()
                 || !stream.members().stream().allMatch(Member::keepsUp);
-        boolean isElecting = stream.now().leader() == null && hasRespondingQuorum(stream.members());
+        boolean isElecting = stream.live().leader() == null && hasRespondingQuorum(stream.members());
         return isElecting || (isIncomplete && allRespond(stream.members()));
     }
 
@@ -117,7 +117,7 @@ public final class UnsettledGroups {
 
     private boolean isUnsettled(ConsumerState consumer) {
         boolean isIncomplete =
-                consumer.now() == null || !consumer.members().stream().allMatch(Member::keepsUp);
+                consumer.live() == null || !consumer.members().stream().allMatch(Member::keepsUp);
         return consumer.durable() && isIncomplete && allRespond(consumer.members());
     }
 

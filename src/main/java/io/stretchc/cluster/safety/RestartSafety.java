@@ -45,15 +45,15 @@ public final class RestartSafety {
 
     public QuorumImpact impactOnMetaGroup() {
         MetaGroup meta = snapshot.meta();
-        return assess(meta.members(), meta.size(), meta.now().leader() != null);
+        return assess(meta.members(), meta.size(), meta.live().leader() != null);
     }
 
     public QuorumImpact impactOn(StreamState stream) {
-        return assess(stream.members(), stream.members().size(), stream.now().leader() != null);
+        return assess(stream.members(), stream.members().size(), stream.live().leader() != null);
     }
 
     public QuorumImpact impactOn(ConsumerState consumer) {
-        return assess(consumer.members(), consumer.members().size(), consumer.now() != null);
+        return assess(consumer.members(), consumer.members().size(), consumer.live() != null);
     }
 
     /**
@@ -71,7 +71,7 @@ public final class RestartSafety {
      * already, and does not delay it.
      */
     public boolean mustWaitFor(StreamState stream) {
-        return stream.now().leader() != null
+        return stream.live().leader() != null
                 && isOnStoppingServer(stream.members())
                 && !hasEnoughCurrentReplicas(stream);
     }

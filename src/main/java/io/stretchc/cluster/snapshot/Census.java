@@ -104,7 +104,7 @@ public record Census(
                 List.copyOf(foreign),
                 List.copyOf(connected),
                 List.copyOf(partitioned),
-                snapshot.meta().now().claims(),
+                snapshot.meta().live().claims(),
                 List.copyOf(versions));
     }
 

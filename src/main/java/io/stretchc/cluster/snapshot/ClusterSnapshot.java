@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A live cluster as its own servers describe it. Values that stay the same until somebody changes the cluster (names,
  * peer ids, versions, tags, memberships, configurations) are components of the records; values that change by
- * themselves are in their {@code now} components. A fingerprint covers only the former.
+ * themselves are in their {@code live} components. A fingerprint covers only the former.
  *
  * <p>Servers are sorted by name and streams by account and name, so that equal clusters give equal snapshots.
  *
@@ -50,7 +50,7 @@ public record ClusterSnapshot(
     public ClusterSnapshot {
         servers = servers.stream()
                 .sorted(Comparator.comparing((ServerState s) -> s.name().text())
-                        .thenComparing(s -> s.now().id()))
+                        .thenComparing(s -> s.live().id()))
                 .toList();
         streams = streams.stream()
                 .sorted(Comparator.comparing(StreamState::account).thenComparing(StreamState::name))
@@ -119,7 +119,7 @@ public record ClusterSnapshot(
         names.forEach(n -> byPeer.put(n.peerId(), n));
         servers.forEach(s -> byPeer.put(s.peer(), s.name()));
         return withMappedMembers(
-                (group, m) -> m.name() == null ? new Member(byPeer.get(m.peer()), m.peer(), m.now()) : m);
+                (group, m) -> m.name() == null ? new Member(byPeer.get(m.peer()), m.peer(), m.live()) : m);
     }
 
     /** Identifies a Raft group: that of a consumer, that of a stream (empty consumer), or {@link #META}. */
@@ -129,7 +129,7 @@ public record ClusterSnapshot(
 
     /** Returns a copy in which the function has been applied to every member of every Raft group. */
     public ClusterSnapshot withMappedMembers(BiFunction<Group, Member, Member> mapper) {
-        var group = new MetaGroup(meta.size(), mapMembers(Group.META, meta.members(), mapper), meta.now());
+        var group = new MetaGroup(meta.size(), mapMembers(Group.META, meta.members(), mapper), meta.live());
         return with(
                 servers, group, streams.stream().map(s -> mapMembers(s, mapper)).toList());
     }
@@ -147,12 +147,13 @@ public record ClusterSnapshot(
     private static StreamState mapMembers(StreamState stream, BiFunction<Group, Member, Member> mapper) {
         List<ConsumerState> consumers = stream.consumers().stream()
                 .map(c -> c.with(
-                        mapMembers(new Group(stream.account(), stream.name(), c.name()), c.members(), mapper), c.now()))
+                        mapMembers(new Group(stream.account(), stream.name(), c.name()), c.members(), mapper),
+                        c.live()))
                 .toList();
         return stream.with(
                 mapMembers(new Group(stream.account(), stream.name(), ""), stream.members(), mapper),
                 consumers,
-                stream.now());
+                stream.live());
     }
 
     private static List<Member> mapMembers(
@@ -163,7 +164,7 @@ public record ClusterSnapshot(
     /** Returns the quorum of the meta group: the majority, or the lower value of an active rescue (from 2.15 on). */
     public int quorum() {
         return voters().stream()
-                .map(s -> s.now().meta())
+                .map(s -> s.live().meta())
                 .filter(v -> v != null && v.rescue() && v.quorumNeeded() > 0)
                 .mapToInt(v -> v.quorumNeeded())
                 .min()
@@ -176,7 +177,7 @@ public record ClusterSnapshot(
         return meta.size() == 0
                 && !responding.isEmpty()
                 && responding.stream()
-                        .allMatch(s -> s.now().meta() == null
+                        .allMatch(s -> s.live().meta() == null
                                 && (cluster.isEmpty() || s.jetstream() == ServerState.JetStream.DISABLED));
     }
 
@@ -279,7 +280,7 @@ public record ClusterSnapshot(
     public List<ServerName> metaMembersWithJetStreamDisabled() {
         return ownClusterServers().stream()
                 .filter(s -> s.jetstream() == ServerState.JetStream.DISABLED)
-                .filter(s -> meta.now().leader() != null && meta.hasMember(s.name()))
+                .filter(s -> meta.live().leader() != null && meta.hasMember(s.name()))
                 .map(ServerState::name)
                 .toList();
     }
@@ -309,11 +310,11 @@ public record ClusterSnapshot(
      * change.
      */
     public List<StreamState> disconnectedOrigins(StreamState stream) {
-        return stream.now().origins().stream()
+        return stream.live().origins().stream()
                 .filter(StreamState.Origin::isDisconnected)
                 .filter(o -> !stream.config().parsed().isExternalOrigin(o.name()))
                 .flatMap(o -> stream(stream.account(), o.name()).stream())
-                .filter(s -> s.now().leader() != null)
+                .filter(s -> s.live().leader() != null)
                 .toList();
     }
 
@@ -343,7 +344,7 @@ public record ClusterSnapshot(
         if (!meta.members().isEmpty()) {
             return meta.hasMember(server.peer());
         }
-        ServerState.MetaView view = server.now().meta();
+        ServerState.MetaView view = server.live().meta();
         return view != null && meta.size() > 0 && view.clusterSize() == meta.size();
     }
 
@@ -420,7 +421,7 @@ public record ClusterSnapshot(
 
     /** Returns the snapshot of a cluster of which no server runs. It says nothing about members and streams. */
     public static ClusterSnapshot ofStoppedCluster(ClusterModel declared) {
-        var meta = new MetaGroup(0, List.of(), new MetaGroup.Now(null, List.of()));
+        var meta = new MetaGroup(0, List.of(), new MetaGroup.Live(null, List.of()));
         return new ClusterSnapshot(declared.name(), declared.domain(), List.of(), meta, List.of(), List.of());
     }
 }

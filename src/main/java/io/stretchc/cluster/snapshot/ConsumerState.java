@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param replicas as configured; 0 means as many as the stream has
  * @param json the configuration as canonical JSON; unredacted if it comes from a server
  * @param members the members of its Raft group; empty if no reachable server has a replica
- * @param now null if the consumer has no leader
+ * @param live null if the consumer has no leader
  */
 public record ConsumerState(
         @JsonProperty("name") String name,
@@ -25,7 +25,7 @@ public record ConsumerState(
         @JsonProperty("members") List<Member> members,
 
         @JsonProperty("now") @Stored(isVolatile = true) @Nullable
-        Now now) {
+        Live live) {
     public ConsumerState {
         members = members.stream().sorted(Member.BY_PEER).toList();
     }
@@ -36,7 +36,7 @@ public record ConsumerState(
     }
 
     ConsumerState redacted() {
-        return new ConsumerState(name, durable, replicas, JsonRedaction.redact(json), members, now);
+        return new ConsumerState(name, durable, replicas, JsonRedaction.redact(json), members, live);
     }
 
     /** Creates a consumer that the meta leader lists, but whose configuration and replicas no server reports. */
@@ -44,13 +44,13 @@ public record ConsumerState(
         return new ConsumerState(name, false, 0, "{}", List.of(), null);
     }
 
-    public ConsumerState with(List<Member> newMembers, @Nullable Now position) {
+    public ConsumerState with(List<Member> newMembers, @Nullable Live position) {
         return new ConsumerState(name, durable, replicas, json, newMembers, position);
     }
 
     /** Returns whether the meta leader lists the consumer, but no reachable server has a replica. */
     public boolean isListedOnly() {
-        return members.isEmpty() && now == null;
+        return members.isEmpty() && live == null;
     }
 
     /** Returns whether the consumer is or may be durable. Ephemeral consumers come and go with their clients. */
@@ -68,18 +68,18 @@ public record ConsumerState(
      * replicas were removed now.
      */
     public boolean isCatchingUp(Predicate<Member> isReachable) {
-        return durable && now != null && members.stream().anyMatch(m -> isReachable.test(m) && !m.keepsUp());
+        return durable && live != null && members.stream().anyMatch(m -> isReachable.test(m) && !m.keepsUp());
     }
 
     /** Returns whether a durable consumer has a quorum but no leader, and so delivers nothing. */
     public boolean isLeaderless(Predicate<Member> isReachable) {
-        return durable && now == null && !members.isEmpty() && !hasLostQuorum(isReachable);
+        return durable && live == null && !members.isEmpty() && !hasLostQuorum(isReachable);
     }
 
     /** Returns whether a durable consumer with a leader has fewer members than it should have. */
     public boolean isUnderReplicated(int streamReplicas) {
         int wanted = replicas == 0 ? streamReplicas : Math.min(replicas, streamReplicas);
-        return durable && now != null && members.size() < wanted;
+        return durable && live != null && members.size() < wanted;
     }
 
     /**
@@ -91,7 +91,7 @@ public record ConsumerState(
      * @param pending the number of matching messages that were not delivered yet
      * @param ackPending the number of messages that were delivered but not acknowledged
      */
-    public record Now(
+    public record Live(
             @JsonProperty("leader") ServerName leader,
             @JsonProperty("delivered") long delivered,
             @JsonProperty("delivered_consumer") long deliveredConsumerSequence,

@@ -26,10 +26,10 @@ public final class IncompleteReplicas {
         if (!current.config().hasInterestRetention()) {
             return List.of();
         }
-        List<Replica> references = current.now().replicas().stream()
+        List<Replica> references = current.live().replicas().stream()
                 .filter(replica -> current.hasMember(replica.server()) && holdsOnlyUnconsumed(current, replica))
                 .toList();
-        return earlier.now().replicas().stream()
+        return earlier.live().replicas().stream()
                 .filter(replica -> current.hasMember(replica.server()))
                 .filter(replica -> references.stream().anyMatch(reference -> lacksMessagesOf(reference, replica)))
                 .map(Replica::server)
@@ -39,7 +39,7 @@ public final class IncompleteReplicas {
     /** A replica that keeps acknowledged messages differs from the others too, but they lack nothing. */
     private static boolean holdsOnlyUnconsumed(StreamState stream, Replica replica) {
         return stream.consumers().stream()
-                .map(ConsumerState::now)
+                .map(ConsumerState::live)
                 .filter(Objects::nonNull)
                 .anyMatch(position -> position.ackFloor() < replica.firstSequence());
     }

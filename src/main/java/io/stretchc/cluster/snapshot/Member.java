@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public record Member(
         @JsonProperty("name") @Nullable ServerName name,
         @JsonProperty("peer") String peer,
-        @JsonProperty("now") @Stored(isVolatile = true) Now now) {
+        @JsonProperty("now") @Stored(isVolatile = true) Live live) {
     static final Comparator<Member> BY_PEER = Comparator.comparing(Member::peer);
 
     /**
@@ -29,20 +29,20 @@ public record Member(
      * @param keepsUp whether it caught up, within a second, with what its leader had at the time of the observation;
      *     null if it was not behind or was not probed again
      */
-    public record Now(
+    public record Live(
             @JsonProperty("current") boolean current,
             @JsonProperty("offline") boolean offline,
             @JsonProperty("lag") long lag,
             @JsonProperty("active_ns") Duration sinceLastContact,
             @JsonProperty("keeps_up") @Nullable Boolean keepsUp) {
         /** Creates the state of a member that was not probed again. */
-        public Now(boolean current, boolean offline, long lag, Duration active) {
+        public Live(boolean current, boolean offline, long lag, Duration active) {
             this(current, offline, lag, active, null);
         }
 
         /** Creates the state of an online member about which nothing else is known. */
-        public static Now withoutLag(boolean current) {
-            return new Now(current, /* offline= */ false, 0, Duration.ZERO);
+        public static Live withoutLag(boolean current) {
+            return new Live(current, /* offline= */ false, 0, Duration.ZERO);
         }
     }
 
@@ -66,16 +66,16 @@ public record Member(
      * dead member as current for 20 s to 150 s.
      */
     public boolean keepsUp() {
-        return !now.offline() && (now.keepsUp() == null ? now.current() : now.keepsUp());
+        return !live.offline() && (live.keepsUp() == null ? live.current() : live.keepsUp());
     }
 
     /** Returns whether the member had no lag at all when it was observed. */
     public boolean hasNoLag() {
-        return now.current() && !now.offline() && now.lag() == 0;
+        return live.current() && !live.offline() && live.lag() == 0;
     }
 
     public Member withKeepsUp(boolean keepsUp) {
         return new Member(
-                name, peer, new Now(now.current(), now.offline(), now.lag(), now.sinceLastContact(), keepsUp));
+                name, peer, new Live(live.current(), live.offline(), live.lag(), live.sinceLastContact(), keepsUp));
     }
 }

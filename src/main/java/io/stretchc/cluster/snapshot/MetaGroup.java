@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public record MetaGroup(
         @JsonProperty("size") int size,
         @JsonProperty("members") List<Member> members,
-        @JsonProperty("now") @Stored(isVolatile = true) Now now) {
+        @JsonProperty("now") @Stored(isVolatile = true) Live live) {
     /** Members send a heartbeat every second; one that the leader has not heard from for this long may be dead. */
     public static final Duration HEARTBEAT_VALIDITY = Duration.ofSeconds(2);
 
@@ -31,10 +31,10 @@ public record MetaGroup(
      * @param leader the server that claims to be the leader; null if none does, or more than one
      * @param claims all servers that claim to be the leader
      */
-    public record Now(
+    public record Live(
             @JsonProperty("leader") @Nullable ServerName leader,
             @JsonProperty("claims") List<ServerName> claims) {
-        public Now {
+        public Live {
             claims = List.copyOf(claims);
         }
     }
@@ -50,8 +50,8 @@ public record MetaGroup(
 
     /** Returns how long the last heartbeat of a member still proves that it runs; zero if it no longer does. */
     public Duration remainingHeartbeatValidity(Member member) {
-        Duration sinceHeartbeat = member.now().sinceLastContact();
-        boolean hasHeartbeat = now.leader() != null && !member.now().offline() && !sinceHeartbeat.isZero();
+        Duration sinceHeartbeat = member.live().sinceLastContact();
+        boolean hasHeartbeat = live.leader() != null && !member.live().offline() && !sinceHeartbeat.isZero();
         return hasHeartbeat && sinceHeartbeat.compareTo(HEARTBEAT_VALIDITY) < 0
                 ? HEARTBEAT_VALIDITY.minus(sinceHeartbeat)
                 : Duration.ZERO;

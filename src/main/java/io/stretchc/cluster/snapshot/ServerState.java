@@ -34,7 +34,7 @@ public record ServerState(
 
         @JsonProperty("tags") List<String> tags,
         @JsonProperty("jetstream") JetStream jetstream,
-        @JsonProperty("now") @Stored(isVolatile = true) Now now) {
+        @JsonProperty("now") @Stored(isVolatile = true) Live live) {
     public ServerState {
         tags = List.copyOf(tags);
     }
@@ -46,8 +46,8 @@ public record ServerState(
         return tags.stream().filter(t -> !t.equals(Tag.NO_STREAMS)).toList();
     }
 
-    public ServerState with(JetStream state, Now newNow) {
-        return new ServerState(name, peer, version, cluster, domain, site, tags, state, newNow);
+    public ServerState with(JetStream state, Live newLive) {
+        return new ServerState(name, peer, version, cluster, domain, site, tags, state, newLive);
     }
 
     /** The percentage of a storage limit from which a server or account is nearly full. */
@@ -58,7 +58,7 @@ public record ServerState(
 
     /** Returns how many routes and gateways the server has closed as slow consumers since it started. */
     public long slowLinkCount() {
-        return now.links() == null ? 0 : now.links().slowLinkCount();
+        return live.links() == null ? 0 : live.links().slowLinkCount();
     }
 
     /** The state of JetStream on a server. */
@@ -80,11 +80,11 @@ public record ServerState(
 
     /** Returns how long the process had run when it replied, by its own clock; empty if it did not report that. */
     public Optional<Duration> uptime() {
-        if (now.started() == null || now.links() == null) {
+        if (live.started() == null || live.links() == null) {
             return Optional.empty();
         }
-        OffsetDateTime serverTime = OffsetDateTime.parse(now.links().serverTime());
-        return Optional.of(Duration.between(OffsetDateTime.parse(now.started()), serverTime));
+        OffsetDateTime serverTime = OffsetDateTime.parse(live.links().serverTime());
+        return Optional.of(Duration.between(OffsetDateTime.parse(live.started()), serverTime));
     }
 
     /**
@@ -99,7 +99,7 @@ public record ServerState(
      *     requested
      * @param links its connections; null if it was not reached through the cluster
      */
-    public record Now(
+    public record Live(
             @JsonProperty("id") String id,
             @JsonProperty("started") @Nullable String started,
             @JsonProperty("config_digest") @Nullable String configDigest,
@@ -112,7 +112,7 @@ public record ServerState(
 
             @JsonProperty("links") @Nullable Links links) {
         /** Creates the state of a server whose limits, settings and connections are unknown. */
-        public Now(
+        public Live(
                 String id,
                 @Nullable String started,
                 @Nullable String configDigest,
@@ -122,8 +122,8 @@ public record ServerState(
             this(id, started, configDigest, null, meta, new Usage(storage, memory, 0, 0), null, null);
         }
 
-        public Now with(MetaView view) {
-            return new Now(id, started, configDigest, configLoadTime, view, usage, settings, links);
+        public Live with(MetaView view) {
+            return new Live(id, started, configDigest, configLoadTime, view, usage, settings, links);
         }
     }
 
@@ -236,22 +236,23 @@ public record ServerState(
      * ping contains the start time.
      */
     public boolean isGreetingOnly() {
-        return now.started() == null && jetstream == JetStream.UNKNOWN;
+        return live.started() == null && jetstream == JetStream.UNKNOWN;
     }
 
     /** Returns whether the server has an empty Raft log. From 2.12 on, its vote counts only if all members vote. */
     public boolean hasEmptyMetaLog() {
-        return now.meta() != null
-                && now.meta().log() != null
-                && now.meta().log().lastIndex() == 0;
+        return live.meta() != null
+                && live.meta().log() != null
+                && live.meta().log().lastIndex() == 0;
     }
 
     public boolean claimsMetaLeadership() {
-        return now.meta() != null && name.equals(now.meta().leader());
+        return live.meta() != null && name.equals(live.meta().leader());
     }
 
     /** Returns whether the server is known to run with a gateway configuration. */
     public boolean hasGatewayListener() {
-        return now.settings() != null && JsonText.parseOrMissing(now.settings()).has("gateway");
+        return live.settings() != null
+                && JsonText.parseOrMissing(live.settings()).has("gateway");
     }
 }

@@ -65,13 +65,13 @@ public final class SnapshotConsistency {
                     "%s has %s peers, but lists %s",
                     group, meta.size(), meta.members().size());
         }
-        for (ServerName claimant : meta.now().claims()) {
+        for (ServerName claimant : meta.live().claims()) {
             if (!responding.contains(claimant)) {
                 report("`%s` claims to lead %s, but is unreachable", claimant, group);
             }
         }
-        ServerName leader = meta.now().leader();
-        if (leader != null && !meta.now().claims().equals(List.of(leader))) {
+        ServerName leader = meta.live().leader();
+        if (leader != null && !meta.live().claims().equals(List.of(leader))) {
             report("`%s` leads %s, but does not claim to", leader, group);
         }
         checkMembers(meta.members(), leader, group);
@@ -81,16 +81,16 @@ public final class SnapshotConsistency {
         if (stream.config().replicas() < 0) {
             report("%s has %s replicas", group, stream.config().replicas());
         }
-        checkMembers(stream.members(), stream.now().leader(), group);
+        checkMembers(stream.members(), stream.live().leader(), group);
         checkReplicas(stream, group);
         for (ConsumerState consumer : stream.consumers()) {
-            ServerName leader = consumer.now() == null ? null : consumer.now().leader();
+            ServerName leader = consumer.live() == null ? null : consumer.live().leader();
             checkMembers(consumer.members(), leader, "consumer " + Messages.quote(consumer.name()) + " of " + group);
         }
     }
 
     private void checkReplicas(StreamState stream, String group) {
-        boolean hasReplicas = !stream.now().replicas().isEmpty();
+        boolean hasReplicas = !stream.live().replicas().isEmpty();
         if (hasReplicas && stream.members().isEmpty()) {
             report("%s has replicas, but no peers", group);
         }
@@ -98,7 +98,7 @@ public final class SnapshotConsistency {
             report("%s has replicas, but a replica count of 0", group);
         }
         var holders = new HashSet<ServerName>();
-        for (StreamState.Replica replica : stream.now().replicas()) {
+        for (StreamState.Replica replica : stream.live().replicas()) {
             ServerName server = replica.server();
             if (!responding.contains(server)) {
                 report("`%s` reports a replica of %s, but is unreachable", server, group);
@@ -112,7 +112,7 @@ public final class SnapshotConsistency {
                         group, server, replica.messages(), replica.firstSequence(), replica.lastSequence());
             }
         }
-        ServerName leader = stream.now().leader();
+        ServerName leader = stream.live().leader();
         if (leader != null && !holders.contains(leader)) {
             report("`%s` leads %s, but reports no replica of it", leader, group);
         }
@@ -135,10 +135,10 @@ public final class SnapshotConsistency {
             if (member.name() != null) {
                 checkPeerId(member.name(), member.peer(), group);
             }
-            if (member.now().lag() < 0) {
+            if (member.live().lag() < 0) {
                 report(
                         "%s has a peer that is %s entries behind",
-                        group, member.now().lag());
+                        group, member.live().lag());
             }
         }
         if (leader == null) {

@@ -24,7 +24,7 @@ public record StreamState(
         StreamConfig config,
         @JsonProperty("members") List<Member> members,
         @JsonProperty("consumers") List<ConsumerState> consumers,
-        @JsonProperty("now") @Stored(isVolatile = true) Now now) {
+        @JsonProperty("now") @Stored(isVolatile = true) Live live) {
     public StreamState {
         members = members.stream().sorted(Member.BY_PEER).toList();
         consumers = consumers.stream()
@@ -36,11 +36,11 @@ public record StreamState(
     public StreamState redacted() {
         List<ConsumerState> redactedConsumers =
                 consumers.stream().map(ConsumerState::redacted).toList();
-        return new StreamState(account, name, config.redacted(), members, redactedConsumers, now);
+        return new StreamState(account, name, config.redacted(), members, redactedConsumers, live);
     }
 
-    public StreamState with(List<Member> newMembers, List<ConsumerState> newConsumers, Now newNow) {
-        return new StreamState(account, name, config, newMembers, newConsumers, newNow);
+    public StreamState with(List<Member> newMembers, List<ConsumerState> newConsumers, Live newLive) {
+        return new StreamState(account, name, config, newMembers, newConsumers, newLive);
     }
 
     /**
@@ -50,8 +50,8 @@ public record StreamState(
      * synchronised. The observer queries a leader again if it seems behind, so this is not an effect of timing.
      */
     public Optional<Replica> findReplicaAheadOfLeader() {
-        Optional<Replica> leaderReplica = replicaOn(now.leader());
-        return leaderReplica.flatMap(l -> now.replicas().stream()
+        Optional<Replica> leaderReplica = replicaOn(live.leader());
+        return leaderReplica.flatMap(l -> live.replicas().stream()
                 .filter(c -> c.lastSequence() > l.lastSequence())
                 .filter(c -> members.stream().anyMatch(m -> m.is(c.server())))
                 .max(Comparator.comparing(Replica::lastSequence)
@@ -61,7 +61,7 @@ public record StreamState(
     /** Returns the only replica with messages of a memory stream. They are lost when its server stops or restarts. */
     public Optional<Replica> findSoleMemoryReplica() {
         List<Replica> nonEmpty =
-                now.replicas().stream().filter(c -> c.messages() > 0).toList();
+                live.replicas().stream().filter(c -> c.messages() > 0).toList();
         return config.isMemoryStorage() && nonEmpty.size() == 1 ? Optional.of(nonEmpty.get(0)) : Optional.empty();
     }
 
@@ -94,8 +94,8 @@ public record StreamState(
 
     /** Returns the leader's replica; without a leader, the replica with the highest last sequence. */
     private Optional<Replica> authoritativeReplica() {
-        return now.replicas().stream()
-                .max(Comparator.comparing((Replica c) -> c.server().equals(now.leader()))
+        return live.replicas().stream()
+                .max(Comparator.comparing((Replica c) -> c.server().equals(live.leader()))
                         .thenComparing(Replica::lastSequence)
                         .thenComparing(Replica::messages)
                         .thenComparing(c -> c.server().text()));
@@ -108,7 +108,7 @@ public record StreamState(
 
     /** Returns the maximum of a value over all replicas; 0 if there are none. */
     public long maxOverReplicas(ToLongFunction<Replica> value) {
-        return now.replicas().stream().mapToLong(value).reduce(0, Math::max);
+        return live.replicas().stream().mapToLong(value).reduce(0, Math::max);
     }
 
     public Optional<ConsumerState> consumer(String consumerName) {
@@ -122,7 +122,7 @@ public record StreamState(
     }
 
     public Optional<Replica> replicaOn(@Nullable ServerName server) {
-        return now.replicas().stream().filter(c -> c.server().equals(server)).findFirst();
+        return live.replicas().stream().filter(c -> c.server().equals(server)).findFirst();
     }
 
     /**
@@ -142,7 +142,7 @@ public record StreamState(
      *     that received a backup has the time from that backup, and the others that of the restore (2.10.27, 2.12.15)
      * @param flow null if it was not observed, or if the stream has no origin and is no work queue
      */
-    public record Now(
+    public record Live(
             @JsonProperty("listed") @Nullable Boolean listed,
             @JsonProperty("leader") @Nullable ServerName leader,
             @JsonProperty("copies") List<Replica> replicas,
@@ -158,7 +158,7 @@ public record StreamState(
 
             @JsonProperty("latest_creation") @Nullable Instant latestCreation,
             @JsonProperty("flow") @Nullable MessageFlow flow) {
-        public Now {
+        public Live {
             replicas = replicas.stream()
                     .sorted(Comparator.comparing(replica -> replica.server().text()))
                     .toList();
@@ -167,12 +167,12 @@ public record StreamState(
         }
 
         /** Creates the state of a stream that is listed and served, and has no origins. */
-        public Now(@Nullable ServerName leader, List<Replica> copies) {
+        public Live(@Nullable ServerName leader, List<Replica> copies) {
             this(true, leader, copies, null, List.of());
         }
 
         /** Creates the state of a stream without a membership change in progress. */
-        public Now(
+        public Live(
                 @Nullable Boolean listed,
                 @Nullable ServerName leader,
                 List<Replica> copies,
@@ -182,7 +182,7 @@ public record StreamState(
         }
 
         /** Creates the state of a stream whose peers are known. */
-        public Now(
+        public Live(
                 @Nullable Boolean listed,
                 @Nullable ServerName leader,
                 List<Replica> copies,
@@ -193,7 +193,7 @@ public record StreamState(
         }
 
         /** Creates the state of a stream whose message flow was not observed. */
-        public Now(
+        public Live(
                 @Nullable Boolean listed,
                 @Nullable ServerName leader,
                 List<Replica> copies,
@@ -204,8 +204,8 @@ public record StreamState(
             this(listed, leader, copies, refused, origins, pendingChange, unassigned, null, null);
         }
 
-        public Now withFlow(MessageFlow observed) {
-            return new Now(
+        public Live withFlow(MessageFlow observed) {
+            return new Live(
                     listed,
                     leader,
                     replicas,

@@ -40,13 +40,13 @@ final class AccountChecks {
     static boolean explains(ClusterSnapshot snapshot, StreamState stream) {
         return snapshot.account(stream.account())
                 .filter(account -> account.hasStoppedStreams()
-                        || (!account.isActive() && stream.now().leader() == null))
+                        || (!account.isActive() && stream.live().leader() == null))
                 .isPresent();
     }
 
     static void checkUsable(CheckContext context, FindingCollector findings) {
         ClusterSnapshot snapshot = context.snapshot();
-        if (!snapshot.accounts().isEmpty() && snapshot.meta().now().leader() == null && !snapshot.hasNoMetaGroup()) {
+        if (!snapshot.accounts().isEmpty() && snapshot.meta().live().leader() == null && !snapshot.hasNoMetaGroup()) {
             findings.addUnknown(IV409, "accounts", "Deleted accounts cannot be detected without a meta leader.");
         }
         for (AccountState account : withStreams(context)) {
@@ -93,7 +93,7 @@ final class AccountChecks {
     /** Warns in one line of the accounts that expire soon, by the servers' clocks. */
     static void checkExpiry(CheckContext context, FindingCollector findings) {
         Optional<Instant> horizon = context.membership().responding().stream()
-                .flatMap(server -> Stream.ofNullable(server.now().links()))
+                .flatMap(server -> Stream.ofNullable(server.live().links()))
                 .map(links -> OffsetDateTime.parse(links.serverTime()).toInstant())
                 .max(Comparator.naturalOrder())
                 .map(now -> now.plus(Duration.ofDays(EXPIRY_WARNING_DAYS)));
@@ -132,7 +132,7 @@ final class AccountChecks {
                 long used = context.snapshot().streams().stream()
                         .filter(s -> s.account().equals(account.name().text()))
                         .filter(s -> s.config().storage().equals(storage))
-                        .flatMap(s -> s.now().replicas().stream())
+                        .flatMap(s -> s.live().replicas().stream())
                         .mapToLong(StreamState.Replica::bytes)
                         .sum();
                 if (limit != null

@@ -197,7 +197,7 @@ public final class BootCheck {
     }
 
     private boolean outlastedCandidate(ServerState server) {
-        String started = server.now().started();
+        String started = server.live().started();
         return started != null && OffsetDateTime.parse(started).toInstant().isBefore(candidate.lastActive());
     }
 

@@ -63,7 +63,7 @@ public record CheckContext(
     boolean isProvenIdle(StreamState stream) {
         return Stream.of(Optional.ofNullable(previous), Optional.ofNullable(baseline))
                 .flatMap(s -> s.flatMap(o -> o.stream(stream.account(), stream.name())).stream())
-                .anyMatch(other -> other.now().replicas().equals(stream.now().replicas()));
+                .anyMatch(other -> other.live().replicas().equals(stream.live().replicas()));
     }
 
     /** Returns whether any running server was only partially observed. */

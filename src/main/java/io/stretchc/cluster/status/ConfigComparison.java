@@ -40,7 +40,7 @@ public record ConfigComparison(
      * Describes how a server's running configuration differs from the compiled one; empty if no difference is known.
      */
     public Optional<String> describeDifference(ServerModel model, ServerState server) {
-        String runningDigest = server.now().configDigest();
+        String runningDigest = server.live().configDigest();
         String expectedDigest = compiledDigest(model);
         List<String> differingSettings = differences.get(server.name());
         if (runningDigest != null && runningDigest.equals(expectedDigest)) {

@@ -30,7 +30,7 @@ final class ConsumerChecks {
 
     /** Checks that each consumer has a quorum, a leader, its replicas and a plausible position. */
     static void checkConsumers(CheckContext context, StreamState stream, FindingCollector findings) {
-        boolean streamHasLeader = stream.now().leader() != null;
+        boolean streamHasLeader = stream.live().leader() != null;
         List<ConsumerState> lost = findLost(context, stream);
         if (!lost.isEmpty()) {
             List<String> names = lost.stream().map(ConsumerState::name).toList();
@@ -42,7 +42,7 @@ final class ConsumerChecks {
                 .filter(c -> c.mayBeDurable() && !lost.contains(c))
                 .toList();
         List<ConsumerState> withoutQuorum = durables.stream()
-                .filter(c -> c.now() == null && c.hasLostQuorum(context.membership()::isAlive))
+                .filter(c -> c.live() == null && c.hasLostQuorum(context.membership()::isAlive))
                 .toList();
         if (!withoutQuorum.isEmpty()) {
             reportWithoutQuorum(context, stream, withoutQuorum, findings);
@@ -56,7 +56,7 @@ final class ConsumerChecks {
 
     /** Returns the consumers that the meta leader lists, but that none of the stream's servers runs. */
     static List<ConsumerState> findLost(CheckContext context, StreamState stream) {
-        boolean isComplete = stream.now().leader() != null
+        boolean isComplete = stream.live().leader() != null
                 && context.membership().partiallyObserved(stream.members()).isEmpty()
                 && stream.members().stream().allMatch(context.membership()::isAlive);
         return stream.consumers().stream()
@@ -66,7 +66,7 @@ final class ConsumerChecks {
 
     /** Returns whether a consumer is beyond its deliveries or its stream. Under load, it can seem to be the latter. */
     static boolean hasImpossiblePosition(StreamState stream, ConsumerState consumer) {
-        ConsumerState.Now position = consumer.now();
+        ConsumerState.Live position = consumer.live();
         return position != null
                 && (position.ackFloor() > position.delivered()
                         || position.delivered() > stream.maxOverReplicas(StreamState.Replica::lastSequence));
@@ -86,7 +86,7 @@ final class ConsumerChecks {
                 "%s %s [has|have] no quorum and [delivers|deliver] no messages."
                         + " [Its position is|Their positions are] kept.%s",
                 subject, names, elsewhere);
-        if (stream.now().leader() != null) {
+        if (stream.live().leader() != null) {
             findings.addStreamProblem(IV210, CONSUMER_UNAVAILABLE, stream, unreachable, "%s", message);
         } else {
             findings.addConsequence(IV210, stream, "%s", message);
@@ -97,7 +97,7 @@ final class ConsumerChecks {
             CheckContext context, StreamState stream, ConsumerState consumer, FindingCollector findings) {
         String name = Messages.quote(consumer.name());
         List<Member> members = consumer.members();
-        ConsumerState.Now position = consumer.now();
+        ConsumerState.Live position = consumer.live();
         if (position == null) {
             findings.addStreamProblem(IV210, CONSUMER_UNAVAILABLE, stream, List.of(), """
                     Consumer %s delivers no messages: it has a quorum, but no leader. An election takes up to 20 s.""", name);
@@ -126,7 +126,7 @@ final class ConsumerChecks {
                     IV105, CONSUMER_NOT_INTACT, stream, consumer, "Consumer %s has stale peers: %s.", name, stale);
         }
         List<Member> lagging = members.stream()
-                .filter(m -> context.membership().isLagging(m) && m.now().lag() > NORMAL_LAG_LIMIT)
+                .filter(m -> context.membership().isLagging(m) && m.live().lag() > NORMAL_LAG_LIMIT)
                 .toList();
         if (!lagging.isEmpty()) {
             findings.addStreamProblem(
@@ -147,7 +147,7 @@ final class ConsumerChecks {
             CheckContext context,
             StreamState stream,
             ConsumerState consumer,
-            ConsumerState.Now position,
+            ConsumerState.Live position,
             FindingCollector findings) {
         String name = Messages.quote(consumer.name());
         long streamEnd = stream.maxOverReplicas(StreamState.Replica::lastSequence);
@@ -182,7 +182,7 @@ final class ConsumerChecks {
      * servers were queried at other moments.
      */
     private static void checkUnreadMessagesRemoved(
-            StreamState stream, ConsumerState consumer, ConsumerState.Now position, FindingCollector findings) {
+            StreamState stream, ConsumerState consumer, ConsumerState.Live position, FindingCollector findings) {
         long first = stream.replicaOn(position.leader())
                 .map(StreamState.Replica::firstSequence)
                 .orElse(0L);
@@ -211,8 +211,8 @@ final class ConsumerChecks {
             Optional<ConsumerState> current = stream.consumers().stream()
                     .filter(c -> c.name().equals(before.name()))
                     .findFirst();
-            ConsumerState.Now oldPosition = before.now();
-            ConsumerState.Now position = current.map(ConsumerState::now).orElse(null);
+            ConsumerState.Live oldPosition = before.live();
+            ConsumerState.Live position = current.map(ConsumerState::live).orElse(null);
             if (current.isEmpty()) {
                 findings.addConsumerProblem(
                         IV301,

@@ -39,11 +39,11 @@ public record CopyStatus(
     }
 
     private static List<OriginProgress> progressOf(StreamState stream) {
-        return stream.now().flow() == null
-                ? stream.now().origins().stream()
+        return stream.live().flow() == null
+                ? stream.live().origins().stream()
                         .map(OriginProgress::notCompared)
                         .toList()
-                : stream.now().originProgress();
+                : stream.live().originProgress();
     }
 
     /** Returns one line for each state that is no problem, but does not show a stream to be current either. */

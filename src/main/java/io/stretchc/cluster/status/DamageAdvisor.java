@@ -79,7 +79,7 @@ record DamageAdvisor(StatusInputs inputs) {
         ClusterSnapshot snapshot = inputs.context().snapshot();
         boolean isCopied = snapshot.streams().stream()
                 .filter(other -> other.account().equals(stream.account()))
-                .flatMap(other -> other.now().origins().stream())
+                .flatMap(other -> other.live().origins().stream())
                 .anyMatch(origin -> origin.name().equals(stream.name()));
         return stream.config().isWorkQueue()
                 && isCopied
@@ -94,7 +94,7 @@ record DamageAdvisor(StatusInputs inputs) {
      */
     private NextStep copyAgain(StreamState stream) {
         String name = quote(stream.name());
-        ServerName leader = stream.now().leader();
+        ServerName leader = stream.live().leader();
         if (IncompleteReplicas.in(stream).contains(leader)) {
             String text = Messages.format("""
                     The leader of %s on `%s` lacks unconsumed messages that another replica has. Pause its consumers, and
@@ -148,13 +148,13 @@ record DamageAdvisor(StatusInputs inputs) {
     }
 
     private Optional<NextStep> resumeCopying(StreamState stream) {
-        if (stream.now().originProgress().stream().noneMatch(copy -> copy.state() == OriginProgress.State.STALLED)) {
+        if (stream.live().originProgress().stream().noneMatch(copy -> copy.state() == OriginProgress.State.STALLED)) {
             return electAnotherLeader(stream);
         }
         return Optional.of(NextStep.manual(
                 Messages.format("""
         %s reaches its origin, but stores nothing. Across accounts or domains, check that the delivery subjects
-        and `$JS.FC.>` are shared. Check that its limits accept the next message: `%s` logs what it rejects.""", pathOf(stream), stream.now().leader())));
+        and `$JS.FC.>` are shared. Check that its limits accept the next message: `%s` logs what it rejects.""", pathOf(stream), stream.live().leader())));
     }
 
     /** A plan does this where it has credentials. */

@@ -101,11 +101,11 @@ public final class DeclaredStreamIndex {
      */
     public List<StreamSpec> findPossiblyLost(ClusterSnapshot snapshot) {
         Set<String> listedAccounts = snapshot.streams().stream()
-                .filter(stream -> Boolean.TRUE.equals(stream.now().listed()))
+                .filter(stream -> Boolean.TRUE.equals(stream.live().listed()))
                 .map(StreamState::account)
                 .collect(Collectors.toCollection(HashSet::new));
         snapshot.gaps().forEach(gap -> gap.account().ifPresent(listedAccounts::remove));
-        boolean hasLeader = snapshot.meta().now().leader() != null;
+        boolean hasLeader = snapshot.meta().live().leader() != null;
         if (snapshot.hasNoMetaGroup() || (hasLeader && areAllPeersUp(snapshot))) {
             return List.of();
         }

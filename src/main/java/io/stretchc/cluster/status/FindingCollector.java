@@ -81,7 +81,7 @@ record FindingCollector(
             Collection<ServerName> servers,
             @FormatString String text,
             @Nullable Object... values) {
-        if (context.snapshot().meta().now().leader() == null && context.isPartiallyObserved()) {
+        if (context.snapshot().meta().live().leader() == null && context.isPartiallyObserved()) {
             addUnknown(invariant, META_GROUP, "%s%s", context.uncertaintyPrefix(), text(text, values));
         } else {
             addClusterProblem(invariant, kind, META_GROUP, servers, text, values);

@@ -20,11 +20,11 @@ final class FlowChecks {
 
     /** A snapshot without the {@link MessageFlow} can show that a link is broken, but not that it works. */
     static void checkOrigins(CheckContext context, StreamState stream, FindingCollector findings) {
-        if (stream.now().flow() == null) {
+        if (stream.live().flow() == null) {
             checkReportedOrigins(context, stream, findings);
             checkMirrorNotAhead(context, stream, findings);
         }
-        for (OriginProgress copy : stream.now().originProgress()) {
+        for (OriginProgress copy : stream.live().originProgress()) {
             Consumer<ProblemKind> report =
                     kind -> findings.addStreamProblem(IV211, kind, stream, List.of(), "%s", copy.evidence());
             switch (copy.state()) {
@@ -56,7 +56,7 @@ final class FlowChecks {
         String name = DisplayedArgument.quote(stream.name());
         String scaleUpRemedy = ", run `nats stream edit --replicas=3 " + name
                 + "`, wait for the new replicas, then run `nats stream cluster step-down " + name + "`.";
-        for (StreamState.Origin origin : stream.now().origins()) {
+        for (StreamState.Origin origin : stream.live().origins()) {
             String text = origin.describe();
 
             if (origin.isDisconnected()) {
@@ -87,7 +87,7 @@ final class FlowChecks {
                 .filter(mirror -> !mirror.isExternal() && lastSequence(stream) >= mirror.startSequence())
                 .flatMap(mirror -> context.snapshot().stream(stream.account(), mirror.name()))
                 .orElse(null);
-        if (origin == null || origin.now().leader() == null) {
+        if (origin == null || origin.live().leader() == null) {
             return;
         }
         long mirrorEnd = lastSequence(stream);
@@ -107,7 +107,7 @@ final class FlowChecks {
     }
 
     private static long lastSequence(StreamState stream) {
-        return stream.replicaOn(stream.now().leader())
+        return stream.replicaOn(stream.live().leader())
                 .map(Replica::lastSequence)
                 .orElse(0L);
     }
@@ -117,7 +117,7 @@ final class FlowChecks {
         if (!stream.config().isWorkQueue() || stream.maxOverReplicas(Replica::messages) == 0) {
             return;
         }
-        MessageFlow flow = stream.now().flow();
+        MessageFlow flow = stream.live().flow();
         Long stranded = flow == null ? null : flow.strandedMessages();
         if (stranded == null) {
             findings.addUnknown(

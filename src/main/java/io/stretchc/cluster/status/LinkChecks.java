@@ -44,7 +44,7 @@ final class LinkChecks {
         var linksByServer = new TreeMap<ServerName, Links>();
         context.membership()
                 .responding()
-                .forEach(s -> Optional.ofNullable(s.now().links()).ifPresent(l -> linksByServer.put(s.name(), l)));
+                .forEach(s -> Optional.ofNullable(s.live().links()).ifPresent(l -> linksByServer.put(s.name(), l)));
         return linksByServer;
     }
 

@@ -106,7 +106,7 @@ record ManualActionAdvisor(StatusInputs inputs, String commandSuffix, List<NextS
         List<ServerName> unreachable = inputs.membership().unreachable();
         List<ServerName> partiallyObserved = inputs.membership().partiallyObserved();
         boolean leaderless = inputs.context().snapshot().streams().stream()
-                .anyMatch(s -> s.now().leader() == null
+                .anyMatch(s -> s.live().leader() == null
                         && inputs.membership().hasQuorum(s)
                         && !StreamChecks.runsWithoutRaftGroup(s)
                         && !AccountChecks.explains(inputs.context().snapshot(), s));

@@ -107,7 +107,7 @@ public final class MembershipView {
 
     /** Returns whether a member is stale: the topology does not declare it, or it was removed from the meta group. */
     public boolean isRemovedOrUndeclared(Member member) {
-        return !isKnownPeer(member.peer()) || (meta.now().leader() != null && !meta.hasMember(member.peer()));
+        return !isKnownPeer(member.peer()) || (meta.live().leader() != null && !meta.hasMember(member.peer()));
     }
 
     /** Returns the declared servers that neither responded nor are known to run. */

@@ -41,13 +41,13 @@ final class MetaChecks {
             return;
         }
         checkQuorum(context, findings);
-        List<ServerName> claims = context.snapshot().meta().now().claims();
+        List<ServerName> claims = context.snapshot().meta().live().claims();
         if (claims.isEmpty()) {
             findings.addMetaGroupProblem(IV101, META_LEADERLESS, claims, "There is no meta leader.");
         } else if (claims.size() > 1) {
             findings.addMetaGroupProblem(IV101, META_SPLIT, claims, "%s%s.", ReachabilityText.CLAIMS, claims);
         }
-        ServerName leader = context.snapshot().meta().now().leader();
+        ServerName leader = context.snapshot().meta().live().leader();
         if (leader == null) {
             for (Invariant invariant : List.of(IV102, IV103, IV208)) {
                 findings.addUnknown(invariant, META_GROUP, "Cannot be checked without a meta leader.");
@@ -64,8 +64,8 @@ final class MetaChecks {
     private static void checkLeaderAgreement(CheckContext context, FindingCollector findings, ServerName leader) {
         List<ServerName> dissenting = context.membership()
                 .respondingNames(s -> s.jetstream() != JetStream.DISABLED
-                        && s.now().meta() != null
-                        && !leader.equals(s.now().meta().leader()));
+                        && s.live().meta() != null
+                        && !leader.equals(s.live().meta().leader()));
         if (!dissenting.isEmpty()) {
             findings.addMetaGroupProblem(
                     IV101,
@@ -167,7 +167,7 @@ final class MetaChecks {
         var lowered = new ArrayList<ServerName>();
         String numbers = "";
         for (ServerState server : context.membership().responding()) {
-            MetaView view = server.now().meta();
+            MetaView view = server.live().meta();
             if (view == null || view.clusterSize() <= 0) {
                 continue;
             }

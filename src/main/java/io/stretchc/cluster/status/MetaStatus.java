@@ -42,17 +42,17 @@ public record MetaStatus(
         @JsonProperty("behind") List<ServerName> lagging) {
     static MetaStatus of(CheckContext context, List<Problem> problems) {
         MetaGroup group = context.snapshot().meta();
-        ServerName leader = group.now().leader();
+        ServerName leader = group.live().leader();
         int majority = group.size() == 0 ? 0 : group.majority();
         boolean rescue = context.membership().responding().stream()
-                .anyMatch(s -> s.now().meta() != null && s.now().meta().rescue());
+                .anyMatch(s -> s.live().meta() != null && s.live().meta().rescue());
         int quorum = rescue ? context.snapshot().quorum() : majority;
         List<Member> running = group.members().stream()
                 .filter(m -> !context.membership().isDownOrJetStreamDisabled(m))
                 .toList();
         int live = leader == null ? countVoters(context) : running.size();
         int faultTolerance = Math.max(0, live - quorum);
-        long reached = running.stream().filter(m -> !m.now().offline()).count();
+        long reached = running.stream().filter(m -> !m.live().offline()).count();
         boolean isolated = leader != null && live >= quorum && reached < quorum;
         List<String> unknown = group.members().stream()
                 .filter(m -> !context.membership().isKnownPeer(m.peer()))
@@ -102,7 +102,7 @@ public record MetaStatus(
     }
 
     private static boolean mayBeInMetaGroup(ServerState server) {
-        ServerState.MetaView view = server.now().meta();
+        ServerState.MetaView view = server.live().meta();
         return view == null ? server.jetstream() == ServerState.JetStream.UNKNOWN : view.clusterSize() > 0;
     }
 }

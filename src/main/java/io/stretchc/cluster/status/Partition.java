@@ -25,31 +25,31 @@ public record Partition(ClusterSnapshot snapshot) {
 
     /** Returns whether the process with this server id is in this partition. */
     public boolean contains(String serverId) {
-        return servers().stream().anyMatch(s -> s.now().id().equals(serverId));
+        return servers().stream().anyMatch(s -> s.live().id().equals(serverId));
     }
 
     /** Returns whether both have a process in common, as when only a single route is missing. */
     public boolean overlaps(Partition other) {
-        return other.servers().stream().anyMatch(s -> contains(s.now().id()));
+        return other.servers().stream().anyMatch(s -> contains(s.live().id()));
     }
 
     /**
      * Returns the meta leader if it has a quorum in this partition. Without one, it still claims to lead for a while.
      */
     Optional<ServerName> metaLeader() {
-        return Optional.ofNullable(snapshot.meta().now().leader())
+        return Optional.ofNullable(snapshot.meta().live().leader())
                 .filter(leader -> countRunning(snapshot.meta().members()) >= snapshot.quorum());
     }
 
     /** Returns whether a stream has a leader and a quorum in this partition. */
     boolean acceptsWrites(StreamState stream) {
-        return stream.now().leader() != null
+        return stream.live().leader() != null
                 && countRunning(stream.members()) >= Quorum.of(stream.members().size());
     }
 
     boolean isRescueActive() {
         return servers().stream()
-                .anyMatch(s -> s.now().meta() != null && s.now().meta().rescue());
+                .anyMatch(s -> s.live().meta() != null && s.live().meta().rescue());
     }
 
     boolean holdsReplicas(ServerState server) {
@@ -70,11 +70,11 @@ public record Partition(ClusterSnapshot snapshot) {
      * routes from only one process of a name, so each may see a different one.
      */
     public Partition withDuplicate(Partition other, String serverId) {
-        if (snapshot.servers().stream().anyMatch(known -> known.now().id().equals(serverId))) {
+        if (snapshot.servers().stream().anyMatch(known -> known.live().id().equals(serverId))) {
             return this;
         }
         List<ServerState> duplicate = other.servers().stream()
-                .filter(server -> server.now().id().equals(serverId)
+                .filter(server -> server.live().id().equals(serverId)
                         && snapshot.server(server.name()).isPresent())
                 .map(Survey::asGreetingOnly)
                 .toList();

@@ -187,7 +187,7 @@ final class PlacementChecks {
 
     /** Checks that the leader is in its preferred site, if a replica runs there. Elections ignore the preference. */
     static void checkLeaderSite(CheckContext context, StreamState stream, FindingCollector findings) {
-        ServerName leader = stream.now().leader();
+        ServerName leader = stream.live().leader();
         Optional<SiteName> preferredSite =
                 context.declaredStreams().find(stream).flatMap(context.declaredStreams()::preferredSite);
         if (leader != null

@@ -31,7 +31,7 @@ final class ReplicaChecks {
     static void checkReplicasMatch(CheckContext context, StreamState stream, FindingCollector findings) {
         Optional<Replica> ahead = stream.findReplicaAheadOfLeader();
         if (ahead.isPresent()) {
-            Replica leader = stream.replicaOn(stream.now().leader()).orElseThrow();
+            Replica leader = stream.replicaOn(stream.live().leader()).orElseThrow();
             Replica fullest = ahead.get();
             List<ServerName> servers = List.of(leader.server(), fullest.server());
             String text = text("""
@@ -43,10 +43,10 @@ final class ReplicaChecks {
         List<Member> current = stream.members().stream()
                 .filter(context.membership()::isCurrent)
                 .toList();
-        List<Replica> replicas = stream.now().replicas().stream()
+        List<Replica> replicas = stream.live().replicas().stream()
                 .filter(c -> current.stream().anyMatch(m -> m.is(c.server())))
                 .toList();
-        if (stream.now().leader() == null || replicas.stream().allMatch(c -> hasSameMessages(c, replicas.get(0)))) {
+        if (stream.live().leader() == null || replicas.stream().allMatch(c -> hasSameMessages(c, replicas.get(0)))) {
             return;
         }
         String description = replicas.stream()
@@ -72,7 +72,7 @@ final class ReplicaChecks {
      * most complete counts as right.
      */
     static List<ServerName> findDeviatingServers(StreamState stream) {
-        List<Replica> replicas = stream.now().replicas().stream()
+        List<Replica> replicas = stream.live().replicas().stream()
                 .filter(replica -> stream.hasMember(replica.server()))
                 .toList();
         Optional<Replica> mostCommon = replicas.stream()

@@ -172,7 +172,7 @@ final class ServerChecks {
             var full = new ArrayList<ServerState>();
             var nearlyFull = new ArrayList<ServerState>();
             for (ServerState server : context.membership().responding()) {
-                ServerState.Usage usage = server.now().usage();
+                ServerState.Usage usage = server.live().usage();
                 if (usage.isFull(storage)) {
                     full.add(server);
                 } else if (usage.percentUsed(storage) >= ServerState.NEARLY_FULL_PERCENT) {
@@ -190,7 +190,7 @@ final class ServerChecks {
             return;
         }
         String details = servers.stream()
-                .map(s -> Messages.quote(s.name()) + " " + s.now().usage().percentUsed(storage) + " %")
+                .map(s -> Messages.quote(s.name()) + " " + s.live().usage().percentUsed(storage) + " %")
                 .collect(Collectors.joining(", "));
         findings.addClusterProblem(IV401, kind, SERVERS, names(servers), """
                 Usage of `max_%s_store`: %s. At the limit, a server stores no more messages and cannot lead streams
@@ -249,7 +249,7 @@ final class ServerChecks {
         var unknown = new ArrayList<ServerName>();
         for (ServerState server : context.membership().responding()) {
             ServerModel model = context.membership().declarationOf(server).orElse(null);
-            String runningDigest = server.now().configDigest();
+            String runningDigest = server.live().configDigest();
             if (model == null || (runningDigest != null && runningDigest.equals(comparison.compiledDigest(model)))) {
                 continue;
             }
@@ -268,15 +268,15 @@ final class ServerChecks {
 
     private static boolean hasRestarted(ServerState server, ClusterSnapshot baseline) {
         return baseline.server(server.name())
-                .filter(before -> before.now().started() != null)
-                .filter(before -> !before.now().id().equals(server.now().id()))
+                .filter(before -> before.live().started() != null)
+                .filter(before -> !before.live().id().equals(server.live().id()))
                 .isPresent();
     }
 
     private static boolean hasNewLeader(CheckContext context, StreamState stream) {
-        ServerName leader = stream.now().leader();
+        ServerName leader = stream.live().leader();
         ServerName formerLeader = context.findInBaseline(stream)
-                .map(before -> before.now().leader())
+                .map(before -> before.live().leader())
                 .orElse(null);
         return leader != null && formerLeader != null && !leader.equals(formerLeader);
     }

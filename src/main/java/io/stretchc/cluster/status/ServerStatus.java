@@ -44,13 +44,13 @@ public record ServerStatus(
         @JsonProperty("seen") @Nullable ServerState observed) {
     /** Returns the start time as RFC 3339; null if the server did not respond. */
     public @Nullable String started() {
-        return observed == null ? null : observed.now().started();
+        return observed == null ? null : observed.live().started();
     }
 
     public List<ServerState.RoundTrip> roundTrips() {
-        return observed == null || observed.now().links() == null
+        return observed == null || observed.live().links() == null
                 ? List.of()
-                : observed.now().links().roundTrips();
+                : observed.live().links().roundTrips();
     }
 
     /** Returns whether the server runs with {@link Tag#NO_STREAMS} although it is declared without. */

@@ -183,8 +183,8 @@ public final class StatusReader {
         var descriptions = new ArrayList<String>();
         for (ServerName name : context.census().duplicates()) {
             List<ServerState> processes = context.snapshot().servers().stream()
-                    .filter(s -> s.name().equals(name) && s.now().started() != null)
-                    .sorted(Comparator.comparing(s -> String.valueOf(s.now().started())))
+                    .filter(s -> s.name().equals(name) && s.live().started() != null)
+                    .sorted(Comparator.comparing(s -> String.valueOf(s.live().started())))
                     .toList();
             if (processes.size() > 1) {
                 ServerState newest = processes.get(processes.size() - 1);
@@ -193,7 +193,7 @@ public final class StatusReader {
                         && !declaration.equals(context.membership().declarationOf(processes.get(0)));
                 String host =
                         isHostKnown ? " at " + Messages.quote(declaration.get().host()) : "";
-                String started = String.valueOf(newest.now().started()).replaceFirst("[.][0-9]+", "");
+                String started = String.valueOf(newest.live().started()).replaceFirst("[.][0-9]+", "");
                 descriptions.add(Messages.quote(name) + host + " (started " + started + ")");
             }
         }
@@ -260,13 +260,13 @@ public final class StatusReader {
                 context.membership().partiallyObserved().contains(name),
                 observed == null ? null : observed.version(),
                 observed == null ? null : observed.jetstream(),
-                meta.now().claims().contains(name),
+                meta.live().claims().contains(name),
                 meta.members().isEmpty() ? null : meta.hasMember(name),
                 (int) streams.stream()
                         .filter(s -> s.replicaOn(name).isPresent())
                         .count(),
                 (int) streams.stream()
-                        .filter(s -> name.equals(s.now().leader()))
+                        .filter(s -> name.equals(s.live().leader()))
                         .count(),
                 observed == null ? List.of() : context.membership().missingTags(observed),
                 observed == null ? List.of() : context.membership().extraTags(observed),

@@ -93,7 +93,7 @@ final class StreamChecks {
     }
 
     private static boolean mayHaveUnobservedLeader(CheckContext context, StreamState stream) {
-        return stream.now().leader() == null
+        return stream.live().leader() == null
                 && !possibleHolders(context.membership().partiallyObserved(), stream.members())
                         .isEmpty();
     }
@@ -101,7 +101,7 @@ final class StreamChecks {
     /** Reports the most likely reason why a stream was not observed. */
     static void reportUnobserved(CheckContext context, StreamState stream, FindingCollector findings) {
         List<Member> members = stream.members();
-        String offlineReason = stream.now().offlineReason();
+        String offlineReason = stream.live().offlineReason();
         List<ServerName> jetStreamOff = possibleHolders(context.snapshot().metaMembersWithJetStreamDisabled(), members);
         List<ServerName> partitioned = possibleHolders(context.census().partitioned(), members);
         boolean mayBelongToConnectedCluster = members.isEmpty()
@@ -110,7 +110,7 @@ final class StreamChecks {
                 && context.snapshot().meta().members().stream()
                         .anyMatch(m -> !context.membership().isKnownPeer(m.peer()));
         if (runsWithoutRaftGroup(stream)) {
-            List<ServerName> servers = stream.now().replicas().stream()
+            List<ServerName> servers = stream.live().replicas().stream()
                     .map(StreamState.Replica::server)
                     .toList();
             findings.addStreamProblem(
@@ -185,7 +185,7 @@ final class StreamChecks {
     }
 
     static void checkListed(CheckContext context, StreamState stream, FindingCollector findings) {
-        if (Boolean.FALSE.equals(stream.now().listed())) {
+        if (Boolean.FALSE.equals(stream.live().listed())) {
             findings.addStreamProblem(
                     IV201,
                     NOT_LISTED,
@@ -197,7 +197,7 @@ final class StreamChecks {
 
     /** Checks for a leader. Without one, a stream accepts and delivers nothing, and replica states are unknown. */
     static void checkLeader(CheckContext context, StreamState stream, FindingCollector findings) {
-        if (stream.now().leader() != null) {
+        if (stream.live().leader() != null) {
             return;
         }
         List<Member> alive =
@@ -205,7 +205,7 @@ final class StreamChecks {
         int members = stream.members().size();
         String cause = explainMissingLeader(context, stream);
 
-        String replicas = stream.now().replicas().stream()
+        String replicas = stream.live().replicas().stream()
                 .map(c -> Messages.quote(c.server()) + " has " + Messages.formatCount(c.messages(), "message"))
                 .reduce((one, other) -> one + ", " + other)
                 .orElse("no data");
@@ -233,10 +233,10 @@ final class StreamChecks {
      * becomes usable again, until they restart (2.10.27, 2.12.15, 2.15.4).
      */
     static boolean runsWithoutRaftGroup(StreamState stream) {
-        return stream.now().leader() == null
+        return stream.live().leader() == null
                 && stream.config().replicas() > 1
                 && stream.members().size() == 1
-                && stream.now().replicas().size() > 1;
+                && stream.live().replicas().size() > 1;
     }
 
     private static String explainMissingLeader(CheckContext context, StreamState stream) {
@@ -259,7 +259,7 @@ final class StreamChecks {
         return context.membership()
                 .filterByServer(
                         members,
-                        server -> server.now().usage().isFull(stream.config().storage()));
+                        server -> server.live().usage().isFull(stream.config().storage()));
     }
 
     /**
@@ -275,8 +275,8 @@ final class StreamChecks {
             if (context.membership().countSpareServers(stream) < wanted - actual) {
                 kind = TOO_FEW_SERVERS;
                 cause = " Too few reachable servers match its placement.";
-            } else if (stream.now().pendingChange() != null) {
-                cause = " Its leader reports: " + Messages.quote(stream.now().pendingChange()) + ".";
+            } else if (stream.live().pendingChange() != null) {
+                cause = " Its leader reports: " + Messages.quote(stream.live().pendingChange()) + ".";
             }
             findings.addStreamProblem(
                     IV202,
@@ -291,7 +291,7 @@ final class StreamChecks {
         } else if (actual > wanted) {
             findings.addStreamProblem(
                     IV202,
-                    stream.now().leader() == null ? NO_LEADER : CATCHING_UP,
+                    stream.live().leader() == null ? NO_LEADER : CATCHING_UP,
                     stream,
                     members,
                     "The stream is being moved: it has %s peers for %s [replica|replicas].",
@@ -310,7 +310,7 @@ final class StreamChecks {
     }
 
     static void checkUnreachableReplicas(CheckContext context, StreamState stream, FindingCollector findings) {
-        if (stream.now().leader() == null) {
+        if (stream.live().leader() == null) {
             return;
         }
         int total = stream.members().size();
@@ -338,9 +338,9 @@ final class StreamChecks {
                     total,
                     tolerance);
             // Members that restarted empty never heard from the unreachable ones; those of a new stream have.
-            if (stream.now().replicas().stream().allMatch(c -> c.lastSequence() == 0)
+            if (stream.live().replicas().stream().allMatch(c -> c.lastSequence() == 0)
                     && unreachable.stream()
-                            .allMatch(m -> m.now().sinceLastContact().isZero())) {
+                            .allMatch(m -> m.live().sinceLastContact().isZero())) {
                 findings.addStreamProblem(IV203, ONLY_EMPTY_REPLICAS_REACHABLE, stream, unreachable, """
                         The reachable replicas never held a message. If the stream had messages, only %s can have
                         them: servers that restart empty elect a leader and reset the stream.""", unreachable);
@@ -350,7 +350,7 @@ final class StreamChecks {
 
     static void checkLaggingReplicas(CheckContext context, StreamState stream, FindingCollector findings) {
         // A leader that is behind a follower is reported elsewhere, and its view of the followers is meaningless.
-        if (stream.now().leader() == null || stream.findReplicaAheadOfLeader().isPresent()) {
+        if (stream.live().leader() == null || stream.findReplicaAheadOfLeader().isPresent()) {
             return;
         }
         List<Member> lagging = stream.members().stream()
@@ -390,8 +390,8 @@ final class StreamChecks {
     private static String describeLag(List<Member> members) {
         return members.stream()
                 .map(m -> Messages.quote(m.label())
-                        + (m.now().lag() > 0
-                                ? " is " + Messages.formatCount(m.now().lag(), "Raft entry") + " behind"
+                        + (m.live().lag() > 0
+                                ? " is " + Messages.formatCount(m.live().lag(), "Raft entry") + " behind"
                                 : " is not current"))
                 .collect(Collectors.joining(", ", "", "."));
     }
@@ -410,7 +410,7 @@ final class StreamChecks {
                     refusesConsumers,
                     findings);
         }
-        StreamState.Replica replica = stream.replicaOn(stream.now().leader()).orElse(null);
+        StreamState.Replica replica = stream.replicaOn(stream.live().leader()).orElse(null);
         if (replica != null && config.discardsNew()) {
             String refusesMessages =
                     "At the limit, it rejects writes (`discard: new`). Raise the limit, or purge messages.";

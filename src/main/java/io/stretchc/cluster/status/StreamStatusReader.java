@@ -95,7 +95,7 @@ record StreamStatusReader(CheckContext context) {
         if (faultTolerance(stream) >= 0) {
             return kind == ProblemKind.NO_LEADER ? "election pending" : "fault tolerance " + faultTolerance(stream);
         }
-        return stream.now().replicas().stream()
+        return stream.live().replicas().stream()
                 .max(Comparator.comparingLong(StreamState.Replica::lastSequence))
                 .map(r ->
                         Messages.sanitize(r.server().text()) + " has " + Messages.formatCount(r.messages(), "message"))
@@ -110,7 +110,7 @@ record StreamStatusReader(CheckContext context) {
             boolean mayExist = Problem.containsKind(problems, ProblemKind.NO_REACHABLE_REPLICA);
             return mayExist ? Writable.NO : Writable.NOT_APPLICABLE;
         }
-        if (stream.now().leader() == null || faultTolerance(stream) < 0 || isLeaderStorageFull(stream)) {
+        if (stream.live().leader() == null || faultTolerance(stream) < 0 || isLeaderStorageFull(stream)) {
             return Writable.NO;
         }
         boolean mayBeFull = Problem.containsKind(problems, ProblemKind.LIMIT_NEAR)
@@ -140,9 +140,9 @@ record StreamStatusReader(CheckContext context) {
     }
 
     private boolean isLeaderStorageFull(StreamState stream) {
-        return Optional.ofNullable(stream.now().leader())
+        return Optional.ofNullable(stream.live().leader())
                 .flatMap(leader -> context.snapshot().server(leader))
-                .filter(server -> server.now().usage().isFull(stream.config().storage()))
+                .filter(server -> server.live().usage().isFull(stream.config().storage()))
                 .isPresent();
     }
 }

@@ -70,10 +70,10 @@ public record Survey(
                 .orElse(partitions.get(0))
                 .snapshot();
         var byId = new LinkedHashMap<String, ServerState>();
-        main.servers().forEach(s -> byId.put(s.now().id(), s));
+        main.servers().forEach(s -> byId.put(s.live().id(), s));
         partitions.stream()
                 .flatMap(p -> p.servers().stream())
-                .forEach(s -> byId.putIfAbsent(s.now().id(), asGreetingOnly(s)));
+                .forEach(s -> byId.putIfAbsent(s.live().id(), asGreetingOnly(s)));
         return main.with(List.copyOf(byId.values()), main.meta(), main.streams());
     }
 
@@ -94,7 +94,7 @@ public record Survey(
     }
 
     static ServerState asGreetingOnly(ServerState server) {
-        var now = new ServerState.Now(server.now().id(), null, null, null, 0, 0);
-        return server.with(ServerState.JetStream.UNKNOWN, now);
+        var live = new ServerState.Live(server.live().id(), null, null, null, 0, 0);
+        return server.with(ServerState.JetStream.UNKNOWN, live);
     }
 }

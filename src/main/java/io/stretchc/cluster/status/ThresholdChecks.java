@@ -25,12 +25,12 @@ record ThresholdChecks(FindingCollector findings, StreamState stream, Map<String
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,18}");
 
     static void checkThresholds(CheckContext context, StreamState stream, FindingCollector findings) {
-        stream.replicaOn(stream.now().leader())
+        stream.replicaOn(stream.live().leader())
                 .ifPresent(replica -> new ThresholdChecks(
                                 findings, stream, stream.config().parsed().metadata())
                         .checkStream(replica));
         for (ConsumerState consumer : stream.consumers()) {
-            ConsumerState.Now position = consumer.now();
+            ConsumerState.Live position = consumer.live();
             if (position != null) {
                 new ThresholdChecks(findings, stream, consumer.parsedConfig().metadata())
                         .checkConsumer(consumer.name(), position);
@@ -39,11 +39,11 @@ record ThresholdChecks(FindingCollector findings, StreamState stream, Map<String
     }
 
     private void checkStream(StreamState.Replica leader) {
-        List<Origin> origins = stream.now().origins();
+        List<Origin> origins = stream.live().origins();
         int peers = stream.members().size();
         long originLag = origins.stream().mapToLong(Origin::lag).max().orElse(0);
         long peerLag =
-                stream.members().stream().mapToLong(m -> m.now().lag()).max().orElse(0);
+                stream.members().stream().mapToLong(m -> m.live().lag()).max().orElse(0);
         check("msgs-critical", leader.messages(), "messages", threshold -> leader.messages() <= threshold);
         check("min-sources", origins.size(), "sources", threshold -> origins.size() < threshold);
         check("max-sources", origins.size(), "sources", threshold -> origins.size() > threshold);
@@ -52,7 +52,7 @@ record ThresholdChecks(FindingCollector findings, StreamState stream, Map<String
         check("peer-lag-critical", peerLag, "Raft entries of replica lag", threshold -> peerLag > threshold);
     }
 
-    private void checkConsumer(String name, ConsumerState.Now position) {
+    private void checkConsumer(String name, ConsumerState.Live position) {
         String ofConsumer = " in consumer " + Messages.quote(name);
         long unacknowledged = position.ackPending();
         long pending = position.pending();

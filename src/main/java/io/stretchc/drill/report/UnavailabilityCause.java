@@ -42,7 +42,7 @@ public enum UnavailabilityCause {
     /** Finds what keeps a stream from accepting writes; empty if it has a quorum and a leader. */
     public static Optional<UnavailabilityCause> find(TenantStream stream, ClusterSnapshot snapshot) {
         StreamState state = stream.id().in(snapshot).orElse(null);
-        if (state == null || state.now().replicas().isEmpty()) {
+        if (state == null || state.live().replicas().isEmpty()) {
             return Optional.of(NO_REPLICA);
         }
         List<ServerName> running =
@@ -54,12 +54,12 @@ public enum UnavailabilityCause {
                 || isLastPeerWithoutQuorum(state, snapshot)) {
             return Optional.of(stream.tenant().managed() ? NO_QUORUM : NO_QUORUM_WITHOUT_CREDENTIALS);
         }
-        return state.now().leader() == null ? Optional.of(NO_LEADER) : Optional.empty();
+        return state.live().leader() == null ? Optional.of(NO_LEADER) : Optional.empty();
     }
 
     /** Up to 2.14, a stream lists no removed servers, but its last peer still needs their votes. */
     private static boolean isLastPeerWithoutQuorum(StreamState stream, ClusterSnapshot snapshot) {
-        return stream.now().leader() == null
+        return stream.live().leader() == null
                 && stream.members().size() == 1
                 && stream.config().replicas() > 1
                 && snapshot.oldestVersion()

@@ -489,17 +489,17 @@ public final class Lab implements Closeable {
      */
     public void partition(List<LocalServer> side, List<LocalServer> otherSide) throws LocalServerException {
         Namespaces network = network();
-        var cuts = new LinkedHashSet<>(state.partitions());
+        var partitions = new LinkedHashSet<>(state.partitions());
         for (LocalServer server : side) {
             for (LocalServer peer : otherSide) {
                 if (server.equals(peer)) {
                     throw LocalServerException.invalid(
                             "server `" + server.name() + "` cannot be on both sides of a partition");
                 }
-                cuts.add(List.of(server.label(), peer.label()));
+                partitions.add(List.of(server.label(), peer.label()));
             }
         }
-        saveState(state.withPartitions(new ArrayList<>(cuts)));
+        saveState(state.withPartitions(new ArrayList<>(partitions)));
         for (LocalServer server : side) {
             for (LocalServer peer : otherSide) {
                 network.cut(server.host(), peer.host());
@@ -513,9 +513,9 @@ public final class Lab implements Closeable {
         for (LocalServer server : state.servers()) {
             network.heal(server.host());
         }
-        int cuts = state.partitions().size();
+        int partitions = state.partitions().size();
         saveState(state.withPartitions(List.of()));
-        return cuts;
+        return partitions;
     }
 
     private Namespaces network() throws LocalServerException {

@@ -63,7 +63,7 @@ public record ObservedConfiguration(
     public static ObservedConfiguration of(ServerState server, List<SettingChange> changes) {
         return new ObservedConfiguration(
                 server.name(),
-                Objects.requireNonNullElse(server.now().configDigest(), ""),
+                Objects.requireNonNullElse(server.live().configDigest(), ""),
                 changes.stream().map(ReportedChange::of).toList());
     }
 }

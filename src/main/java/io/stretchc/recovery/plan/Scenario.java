@@ -84,13 +84,19 @@ public sealed interface Scenario {
     }
 
     /** Returns whether the plan treats the lost servers as permanently lost. */
-    default boolean givesUp() {
+    default boolean assumesPermanentLoss() {
         return false;
+    }
+
+    /** @deprecated Use {@link #assumesPermanentLoss}. */
+    @Deprecated
+    default boolean givesUp() {
+        return assumesPermanentLoss();
     }
 
     /** Returns whether this is a permanent failover from a site. */
     default boolean recovers() {
-        return lost() != null && givesUp();
+        return lost() != null && assumesPermanentLoss();
     }
 
     /** Returns whether returning servers start with their old stores. */
@@ -143,7 +149,7 @@ public sealed interface Scenario {
     @JsonTypeName("recover")
     record Recover(@JsonProperty("site") SiteName site) implements Scenario {
         @Override
-        public boolean givesUp() {
+        public boolean assumesPermanentLoss() {
             return true;
         }
 
@@ -229,7 +235,7 @@ public sealed interface Scenario {
          * places.
          */
         @Override
-        public boolean givesUp() {
+        public boolean assumesPermanentLoss() {
             return !sameNames;
         }
 
@@ -318,7 +324,7 @@ public sealed interface Scenario {
         }
 
         @Override
-        public boolean givesUp() {
+        public boolean assumesPermanentLoss() {
             return true;
         }
 

@@ -303,7 +303,7 @@ record ActionCalls(
         ServerName server = action.server();
         if (server != null && snapshot.server(server).isPresent()) {
             Optional<StreamState> stream = action.stream().in(snapshot);
-            ServerName leader = stream.map(state -> state.now().leader()).orElse(null);
+            ServerName leader = stream.map(state -> state.live().leader()).orElse(null);
             if (leader == null) {
                 return Optional.empty(); // an election is under way
             }
@@ -367,11 +367,11 @@ record ActionCalls(
     private static Optional<ServerName> chooseSource(StreamState stream, List<ServerName> sources) {
         List<ServerName> incomplete = IncompleteReplicas.in(stream);
         Set<ServerName> consumerLeaders = stream.consumers().stream()
-                .flatMap(consumer -> Stream.ofNullable(consumer.now()))
-                .map(ConsumerState.Now::leader)
+                .flatMap(consumer -> Stream.ofNullable(consumer.live()))
+                .map(ConsumerState.Live::leader)
                 .collect(Collectors.toSet());
         Comparator<ServerName> order = Comparator.comparing((ServerName server) -> !incomplete.contains(server))
-                .thenComparing(server -> server.equals(stream.now().leader()))
+                .thenComparing(server -> server.equals(stream.live().leader()))
                 .thenComparing(consumerLeaders::contains);
         // The plan's order balances the servers, and only interest streams have a reason to deviate from it.
         Stream<ServerName> peers = sources.stream().filter(stream::hasMember);
@@ -532,7 +532,7 @@ record ActionCalls(
     public Optional<Call> moveStreamLeader(MoveStreamLeader action) {
         return action.stream()
                 .in(snapshot)
-                .filter(s -> s.now().leader() != null)
+                .filter(s -> s.live().leader() != null)
                 .map(s -> leaderCalls().transferStreamLeader(s, action.preferredLeaders()));
     }
 

@@ -150,7 +150,7 @@ final class ApplySession {
      * Returns the required servers that are unreachable and no longer in the meta group, although no step removes them.
      */
     List<ServerName> findServersRemovedByOthers(ClusterSnapshot snapshot) {
-        if (snapshot.meta().now().leader() == null) {
+        if (snapshot.meta().live().leader() == null) {
             return List.of();
         }
         return requiredServers().stream()
@@ -193,7 +193,7 @@ final class ApplySession {
     /** Returns the servers that the plan gives up. A name under which a stand-in runs, or is to run, is not among them. */
     Set<ServerName> permanentlyLostServers() {
         Scenario scenario = plan().scenario();
-        if (!scenario.givesUp()) {
+        if (!scenario.assumesPermanentLoss()) {
             return Set.of();
         }
         var running = new TreeSet<>(requiredServers());

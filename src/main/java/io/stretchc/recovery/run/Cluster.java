@@ -42,15 +42,26 @@ public interface Cluster {
     }
 
     /** Asks the meta leader for the streams that have no replica on any reachable server. */
-    default Unheld unheld() throws QueryFault {
-        return new Unheld(List.of(), List.of());
+    default LostStreams findLostStreams() throws QueryFault {
+        Unheld found = unheld();
+        return new LostStreams(found.streams(), found.unseen());
     }
 
     /**
      * The streams that have no replica on any reachable server.
      *
-     * @param unseen one sentence for each account whose streams could not be listed, with the reason
+     * @param unlistedAccounts one sentence for each account whose streams could not be listed, with the reason
      */
+    record LostStreams(List<StreamState> streams, List<String> unlistedAccounts) {}
+
+    /** @deprecated Implement {@link #findLostStreams}. */
+    @Deprecated
+    default Unheld unheld() throws QueryFault {
+        return new Unheld(List.of(), List.of());
+    }
+
+    /** @deprecated Use {@link LostStreams}. */
+    @Deprecated
     record Unheld(List<StreamState> streams, List<String> unseen) {}
 
     /**

@@ -109,7 +109,7 @@ final class ClusterPoller {
     /** Returns whether the meta leader has more than this many committed changes left to apply. */
     boolean exceedsMetaBacklog(long limit, ClusterSnapshot snapshot) {
         Optional<ServerState> leader =
-                Optional.ofNullable(snapshot.meta().now().leader()).flatMap(snapshot::server);
+                Optional.ofNullable(snapshot.meta().live().leader()).flatMap(snapshot::server);
         try {
             return leader.isPresent() && session.setup.cluster().metaBacklog(leader.get()) > limit;
         } catch (QueryFault e) {

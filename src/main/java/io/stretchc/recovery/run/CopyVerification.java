@@ -159,7 +159,7 @@ final class CopyVerification {
         }
         return new FlowProbe(approved.cluster().system(), accounts, Timeouts.DEFAULT)
                 .probeCopies(snapshot, this::isChanged).streams().stream()
-                        .flatMap(stream -> stream.now().originProgress().stream()
+                        .flatMap(stream -> stream.live().originProgress().stream()
                                 .map(progress -> new Copy(StreamId.of(stream), progress)))
                         .toList();
     }
@@ -188,7 +188,7 @@ final class CopyVerification {
     }
 
     private boolean hasUnchangedBrokenOrigin(StreamState stream) {
-        return stream.now().origins().stream()
+        return stream.live().origins().stream()
                 .anyMatch(
                         origin -> (origin.isDisconnected() || origin.isLagging()) && !isChanged(stream, origin.name()));
     }

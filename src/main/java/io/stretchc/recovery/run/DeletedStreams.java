@@ -59,7 +59,7 @@ final class DeletedStreams {
 
     /** Asks the meta leader about the streams of unmet conditions that are missing from the snapshot. */
     void detect(List<Condition> unmet, ClusterSnapshot snapshot) {
-        if (snapshot.meta().now().leader() == null) {
+        if (snapshot.meta().live().leader() == null) {
             return;
         }
         for (Condition condition : unmet) {

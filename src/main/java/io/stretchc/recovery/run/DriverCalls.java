@@ -79,7 +79,7 @@ record DriverCalls(Driver driver, Cluster cluster, ServerVersion version, Cluste
     Call restart(RestartServer action) {
         ServerName server = action.server();
         String process = snapshot.server(server)
-                .map(state -> ", which runs as " + state.now().id())
+                .map(state -> ", which runs as " + state.live().id())
                 .orElse("");
         return driverCall(
                 "restart " + Messages.quote(server) + process,
@@ -171,7 +171,7 @@ record DriverCalls(Driver driver, Cluster cluster, ServerVersion version, Cluste
     private Reply reload(Outcome written, ServerState server) throws QueryFault {
         if (written instanceof Outcome.ByPerson manualStep) {
             return Reply.success(
-                    manualStep.what().replace(ConfigureServer.ID, server.now().id()));
+                    manualStep.what().replace(ConfigureServer.ID, server.live().id()));
         }
         if (!(written instanceof Outcome.Acted acted)) {
             return toReply(written);
@@ -180,7 +180,7 @@ record DriverCalls(Driver driver, Cluster cluster, ServerVersion version, Cluste
             Reply signalled = toReply(invoke("reload", server.name(), () -> driver.reload(server.name())));
             return signalled.mayHaveSucceeded() ? Reply.success(acted.what() + " " + signalled.text()) : signalled;
         }
-        String subject = "$SYS.REQ.SERVER." + server.now().id() + ".RELOAD";
+        String subject = "$SYS.REQ.SERVER." + server.live().id() + ".RELOAD";
         JetStreamApi.Response response = new JetStreamApi(cluster).request(JetStreamApi.SYSTEM_ACCOUNT, subject, "");
         if (!(response.reply() instanceof ClusterQuery.Reply.Answer)) {
             return JetStreamApi.toReply(JetStreamApiError.unavailable("no response to the reload request"));

@@ -161,7 +161,7 @@ final class IncompleteReplicaRepair implements RepairRule {
         private void decideMove(StreamState stream, ClusterSnapshot snapshot) {
             ServerName source = incomplete.stream()
                     .min(Comparator.comparing((ServerName server) ->
-                                    !server.equals(stream.now().leader()))
+                                    !server.equals(stream.live().leader()))
                             .thenComparing(server -> !originalPeers.contains(server)))
                     .orElseThrow();
             boolean isRetry = !originalPeers.contains(source);

@@ -63,7 +63,7 @@ record LeaderCalls(
         stream.in(snapshot).stream()
                 .flatMap(state ->
                         new StreamCondition.ConsumerLeadersAmong(stream, preferred).findLedElsewhere(state).stream())
-                .filter(consumer -> consumer.now() != null)
+                .filter(consumer -> consumer.live() != null)
                 .forEach(consumer -> requests.put(
                         CONSUMER_STEP_DOWN_PREFIX + stream.name() + "." + consumer.name(),
                         successorPayload(preferred, consumer.members())));
@@ -103,7 +103,7 @@ record LeaderCalls(
      */
     Optional<Call> transferLeadersOff(ServerName server) {
         List<StreamState> ledStreams = snapshot.streams().stream()
-                .filter(state -> server.equals(state.now().leader())
+                .filter(state -> server.equals(state.live().leader())
                         && state.members().size() > 2
                         && hasCredentials(state.account()))
                 .toList();
@@ -161,7 +161,7 @@ record LeaderCalls(
         return id.in(snapshot)
                 .map(state -> successorPayload(
                         preferredLeaders.getOrDefault(id, List.of()).stream()
-                                .filter(server -> !server.equals(state.now().leader()))
+                                .filter(server -> !server.equals(state.live().leader()))
                                 .toList(),
                         state.members()))
                 .orElse("");
@@ -200,7 +200,7 @@ record LeaderCalls(
                 .filter(state -> ServerFact.GROUP_CHANGES_DESIRED.isTrueFor(version))
                 .ifPresent(state -> {
                     int replicas = state.config().replicas();
-                    if (Objects.requireNonNullElse(state.now().pendingChange(), "")
+                    if (Objects.requireNonNullElse(state.live().pendingChange(), "")
                             .startsWith(RECORDING_TERM_STATUS)) {
                         requests.put(STREAM_STEP_DOWN_PREFIX + state.name(), "");
                     }
@@ -233,7 +233,7 @@ record LeaderCalls(
             return "";
         }
         List<ServerName> reportedBehind = peers.stream()
-                .filter(peer -> !peer.now().current())
+                .filter(peer -> !peer.live().current())
                 .flatMap(peer -> Stream.ofNullable(peer.name()))
                 .toList();
         return successorPayload(reportedBehind, peers);

@@ -59,7 +59,7 @@ record MovingStream(StreamState state, List<Member> leaving, List<Member> stayin
     /** Returns whether the leader still counts old peers, but not all the servers that have a replica. */
     boolean ignoresNewPeers() {
         return !leaving.isEmpty()
-                && state.now().replicas().stream().anyMatch(replica -> !state.hasMember(replica.server()));
+                && state.live().replicas().stream().anyMatch(replica -> !state.hasMember(replica.server()));
     }
 
     boolean isReachable(Member peer) {
@@ -72,7 +72,7 @@ record MovingStream(StreamState state, List<Member> leaving, List<Member> stayin
 
     /** Returns whether the stream has a leader, and every staying peer has its messages. */
     boolean isCopied() {
-        return state.now().leader() != null
+        return state.live().leader() != null
                 && !staying.isEmpty()
                 && !ignoresNewPeers()
                 && state.findReplicaAheadOfLeader().isEmpty()
@@ -112,7 +112,7 @@ record MovingStream(StreamState state, List<Member> leaving, List<Member> stayin
     }
 
     private boolean isLeader(Member peer) {
-        ServerName leader = state.now().leader();
+        ServerName leader = state.live().leader();
         return leader != null && peer.is(leader);
     }
 
@@ -133,8 +133,8 @@ record MovingStream(StreamState state, List<Member> leaving, List<Member> stayin
 
     /** Returns whether a durable consumer has its leader on a staying peer, or so many replicas that no empty one can lead. */
     boolean keepsPosition(ConsumerState consumer) {
-        ConsumerState.Now now = consumer.now();
-        boolean keepsLeader = now != null && stayingServers().contains(now.leader());
+        ConsumerState.Live live = consumer.live();
+        boolean keepsLeader = live != null && stayingServers().contains(live.leader());
         return !consumer.durable()
                 || keepsLeader
                 || consumer.members().stream().filter(peer -> !isLeaving(peer)).count() >= Quorum.of(staying.size());

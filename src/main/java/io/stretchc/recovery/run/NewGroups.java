@@ -66,7 +66,7 @@ final class NewGroups {
                                 .filter(consumer ->
                                         !recent.contains(groupOf(stream, consumer.name())) || !isStarting(consumer))
                                 .toList(),
-                        stream.now()))
+                        stream.live()))
                 .toList();
         return snapshot.with(snapshot.servers(), snapshot.meta(), streams);
     }
@@ -99,13 +99,13 @@ final class NewGroups {
     /** A stream with messages, or a consumer that has delivered some, has something to lose and always counts. */
     private static boolean isStarting(StreamState stream) {
         return stream.maxOverReplicas(StreamState.Replica::lastSequence) == 0
-                && (stream.now().leader() == null || !stream.members().stream().allMatch(Member::keepsUp));
+                && (stream.live().leader() == null || !stream.members().stream().allMatch(Member::keepsUp));
     }
 
     private static boolean isStarting(ConsumerState consumer) {
-        ConsumerState.Now now = consumer.now();
-        return now == null
-                || (now.deliveredConsumerSequence() == 0
+        ConsumerState.Live live = consumer.live();
+        return live == null
+                || (live.deliveredConsumerSequence() == 0
                         && !consumer.members().stream().allMatch(Member::keepsUp));
     }
 }

@@ -202,7 +202,7 @@ final class PeerRemovals {
         if (!single.isEmpty()) {
             return session.consumerRepairs.scaleTemporarily(stream, single, replicas);
         }
-        ServerName metaLeader = move.snapshot().meta().now().leader();
+        ServerName metaLeader = move.snapshot().meta().live().leader();
         if (lacksReplacement
                 && (move.hasExtraPeers() || isScaledUp(move))
                 && metaLeader != null

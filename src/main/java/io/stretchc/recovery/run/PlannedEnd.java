@@ -139,7 +139,7 @@ public record PlannedEnd(ResolvedTopology topology, Plan plan, Comparison compar
 
     /** A mirror or source cannot follow an origin that stays unavailable until its owner acts. */
     private boolean hasUnavailableOrigin(StreamState stream) {
-        return stream.now().origins().stream()
+        return stream.live().origins().stream()
                 .map(origin -> plan.streamsLeftToOwners().get(new StreamId(stream.account(), origin.name())))
                 .anyMatch(OwnerTask.State.UNAVAILABLE::equals);
     }
@@ -154,7 +154,7 @@ public record PlannedEnd(ResolvedTopology topology, Plan plan, Comparison compar
                 .filter(loss -> loss.impact().hasNoSurvivor())
                 .filter(loss -> loss.id()
                         .in(snapshot)
-                        .filter(stream -> !stream.now().replicas().isEmpty())
+                        .filter(stream -> !stream.live().replicas().isEmpty())
                         .isPresent())
                 .forEach(loss -> streams.add(loss.id()));
         plan.steps().forEach(step -> streams.remove(step.action().stream()));

@@ -52,12 +52,12 @@ final class ReloadVerifier {
     boolean observeAndCheckForOldConfiguration(ClusterSnapshot snapshot) {
         ServerState server =
                 serverName == null ? null : snapshot.server(serverName).orElse(null);
-        if (serverName != null && server != null && server.now().configLoadTime() != null) {
-            String loadedAt = server.now().configLoadTime();
+        if (serverName != null && server != null && server.live().configLoadTime() != null) {
+            String loadedAt = server.live().configLoadTime();
             if (last == null || !Objects.equals(last.loadedAt, loadedAt)) {
                 last = new LoadedConfiguration(
                         loadedAt,
-                        server.now().configDigest(),
+                        server.live().configDigest(),
                         session.setup.endCheck().unlike(serverName, snapshot));
             }
             first = first == null ? last : first;
@@ -82,10 +82,10 @@ final class ReloadVerifier {
         }
         return Optional.of(
                 server.jetstream() == ServerState.JetStream.ENABLED
-                        ? new Restarted(serverName, server.now().id())
+                        ? new Restarted(serverName, server.live().id())
                         : new Reconfigured(
                                 serverName,
-                                Objects.requireNonNullElse(server.now().configLoadTime(), "")));
+                                Objects.requireNonNullElse(server.live().configLoadTime(), "")));
     }
 
     /** Describes a reload or restart that loaded the old configuration again; empty if none is known. */

@@ -28,10 +28,10 @@ final class ReplicationProgress {
         remainingBytes = 0;
         for (StreamState stream : snapshot.streams()) {
             Optional<StreamState.Replica> leaderReplica =
-                    stream.replicaOn(stream.now().leader());
+                    stream.replicaOn(stream.live().leader());
             var id = StreamId.of(stream);
             if (leaderReplica.isPresent() && awaited.test(id)) {
-                stream.now()
+                stream.live()
                         .replicas()
                         .forEach(c -> recordLag(id + " " + c.server(), leaderReplica.get(), c, nowNanos));
             }

@@ -127,8 +127,8 @@ final class RestartMoveRule implements RepairRule {
         return session.progress.hasRepair(step.id(), RepairKind.CANCEL_MOVE)
                 && !move.hasExtraPeers()
                 && !move.leaving().isEmpty()
-                && state.now().leader() != null
-                && state.now().replicas().size() == state.members().size()
+                && state.live().leader() != null
+                && state.live().replicas().size() == state.members().size()
                 && state.members().stream().allMatch(Member::keepsUp);
     }
 

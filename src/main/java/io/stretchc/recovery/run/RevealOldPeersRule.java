@@ -76,13 +76,13 @@ final class RevealOldPeersRule implements RepairRule {
     private Set<Sign> findSigns(ClusterSnapshot snapshot) {
         StreamState state = stream.in(snapshot).orElse(null);
         if (state == null
-                || state.now().leader() == null
+                || state.live().leader() == null
                 || state.members().size() != state.config().replicas()) {
             return Set.of();
         }
         Set<String> peers = state.members().stream().map(Member::peer).collect(Collectors.toSet());
         Set<Sign> found = EnumSet.noneOf(Sign.class);
-        if (state.now().replicas().stream().anyMatch(replica -> !state.hasMember(replica.server()))) {
+        if (state.live().replicas().stream().anyMatch(replica -> !state.hasMember(replica.server()))) {
             found.add(Sign.REPLICA);
         }
         if (state.consumers().stream()

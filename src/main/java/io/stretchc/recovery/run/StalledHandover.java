@@ -38,18 +38,19 @@ final class StalledHandover {
     /** Observes the stream in the next snapshot, and returns its move if that has stalled. */
     Optional<MovingStream> observe(StreamState state, ClusterSnapshot snapshot) {
         MovingStream move = MovingStream.of(withAllPeers(state), step, snapshot);
-        boolean hasStableLeader = symptoms.hasLasted(Symptom.LEADER, state.now().leader() != null, STABLE_LEADER_TIME);
+        boolean hasStableLeader =
+                symptoms.hasLasted(Symptom.LEADER, state.live().leader() != null, STABLE_LEADER_TIME);
         boolean isStalled = !hasStableLeader && awaitsMessages(move);
         return symptoms.hasLasted(Symptom.STALL, isStalled, STALL_TIME) ? Optional.of(move) : Optional.empty();
     }
 
     /** A leader that hands over takes the old peers out of the Raft group, although the stream is still assigned to them. */
     private static StreamState withAllPeers(StreamState state) {
-        Stream<Member> unlisted = state.now().replicas().stream()
+        Stream<Member> unlisted = state.live().replicas().stream()
                 .map(StreamState.Replica::server)
                 .filter(server -> !state.hasMember(server))
-                .map(server -> new Member(server, server.peerId(), Member.Now.withoutLag(/* current= */ false)));
-        return state.with(Stream.concat(state.members().stream(), unlisted).toList(), state.consumers(), state.now());
+                .map(server -> new Member(server, server.peerId(), Member.Live.withoutLag(/* current= */ false)));
+        return state.with(Stream.concat(state.members().stream(), unlisted).toList(), state.consumers(), state.live());
     }
 
     private boolean awaitsMessages(MovingStream move) {

@@ -338,7 +338,7 @@ final class StepExecution {
         return conditions.unmetPreconditions(snapshot).stream().allMatch(Condition::protectsMessages)
                 && snapshot.hasAllStreamReports()
                 && stream.in(snapshot).stream()
-                        .flatMap(observed -> observed.now().replicas().stream())
+                        .flatMap(observed -> observed.live().replicas().stream())
                         .allMatch(replica -> replica.lastSequence() < backup.lastSequence());
     }
 

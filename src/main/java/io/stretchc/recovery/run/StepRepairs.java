@@ -158,7 +158,7 @@ final class StepRepairs {
         }
 
         private boolean isUnknownToMetaLeader(ClusterSnapshot snapshot) {
-            return snapshot.meta().now().leader() != null
+            return snapshot.meta().live().leader() != null
                     && !Peer.of(restart.server()).isListedByMetaLeader(snapshot);
         }
 
@@ -215,7 +215,7 @@ final class StepRepairs {
                 return Optional.empty();
             }
             for (StreamState stream : snapshot.streams()) {
-                ServerName leader = stream.now().leader();
+                ServerName leader = stream.live().leader();
                 if (leader != null
                         && stream.members().size() > 2
                         && session.plan().hasCredentialsFor(StreamId.of(stream))
@@ -396,7 +396,7 @@ final class StepRepairs {
         private Optional<StreamState> findUnderReplicated(ClusterSnapshot snapshot) {
             return stream.in(snapshot)
                     .filter(state -> step.action().unavailableReplicas() == 0
-                            && state.now().leader() != null)
+                            && state.live().leader() != null)
                     .filter(state -> state.members().size() < step.action().awaitedReplicas())
                     .filter(state ->
                             state.members().stream().allMatch(peer -> peer.keepsUp() && isReachable(peer, snapshot)))
@@ -426,7 +426,7 @@ final class StepRepairs {
         @Override
         public Optional<Request> findRepair(ClusterSnapshot snapshot) {
             return stream.in(snapshot)
-                    .filter(state -> state.now().leader() == null
+                    .filter(state -> state.live().leader() == null
                             ? hasReachableQuorum(state, snapshot)
                             : MovingStream.of(state, step, snapshot).ignoresNewPeers())
                     .flatMap(state -> session.actionCalls(snapshot).updater().resend(stream))
@@ -529,7 +529,7 @@ final class StepRepairs {
         @Override
         public Optional<Request> findRepair(ClusterSnapshot snapshot) {
             List<ConsumerState> affected = stream.in(snapshot).stream()
-                    .filter(state -> state.now().leader() != null
+                    .filter(state -> state.live().leader() != null
                             && state.members().size() == state.config().replicas())
                     .flatMap(state ->
                             state.consumers().stream().filter(consumer -> hasStrayReplica(consumer, state, snapshot)))
@@ -541,10 +541,10 @@ final class StepRepairs {
 
         /** Scaling down keeps the leader's replica, so that must be on a peer of the stream. */
         private static boolean hasStrayReplica(ConsumerState consumer, StreamState state, ClusterSnapshot snapshot) {
-            ConsumerState.Now now = consumer.now();
+            ConsumerState.Live live = consumer.live();
             return consumer.durable()
-                    && now != null
-                    && state.hasMember(now.leader())
+                    && live != null
+                    && state.hasMember(live.leader())
                     && consumer.members().stream()
                             .anyMatch(peer -> isReachable(peer, snapshot)
                                     && peer.name() != null

@@ -47,18 +47,19 @@ final class UnplannedLosses {
         if (checked || !plan.scenario().recovers()) {
             return List.of();
         }
-        Cluster.Unheld unheld = session.setup.cluster().unheld();
-        if (unheld.streams().stream().anyMatch(stream -> hasMessagesIn(snapshot, StreamId.of(stream)))) {
+        Cluster.LostStreams withoutReplica = session.setup.cluster().findLostStreams();
+        if (withoutReplica.streams().stream().anyMatch(stream -> hasMessagesIn(snapshot, StreamId.of(stream)))) {
             throw QueryFault.unreachable("A server has stopped responding while the streams were listed.");
         }
         List<String> unreported = Stream.concat(
-                        unheld.streams().stream(), snapshot.streams().stream().filter(s -> hasLostQuorum(snapshot, s)))
+                        withoutReplica.streams().stream(),
+                        snapshot.streams().stream().filter(s -> hasLostQuorum(snapshot, s)))
                 .filter(s -> !reported.contains(StreamId.of(s)) && !mayBeAbandoned(s, snapshot))
                 .map(s -> StreamPath.of(s.account(), s.name()))
                 .distinct()
                 .sorted()
                 .toList();
-        checked = unheld.unseen().isEmpty();
+        checked = withoutReplica.unlistedAccounts().isEmpty();
         if (!unreported.isEmpty()) {
             throw ApplyFailure.refused(Reason.UNPLANNED_LOSS, """
                     found %s [stream|streams] with data at risk that the plan does not list
@@ -69,17 +70,17 @@ final class UnplannedLosses {
                     Create a new plan. It lists this data at risk, restores backups where it finds them, and
                     continues from the current state.""", unreported.size(), unreported);
         }
-        for (StreamState stream : unheld.streams()) {
+        for (StreamState stream : withoutReplica.streams()) {
             if (mayBeAbandoned(stream, snapshot)) {
                 session.abandonedStreams.add(removal, StreamId.of(stream));
             }
         }
-        return unheld.unseen();
+        return withoutReplica.unlistedAccounts();
     }
 
     private static boolean hasMessagesIn(ClusterSnapshot snapshot, StreamId stream) {
         return stream.in(snapshot).stream()
-                .flatMap(state -> state.now().replicas().stream())
+                .flatMap(state -> state.live().replicas().stream())
                 .anyMatch(replica -> replica.lastSequence() > 0);
     }
 
@@ -100,7 +101,7 @@ final class UnplannedLosses {
      * (2.10.27).
      */
     private static boolean hasLostQuorum(ClusterSnapshot snapshot, StreamState stream) {
-        return stream.now().leader() == null
+        return stream.live().leader() == null
                 && countReachablePeers(snapshot, stream)
                         < Quorum.of(Math.max(1, stream.members().size()));
     }
@@ -123,7 +124,7 @@ final class UnplannedLosses {
         return plan.losses().stream()
                 .filter(loss -> loss.impact().hasNoSurvivor() && plan.hasCredentialsFor(loss.id()))
                 .flatMap(loss -> loss.id().in(snapshot).stream())
-                .filter(stream -> !stream.now().replicas().isEmpty())
+                .filter(stream -> !stream.live().replicas().isEmpty())
                 .filter(stream ->
                         countReachablePeers(snapshot, stream) < stream.config().replicas())
                 .map(StreamId::of)

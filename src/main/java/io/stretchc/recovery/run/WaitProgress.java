@@ -34,7 +34,7 @@ final class WaitProgress {
                 unmet.stream().anyMatch(condition -> condition.isAboutHealth() && condition.stream() == null);
         long metaLag = awaitsMetaPeers
                 ? snapshot.meta().members().stream()
-                        .mapToLong(peer -> peer.now().lag())
+                        .mapToLong(peer -> peer.live().lag())
                         .sum()
                 : 0;
 
@@ -74,9 +74,9 @@ final class WaitProgress {
 
     private static long countUnsettledGroups(StreamState stream) {
         long consumers = stream.consumers().stream()
-                .filter(consumer -> consumer.durable() && (consumer.now() == null || isBehind(consumer.members())))
+                .filter(consumer -> consumer.durable() && (consumer.live() == null || isBehind(consumer.members())))
                 .count();
-        return stream.now().leader() == null || isBehind(stream.members()) ? consumers + 1 : consumers;
+        return stream.live().leader() == null || isBehind(stream.members()) ? consumers + 1 : consumers;
     }
 
     private static boolean isBehind(List<Member> peers) {

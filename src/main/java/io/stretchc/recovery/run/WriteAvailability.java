@@ -72,7 +72,7 @@ final class WriteAvailability {
         this.plan = plan;
         this.progress = progress;
         this.heldAtStart =
-                findStreams(first, (stream, group) -> !stream.now().replicas().isEmpty());
+                findStreams(first, (stream, group) -> !stream.live().replicas().isEmpty());
         this.hadMetaLeader = new MetaLeaderElected().holds(first);
         // A stream that lost all replicas is usually missing from the snapshot.
         plan.losses().stream()
@@ -132,7 +132,7 @@ final class WriteAvailability {
 
     /** A leader that has lost its followers still claims to lead for some seconds. */
     static boolean hasLeaderAndQuorum(StreamState stream, QuorumImpact group) {
-        return stream.now().leader() != null && group.reachablePeers() >= group.quorum();
+        return stream.live().leader() != null && group.reachablePeers() >= group.quorum();
     }
 
     /**
@@ -140,9 +140,9 @@ final class WriteAvailability {
      * omits removed followers from its peer list, but needs their votes until it steps down (2.15.4).
      */
     private static boolean acceptsWrites(StreamState stream, QuorumImpact group) {
-        boolean countsRemovedPeers = stream.now().pendingChange() != null
+        boolean countsRemovedPeers = stream.live().pendingChange() != null
                 && group.size() < Quorum.of(stream.config().replicas());
-        return stream.now().leader() != null
+        return stream.live().leader() != null
                 && !countsRemovedPeers
                 && group.remainingCurrentPeers() >= group.quorum()
                 && stream.findReplicaAheadOfLeader().isEmpty();

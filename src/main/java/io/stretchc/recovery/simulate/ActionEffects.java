@@ -373,7 +373,7 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
         if (node != null && node.state() != State.DOWN) {
             boolean isSameServer = node.role() == action.role()
                     && node.state() == State.UP
-                    && !world.cuts().contains(action.site());
+                    && !world.unreachableSites().contains(action.site());
             return isSameServer
                     ? new AlreadyDone(world)
                     : refused(
@@ -411,7 +411,7 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
     private boolean isRemovalForgotten(Role role) {
         ServerName leader = world.meta().leader();
         return leader != null
-                && (world.forgetful().contains(leader)
+                && (world.restartedSinceRemoval().contains(leader)
                         || (role == Role.SERVER && ServerFact.REMOVED_NAMES_EXPIRE.isTrueFor(world.version())));
     }
 
@@ -427,7 +427,7 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
             World restarted = world.withReadmitted(name).with(node.afterStart());
             return new Done(restarted.with(restarted.meta().withPeer(name).withLogOn(name)));
         }
-        return world.forgetful().contains(name) ? new AlreadyDone(world) : restart(node, node.afterStart());
+        return world.restartedSinceRemoval().contains(name) ? new AlreadyDone(world) : restart(node, node.afterStart());
     }
 
     /** A world does not show why a server is no peer. Plans restart such a server only if it was never removed. */

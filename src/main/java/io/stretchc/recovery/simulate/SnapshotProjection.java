@@ -3,7 +3,7 @@ package io.stretchc.recovery.simulate;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.MetaGroup;
-import io.stretchc.cluster.snapshot.MetaGroup.Now;
+import io.stretchc.cluster.snapshot.MetaGroup.Live;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamConfig;
 import io.stretchc.cluster.snapshot.StreamState;
@@ -72,7 +72,7 @@ public final class SnapshotProjection {
     }
 
     private boolean isReachable(Node node) {
-        boolean cutOff = node.site() != null && world.cuts().contains(node.site());
+        boolean cutOff = node.site() != null && world.unreachableSites().contains(node.site());
         return node.state() != Node.State.DOWN && !cutOff;
     }
 
@@ -87,7 +87,7 @@ public final class SnapshotProjection {
                 node.site(),
                 node.tags(),
                 enabled ? ServerState.JetStream.ENABLED : ServerState.JetStream.DISABLED,
-                new ServerState.Now(
+                new ServerState.Live(
                         node.processId(),
                         "2026-01-01T00:00:00Z",
                         null,
@@ -119,7 +119,7 @@ public final class SnapshotProjection {
                                 deadPeerStatus == DeadPeerStatus.OFFLINE && !reachable.contains(p)))
                         .toList()
                 : List.of();
-        return new MetaGroup(meta.size(), members, new Now(leader, leader == null ? List.of() : List.of(leader)));
+        return new MetaGroup(meta.size(), members, new Live(leader, leader == null ? List.of() : List.of(leader)));
     }
 
     private boolean hasReachablePeer(StreamGroup stream) {
@@ -134,7 +134,7 @@ public final class SnapshotProjection {
                 new StreamConfig(0, null, List.of(), List.of(), "", "", "{}"),
                 List.of(),
                 List.of(),
-                new StreamState.Now(null, List.of()));
+                new StreamState.Live(null, List.of()));
     }
 
     /** A peer is current if the stream has a leader, and the peer is reachable and as full as any reachable one. */
@@ -161,15 +161,15 @@ public final class SnapshotProjection {
                 new StreamConfig(stream.replicas(), null, stream.tags(), List.of(), "file", "limits", "{}"),
                 members,
                 List.of(),
-                new StreamState.Now(
+                new StreamState.Live(
                         world.meta().leader() == null ? null : true, stream.leader(), copies, null, List.of()));
     }
 
     /** A world names a peer whose server name is unknown after its id; a snapshot has the id alone. */
     private Member toMember(ServerName name, boolean current, boolean offline) {
-        var now = new Member.Now(current, offline, 0, Duration.ZERO);
+        var live = new Member.Live(current, offline, 0, Duration.ZERO);
         return UnnamedPeers.decode(name)
-                .map(peerId -> new Member(null, peerId, now))
-                .orElseGet(() -> new Member(name, name.peerId(), now));
+                .map(peerId -> new Member(null, peerId, live))
+                .orElseGet(() -> new Member(name, name.peerId(), live));
     }
 }

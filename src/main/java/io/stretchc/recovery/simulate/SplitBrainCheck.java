@@ -76,7 +76,7 @@ final class SplitBrainCheck extends SafetyCheck {
     /** Returns the unreachable servers that the operator has not attested to be down. */
     private SortedSet<ServerName> findPossiblyPartitioned(World world) {
         var partitioned = new TreeSet<ServerName>();
-        for (SiteName site : trace.start().cuts()) {
+        for (SiteName site : trace.start().unreachableSites()) {
             if (!world.attested().contains(site)) {
                 trace.start().of(site).stream()
                         .filter(name -> !isOriginalReachable(world, name))

@@ -81,9 +81,11 @@ final class StepOrderCheck extends SafetyCheck {
         if (leaving != null) {
             Node node = world.nodes().get(leaving);
             SiteName site = node == null ? null : node.site();
-            return site != null && world.cuts().contains(site) ? site : null;
+            return site != null && world.unreachableSites().contains(site) ? site : null;
         }
-        return action.is(EXPIRES) && !world.cuts().isEmpty() ? world.cuts().first() : null;
+        return action.is(EXPIRES) && !world.unreachableSites().isEmpty()
+                ? world.unreachableSites().first()
+                : null;
     }
 
     private static boolean forcesQuorum(Action action, World world) {

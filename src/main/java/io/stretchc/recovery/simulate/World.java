@@ -31,11 +31,11 @@ import org.jspecify.annotations.Nullable;
  * @param declared what the topology declares
  * @param nodes the servers that run or have run
  * @param standbys the standby servers that a plan may start, with their tags
- * @param cuts the sites in which no server is reachable
+ * @param unreachableSites the sites in which no server is reachable
  * @param attested the sites that the operator has attested to be down
  * @param removed the names that the meta group remembers as removed. They are refused for five minutes; on 2.9 to
  *     2.10.27 and 2.11.0 to 2.11.1, until every peer has restarted. A plan must not rely on either to end
- * @param forgetful the peers that have restarted since the last removal; as the leader, they admit removed names
+ * @param restartedSinceRemoval the peers that have restarted since the last removal; as the leader, they admit removed names
  */
 public record World(
         Declaration declared,
@@ -43,10 +43,10 @@ public record World(
         List<Node> standbys,
         Meta meta,
         SortedMap<StreamId, StreamGroup> streams,
-        SortedSet<SiteName> cuts,
+        SortedSet<SiteName> unreachableSites,
         SortedSet<SiteName> attested,
         SortedSet<ServerName> removed,
-        SortedSet<ServerName> forgetful) {
+        SortedSet<ServerName> restartedSinceRemoval) {
     /** Returns the prefix of the tag that must differ between the replicas of a stream; empty if there is none. */
     public String uniquePrefix() {
         return declared.uniquePrefix();
@@ -114,7 +114,7 @@ public record World(
         var reachable = new TreeSet<ServerName>();
         nodes.values().stream()
                 .filter(n -> n.state() == Node.State.UP)
-                .filter(n -> n.site() == null || !cuts.contains(n.site()))
+                .filter(n -> n.site() == null || !unreachableSites.contains(n.site()))
                 .forEach(n -> reachable.add(n.name()));
         return reachable;
     }
@@ -219,7 +219,7 @@ public record World(
 
     /** Returns whether a move of the meta leader to these servers serves to readmit a removed name. */
     boolean wouldAdmitRemovedNames(List<ServerName> leaders) {
-        return !removed.isEmpty() && forgetful.containsAll(leaders);
+        return !removed.isEmpty() && restartedSinceRemoval.containsAll(leaders);
     }
 
     /** Returns the servers of a site, whether or not they run. */
@@ -231,19 +231,22 @@ public record World(
 
     /** Adds or replaces a server that was started, which makes its site reachable. */
     World withStartedServer(Node node) {
-        var left = new TreeSet<>(cuts);
+        var left = new TreeSet<>(unreachableSites);
         left.removeIf(site -> site.equals(node.site()));
-        return new World(declared, nodes, standbys, meta, streams, left, attested, removed, forgetful).with(node);
+        return new World(declared, nodes, standbys, meta, streams, left, attested, removed, restartedSinceRemoval)
+                .with(node);
     }
 
     World with(Node node) {
         var all = new TreeMap<>(nodes);
         all.put(node.name(), node);
-        return new World(declared, all, standbys, meta, streams, cuts, attested, removed, forgetful);
+        return new World(
+                declared, all, standbys, meta, streams, unreachableSites, attested, removed, restartedSinceRemoval);
     }
 
     World with(Meta other) {
-        return new World(declared, nodes, standbys, other, streams, cuts, attested, removed, forgetful);
+        return new World(
+                declared, nodes, standbys, other, streams, unreachableSites, attested, removed, restartedSinceRemoval);
     }
 
     World with(StreamGroup stream) {
@@ -253,7 +256,8 @@ public record World(
     }
 
     World with(SortedMap<StreamId, StreamGroup> others) {
-        return new World(declared, nodes, standbys, meta, others, cuts, attested, removed, forgetful);
+        return new World(
+                declared, nodes, standbys, meta, others, unreachableSites, attested, removed, restartedSinceRemoval);
     }
 
     World mapStreams(UnaryOperator<StreamGroup> change) {
@@ -263,33 +267,70 @@ public record World(
     }
 
     World attested(SiteName site) {
-        return new World(declared, nodes, standbys, meta, streams, cuts, with(attested, site), removed, forgetful);
+        return new World(
+                declared,
+                nodes,
+                standbys,
+                meta,
+                streams,
+                unreachableSites,
+                with(attested, site),
+                removed,
+                restartedSinceRemoval);
     }
 
     World removed(ServerName server) {
         return new World(
-                declared, nodes, standbys, meta, streams, cuts, attested, with(removed, server), new TreeSet<>());
+                declared,
+                nodes,
+                standbys,
+                meta,
+                streams,
+                unreachableSites,
+                attested,
+                with(removed, server),
+                new TreeSet<>());
     }
 
     /** Forgets that a name was removed. The leader that admits it tells all other peers. */
     World withReadmitted(ServerName server) {
-        return new World(declared, nodes, standbys, meta, streams, cuts, attested, without(removed, server), forgetful);
+        return new World(
+                declared,
+                nodes,
+                standbys,
+                meta,
+                streams,
+                unreachableSites,
+                attested,
+                without(removed, server),
+                restartedSinceRemoval);
     }
 
     /** Marks those of these names as removed that are not peers. */
     World withRemovalsRemembered(Collection<ServerName> names) {
         var all = new TreeSet<>(removed);
         names.stream().filter(n -> !meta.peers().contains(n)).forEach(all::add);
-        return new World(declared, nodes, standbys, meta, streams, cuts, attested, all, forgetful);
+        return new World(
+                declared, nodes, standbys, meta, streams, unreachableSites, attested, all, restartedSinceRemoval);
     }
 
     World clearRestartedMembers() {
-        return new World(declared, nodes, standbys, meta, streams, cuts, attested, removed, new TreeSet<>());
+        return new World(
+                declared, nodes, standbys, meta, streams, unreachableSites, attested, removed, new TreeSet<>());
     }
 
     /** Records that a peer has restarted, and so has forgotten the removed names. */
     World withRestartedPeer(ServerName server) {
-        return new World(declared, nodes, standbys, meta, streams, cuts, attested, removed, with(forgetful, server));
+        return new World(
+                declared,
+                nodes,
+                standbys,
+                meta,
+                streams,
+                unreachableSites,
+                attested,
+                removed,
+                with(restartedSinceRemoval, server));
     }
 
     /** @deprecated Use {@link #reachableServers}. */
@@ -308,5 +349,17 @@ public record World(
     @Deprecated
     public List<Node> reserves() {
         return standbys();
+    }
+
+    /** @deprecated Use {@link #unreachableSites}. */
+    @Deprecated
+    public SortedSet<SiteName> cuts() {
+        return unreachableSites;
+    }
+
+    /** @deprecated Use {@link #restartedSinceRemoval}. */
+    @Deprecated
+    public SortedSet<ServerName> forgetful() {
+        return restartedSinceRemoval;
     }
 }

@@ -77,14 +77,14 @@ final class WorldReader {
                 streams.put(group.id(), group);
             }
         }
-        var cuts = new TreeSet<SiteName>();
+        var unreachableSites = new TreeSet<SiteName>();
         for (Node node : nodes.values()) {
             SiteName site = node.site();
             if (site != null && nodes.values().stream().noneMatch(n -> site.equals(n.site()) && isUp(n))) {
-                cuts.add(site);
+                unreachableSites.add(site);
             }
         }
-        if (!cuts.isEmpty()) {
+        if (!unreachableSites.isEmpty()) {
             addUnreportedStreams(streams);
         }
         var declaredServers = new TreeSet<ServerName>();
@@ -97,7 +97,7 @@ final class WorldReader {
                 reserves,
                 meta,
                 streams,
-                cuts,
+                unreachableSites,
                 new TreeSet<>(),
                 new TreeSet<>(),
                 new TreeSet<>());
@@ -122,7 +122,7 @@ final class WorldReader {
     }
 
     private static Node toNode(ServerState server, @Nullable SiteName site, List<String> tags, Role role, State state) {
-        String configured = Objects.requireNonNullElse(server.now().configLoadTime(), "");
+        String configured = Objects.requireNonNullElse(server.live().configLoadTime(), "");
         return new Node(
                 server.name(),
                 site,
@@ -130,7 +130,7 @@ final class WorldReader {
                 tags,
                 role,
                 state,
-                server.now().id(),
+                server.live().id(),
                 configured);
     }
 
@@ -153,7 +153,7 @@ final class WorldReader {
         int size = snapshot.meta().size() > 0 ? snapshot.meta().size() : peers.size();
         var rescue = new TreeMap<ServerName, Integer>();
         for (ServerState server : snapshot.voters()) {
-            ServerState.MetaView view = server.now().meta();
+            ServerState.MetaView view = server.live().meta();
             if (view != null && view.rescue()) {
                 rescue.put(server.name(), view.quorumNeeded());
             }
@@ -165,7 +165,7 @@ final class WorldReader {
         // A standalone server is its own leader.
         ServerName leader = snapshot.hasNoMetaGroup() && !peers.isEmpty()
                 ? peers.first()
-                : snapshot.meta().now().leader();
+                : snapshot.meta().live().leader();
         return new Meta(peers, size, informed, rescue, /* wasRescued= */ false, leader);
     }
 
@@ -212,7 +212,7 @@ final class WorldReader {
             boolean isReachable = isUp(Objects.requireNonNull(nodes.get(name)));
             peers.put(name, isReachable ? StreamGroup.Replica.EMPTY : StreamGroup.Replica.UNKNOWN);
         }
-        stream.now()
+        stream.live()
                 .replicas()
                 .forEach(c -> peers.computeIfPresent(c.server(), (n, k) -> new StreamGroup.Replica(c.lastSequence())));
         levelCurrentReplicas(stream, peers);
@@ -224,7 +224,7 @@ final class WorldReader {
         int replicas = isConfigUnknown
                 ? spec.map(StreamSpec::replicas).orElse(peers.size())
                 : stream.config().replicas();
-        if (stream.now().unassigned()) {
+        if (stream.live().unassigned()) {
             peers.putAll(guessPeers(tags, Math.max(0, replicas - peers.size())));
         }
         return new StreamGroup(
@@ -232,7 +232,7 @@ final class WorldReader {
                 replicas,
                 tags,
                 peers.isEmpty() ? guessPeers(tags, replicas) : peers,
-                stream.now().leader(),
+                stream.live().leader(),
                 /* recreated= */ false,
                 peers.size() > replicas ? PeerChange.FILLING : PeerChange.NONE); // a move is under way
     }
@@ -242,13 +242,13 @@ final class WorldReader {
      * so a later one reports more, although none of them lags.
      */
     private void levelCurrentReplicas(StreamState stream, NavigableMap<ServerName, StreamGroup.Replica> peers) {
-        if (stream.now().leader() == null) {
+        if (stream.live().leader() == null) {
             return;
         }
         List<ServerName> current = stream.members().stream()
                 .filter(Member::keepsUp)
                 .map(WorldReader::nameOf)
-                .filter(n -> stream.now().replicas().stream()
+                .filter(n -> stream.live().replicas().stream()
                         .anyMatch(c -> c.server().equals(n)))
                 .toList();
         current.stream()

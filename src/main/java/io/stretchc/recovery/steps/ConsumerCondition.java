@@ -33,7 +33,7 @@ public sealed interface ConsumerCondition extends StreamCondition {
         @Override
         public boolean holds(ClusterSnapshot snapshot, StreamState state) {
             return state.consumer(consumer)
-                    .filter(found -> found.now() != null
+                    .filter(found -> found.live() != null
                             && changes.stream().allMatch(change -> change.isAppliedIn(found.json())))
                     .isPresent();
         }
@@ -56,7 +56,7 @@ public sealed interface ConsumerCondition extends StreamCondition {
             StreamId stream, @JsonProperty("consumer") String consumer) implements ConsumerCondition {
         @Override
         public boolean holds(ClusterSnapshot snapshot, StreamState state) {
-            return state.now().leader() != null
+            return state.live().leader() != null
                     && snapshot.hasAllStreamReports()
                     && state.consumer(consumer).isEmpty();
         }

@@ -55,7 +55,7 @@ public sealed interface MetaCondition extends Condition {
     record NoMetaLeaderClaim() implements MetaCondition {
         @Override
         public boolean holds(ClusterSnapshot snapshot) {
-            return snapshot.meta().now().claims().isEmpty();
+            return snapshot.meta().live().claims().isEmpty();
         }
 
         @Override
@@ -113,7 +113,7 @@ public sealed interface MetaCondition extends Condition {
 
         private static Optional<ServerState.MetaLog> findUnsavedLog(ClusterSnapshot snapshot, ServerName server) {
             return snapshot.server(server)
-                    .map(state -> state.now().meta())
+                    .map(state -> state.live().meta())
                     .map(ServerState.MetaView::log)
                     .filter(log -> log.entriesSinceSnapshot() > 0);
         }
@@ -138,9 +138,9 @@ public sealed interface MetaCondition extends Condition {
     record NoMetaLeaderKnown() implements MetaCondition {
         @Override
         public boolean holds(ClusterSnapshot snapshot) {
-            return snapshot.meta().now().claims().isEmpty()
+            return snapshot.meta().live().claims().isEmpty()
                     && snapshot.voters().stream()
-                            .map(server -> server.now().meta())
+                            .map(server -> server.live().meta())
                             .allMatch(view -> view == null || view.leader() == null);
         }
 
@@ -217,7 +217,7 @@ public sealed interface MetaCondition extends Condition {
         @Override
         public boolean holds(ClusterSnapshot snapshot) {
             return snapshot.voters().stream()
-                    .map(server -> server.now().meta())
+                    .map(server -> server.live().meta())
                     .noneMatch(view -> view != null && view.rescue());
         }
 
@@ -283,7 +283,7 @@ public sealed interface MetaCondition extends Condition {
             return new MetaLeaderElected().holds(snapshot)
                     && snapshot.meta().members().stream()
                             .filter(member -> member.is(server))
-                            .allMatch(member -> member.now().offline());
+                            .allMatch(member -> member.live().offline());
         }
 
         @Override
@@ -308,7 +308,7 @@ public sealed interface MetaCondition extends Condition {
     record MetaLeaderAmong(@JsonProperty("servers") List<ServerName> servers) implements MetaCondition {
         @Override
         public boolean holds(ClusterSnapshot snapshot) {
-            ServerName leader = snapshot.meta().now().leader();
+            ServerName leader = snapshot.meta().live().leader();
             return leader != null && servers.contains(leader);
         }
 
@@ -396,6 +396,6 @@ public sealed interface MetaCondition extends Condition {
     }
 
     private static boolean hasMetaLeader(ClusterSnapshot snapshot) {
-        return snapshot.meta().now().leader() != null;
+        return snapshot.meta().live().leader() != null;
     }
 }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public record Peer(String id, @Nullable ServerName name) {
     /** Returns whether there is a meta leader and it lists this peer. */
     public boolean isListedByMetaLeader(ClusterSnapshot snapshot) {
-        return snapshot.meta().now().leader() != null && snapshot.meta().hasMember(id);
+        return snapshot.meta().live().leader() != null && snapshot.meta().hasMember(id);
     }
 
     /** Returns the server name, or the peer id in parentheses if the name is unknown. */

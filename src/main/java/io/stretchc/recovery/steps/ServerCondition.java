@@ -98,7 +98,7 @@ public sealed interface ServerCondition extends Condition {
         public boolean holds(ClusterSnapshot snapshot) {
             return new JetStreamEnabled(List.of(server)).holds(snapshot)
                     && snapshot.server(server)
-                            .map(state -> !state.now().id().equals(formerServerId))
+                            .map(state -> !state.live().id().equals(formerServerId))
                             .orElse(false);
         }
 
@@ -129,7 +129,7 @@ public sealed interface ServerCondition extends Condition {
         @Override
         public boolean holds(ClusterSnapshot snapshot) {
             return snapshot.server(server)
-                    .map(state -> state.now().configLoadTime())
+                    .map(state -> state.live().configLoadTime())
                     .filter(loadTime -> !loadTime.equals(formerLoadTime))
                     .isPresent();
         }

@@ -74,7 +74,7 @@ public sealed interface StreamCondition extends Condition
                     .filter(state -> state.jetstream() == JetStream.ENABLED)
                     .isPresent();
             boolean isLeaderless = stream.in(snapshot)
-                    .map(state -> state.now().leader() == null)
+                    .map(state -> state.live().leader() == null)
                     .orElse(true);
             return isUp && isLeaderless && !holds(snapshot);
         }
@@ -108,7 +108,7 @@ public sealed interface StreamCondition extends Condition
 
         @Override
         public boolean holds(ClusterSnapshot snapshot, StreamState state) {
-            return state.now().replicas().stream()
+            return state.live().replicas().stream()
                     .allMatch(replica -> replica.messages() == 0 && replica.lastSequence() == 0);
         }
 
@@ -199,7 +199,7 @@ public sealed interface StreamCondition extends Condition
             @JsonProperty("last_sequence") long lastSequence) implements StreamCondition {
         @Override
         public boolean holds(ClusterSnapshot snapshot, StreamState state) {
-            return state.now().leader() != null
+            return state.live().leader() != null
                     && state.members().size() == replicas
                     && state.members().stream().allMatch(member -> isCaughtUp(snapshot, state, member, lastSequence))
                     && areConsumersReplicated(snapshot, state);
@@ -251,7 +251,7 @@ public sealed interface StreamCondition extends Condition
             List<Member> reachable = state.members().stream()
                     .filter(member -> mayRunJetStream(snapshot, member))
                     .toList();
-            return state.now().leader() != null
+            return state.live().leader() != null
                     && reachable.size() >= reachableReplicas
                     && reachable.stream().allMatch(member -> isCaughtUp(snapshot, state, member, lastSequence));
         }
@@ -412,8 +412,8 @@ public sealed interface StreamCondition extends Condition
             return state.consumers().stream()
                     .filter(consumer ->
                             consumer.durable() && consumer.members().stream().anyMatch(peer -> peer.isAnyOf(servers)))
-                    .filter(consumer -> consumer.now() == null
-                            || !servers.contains(consumer.now().leader()))
+                    .filter(consumer -> consumer.live() == null
+                            || !servers.contains(consumer.live().leader()))
                     .toList();
         }
 
@@ -444,7 +444,7 @@ public sealed interface StreamCondition extends Condition
             StreamId stream, @JsonProperty("servers") List<ServerName> servers) implements StreamCondition {
         @Override
         public boolean holds(ClusterSnapshot snapshot, StreamState state) {
-            ServerName leader = state.now().leader();
+            ServerName leader = state.live().leader();
             return leader != null && servers.contains(leader);
         }
 
@@ -508,7 +508,7 @@ public sealed interface StreamCondition extends Condition
     }
 
     private static boolean hasReachedSequence(StreamState state, ServerName server, long sequence) {
-        return state.now().replicas().stream()
+        return state.live().replicas().stream()
                 .anyMatch(replica -> replica.server().equals(server) && replica.lastSequence() >= sequence);
     }
 

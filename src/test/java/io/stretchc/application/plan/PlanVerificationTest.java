@@ -111,7 +111,7 @@ class PlanVerificationTest {
         var change = ConfigChangeGoal.withDefaults(console());
 
         ExitCode code =
-                planMaking(planted).createRecommendedPlan(change, RecommendationPresenter.Answers.NONE, null, null);
+                newPlanCreator(planted).createRecommendedPlan(change, RecommendationPresenter.Answers.NONE, null, null);
 
         assertThat(code).isEqualTo(ExitCode.BUG);
         assertThat(simulated).hasSize(1);
@@ -125,10 +125,10 @@ class PlanVerificationTest {
     }
 
     private ExitCode make(PlanVerifier.Prover prover) {
-        return planMaking(prover).createPlan(PlanCreator.scenarioGoal(RECOVER));
+        return newPlanCreator(prover).createPlan(PlanCreator.scenarioGoal(RECOVER));
     }
 
-    private PlanCreator planMaking(PlanVerifier.Prover prover) {
+    private PlanCreator newPlanCreator(PlanVerifier.Prover prover) {
         var request = new PlanRequest(
                 file,
                 snapshot,

@@ -375,12 +375,12 @@ class TopologyComparisonTest {
                             s.site(),
                             s.tags(),
                             s.jetstream(),
-                            new ServerState.Now(
-                                    s.now().id(),
-                                    s.now().started(),
+                            new ServerState.Live(
+                                    s.live().id(),
+                                    s.live().started(),
                                     digest,
                                     null,
-                                    s.now().meta(),
+                                    s.live().meta(),
                                     ServerState.Usage.NONE,
                                     reportedSettings(text, accounts),
                                     null));
@@ -491,7 +491,7 @@ class TopologyComparisonTest {
     private static ClusterSnapshot snapshotWithFooOn(String... servers) {
         List<ServerName> names = Stream.of(servers).map(ServerName::new).toList();
         List<Member> members = names.stream()
-                .map(n -> new Member(n, n.peerId(), new Member.Now(true, false, 0, Duration.ZERO)))
+                .map(n -> new Member(n, n.peerId(), new Member.Live(true, false, 0, Duration.ZERO)))
                 .toList();
         var foo = new StreamState(
                 "APP",
@@ -499,7 +499,7 @@ class TopologyComparisonTest {
                 new StreamConfig(3, null, List.of("ha:1"), List.of("foo.>"), "file", "limits", "{}"),
                 members,
                 List.of(),
-                new StreamState.Now(
+                new StreamState.Live(
                         names.get(0),
                         names.stream()
                                 .map(n -> new StreamState.Replica(n, 10, 5000, 1, 10))
@@ -508,7 +508,7 @@ class TopologyComparisonTest {
                 "STRETCH",
                 "hub",
                 List.of(),
-                new MetaGroup(0, List.of(), new MetaGroup.Now(null, List.of())),
+                new MetaGroup(0, List.of(), new MetaGroup.Live(null, List.of())),
                 List.of(foo),
                 List.of());
     }

@@ -61,9 +61,9 @@ final class SnapshotCodecTest {
         ClusterSnapshot sample = sampleSnapshot();
         StreamState stream = sample.streams().get(0);
         var replica =
-                new StreamState.Replica(Objects.requireNonNull(stream.now().leader()), 6, 294, 1, 2);
+                new StreamState.Replica(Objects.requireNonNull(stream.live().leader()), 6, 294, 1, 2);
         StreamState mirror = stream.with(
-                stream.members(), stream.consumers(), new StreamState.Now(replica.server(), List.of(replica)));
+                stream.members(), stream.consumers(), new StreamState.Live(replica.server(), List.of(replica)));
         var snapshot = new ClusterSnapshot(
                 sample.cluster(), sample.domain(), sample.servers(), sample.meta(), List.of(mirror), List.of());
 

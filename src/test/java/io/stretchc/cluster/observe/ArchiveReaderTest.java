@@ -42,16 +42,16 @@ final class ArchiveReaderTest {
         assertThat(snapshot.servers())
                 .hasSize(6)
                 .allMatch(s -> s.jetstream() == ServerState.JetStream.ENABLED
-                        && s.now().started() != null);
-        assertThat(snapshot.meta().now().leader()).isEqualTo(new ServerName("us_2"));
+                        && s.live().started() != null);
+        assertThat(snapshot.meta().live().leader()).isEqualTo(new ServerName("us_2"));
         assertThat(snapshot.meta().members()).hasSize(6).allMatch(Member::keepsUp);
         assertThat(snapshot.streams()).extracting(StreamState::name).containsExactly("KV_x", "foo", "r1");
         StreamState foo = snapshot.streams().get(1);
-        assertThat(foo.now().leader()).isEqualTo(new ServerName("us_2"));
-        assertThat(foo.now().replicas()).hasSize(3).allMatch(c -> c.messages() == 5);
-        assertThat(Objects.requireNonNull(foo.consumers().get(0).now()).ackFloor())
+        assertThat(foo.live().leader()).isEqualTo(new ServerName("us_2"));
+        assertThat(foo.live().replicas()).hasSize(3).allMatch(c -> c.messages() == 5);
+        assertThat(Objects.requireNonNull(foo.consumers().get(0).live()).ackFloor())
                 .isEqualTo(2);
-        assertThat(foo.now().listed()).isNull();
+        assertThat(foo.live().listed()).isNull();
         assertThat(snapshot.gaps()).hasSize(1);
     }
 

@@ -18,7 +18,7 @@ class ElectionDuringObservationTest {
     void anElectionOfTheMetaGroupIsAwaited() throws QueryFault {
         assertThat(observe(World.healthy().leaderless(), World.healthy())
                         .meta()
-                        .now()
+                        .live()
                         .leader())
                 .isNotNull();
     }
@@ -37,6 +37,6 @@ class ElectionDuringObservationTest {
 
         assertThat(observe(electing, World.healthy().killed("us_2")).streams())
                 .singleElement()
-                .matches(stream -> stream.now().leader() != null);
+                .matches(stream -> stream.live().leader() != null);
     }
 }

@@ -33,7 +33,7 @@ final class ListedStreamsTest {
                 Phase.withoutReplica(NOT_FOUND),
                 Phase.CREATED);
 
-        assertThat(cluster.observeJob().now().replicas()).hasSize(1);
+        assertThat(cluster.observeJob().live().replicas()).hasSize(1);
     }
 
     @Test
@@ -56,7 +56,7 @@ final class ListedStreamsTest {
     void aStreamWhosePeersAreOfflineIsLostWithoutAWait() throws QueryFault {
         var cluster = new Cluster(2, Phase.withoutReplica(PEERS_OFFLINE));
 
-        assertThat(cluster.observeJob().now().replicas()).isEmpty();
+        assertThat(cluster.observeJob().live().replicas()).isEmpty();
         assertThat(cluster.infoRequests).isOne();
     }
 
@@ -65,8 +65,8 @@ final class ListedStreamsTest {
         var complete = new Cluster(1, Phase.withoutReplica(NO_REPLY));
         var degraded = new Cluster(2, Phase.withoutReplica(NO_REPLY));
 
-        assertThat(complete.observeJob().now().replicas()).isEmpty();
-        assertThat(degraded.observeJob().now().replicas()).isEmpty();
+        assertThat(complete.observeJob().live().replicas()).isEmpty();
+        assertThat(degraded.observeJob().live().replicas()).isEmpty();
         assertThat(degraded.infoRequests).isLessThan(complete.infoRequests);
     }
 
@@ -74,7 +74,7 @@ final class ListedStreamsTest {
     void aStreamThatItsPeersRefuseToServeHasTheReason() throws QueryFault {
         var cluster = new Cluster(1, Phase.withoutReplica(error(10194, "needs a newer server")));
 
-        assertThat(cluster.observeJob().now().offlineReason()).isEqualTo("needs a newer server");
+        assertThat(cluster.observeJob().live().offlineReason()).isEqualTo("needs a newer server");
     }
 
     private static Reply error(int code, String description) {

@@ -105,12 +105,12 @@ final class ObserverTest {
 
         ClusterSnapshot snapshot = Snapshots.of(cluster);
 
-        assertThat(snapshot.meta().now().leader()).isNull();
+        assertThat(snapshot.meta().live().leader()).isNull();
         assertThat(snapshot.meta().size()).isEqualTo(2);
         StreamState stream = snapshot.streams().get(0);
-        assertThat(stream.now().leader()).isEqualTo(new ServerName("b"));
+        assertThat(stream.live().leader()).isEqualTo(new ServerName("b"));
         assertThat(stream.members()).extracting(Member::label).containsExactlyInAnyOrder("a", "b");
-        assertThat(stream.now().replicas())
+        assertThat(stream.live().replicas())
                 .extracting(StreamState.Replica::messages)
                 .containsExactly(1L, 2L);
     }
@@ -122,8 +122,8 @@ final class ObserverTest {
                 Map.of("Na", jsz("a", "", withoutPeers("a", "")), "Nb", jsz("b", "", withoutPeers("b", "")))));
 
         StreamState stream = snapshot.streams().get(0);
-        assertThat(stream.now().unassigned()).isTrue();
-        assertThat(stream.now().leader()).isNull();
+        assertThat(stream.live().unassigned()).isTrue();
+        assertThat(stream.live().leader()).isNull();
         assertThat(stream.members()).extracting(Member::label).containsExactlyInAnyOrder("a", "b");
         assertThat(snapshot.gaps()).extracting(Gap::kind).doesNotContain(Gap.Kind.STREAM);
     }
@@ -135,8 +135,8 @@ final class ObserverTest {
                 Map.of("Na", jsz("a", "", withoutPeers("a", "")), "Nb", jsz("b", "", stream("", "a", 1)))));
 
         StreamState stream = snapshot.streams().get(0);
-        assertThat(stream.now().unassigned()).isFalse();
-        assertThat(stream.now().leader()).isNull();
+        assertThat(stream.live().unassigned()).isFalse();
+        assertThat(stream.live().leader()).isNull();
         assertThat(stream.members()).extracting(Member::label).containsExactlyInAnyOrder("a", "b");
     }
 
@@ -146,7 +146,7 @@ final class ObserverTest {
         ClusterSnapshot snapshot =
                 Snapshots.of(new FixedReplies(List.of(ping("a")), Map.of("Na", jsz("a", "", assigned))));
 
-        assertThat(snapshot.streams().get(0).now().leader()).isEqualTo(new ServerName("a"));
+        assertThat(snapshot.streams().get(0).live().leader()).isEqualTo(new ServerName("a"));
     }
 
     private static String withoutPeers(String server, String more) {
@@ -162,9 +162,9 @@ final class ObserverTest {
 
         ClusterSnapshot snapshot = Snapshots.of(cluster);
 
-        assertThat(snapshot.meta().now().leader()).isNull();
-        assertThat(snapshot.meta().now().claims()).containsExactly(new ServerName("a"), new ServerName("b"));
-        assertThat(snapshot.streams().get(0).now().leader()).isNull();
+        assertThat(snapshot.meta().live().leader()).isNull();
+        assertThat(snapshot.meta().live().claims()).containsExactly(new ServerName("a"), new ServerName("b"));
+        assertThat(snapshot.streams().get(0).live().leader()).isNull();
         assertThat(snapshot.gaps())
                 .filteredOn(gap ->
                         gap.subject().equals("stream A/S") && gap.reason().contains("a, b"))
@@ -394,7 +394,7 @@ final class ObserverTest {
         ClusterSnapshot snapshot = Snapshots.of(cluster);
 
         assertThat(snapshot.partiallyObservedServers()).containsExactly(new ServerName("b"));
-        assertThat(snapshot.meta().now().leader()).isEqualTo(new ServerName("b"));
+        assertThat(snapshot.meta().live().leader()).isEqualTo(new ServerName("b"));
         assertThat(snapshot.gaps())
                 .anyMatch(
                         g -> g.isAboutServer(new ServerName("b")) && g.reason().contains("max_pending"));
@@ -423,7 +423,7 @@ final class ObserverTest {
             };
 
             ServerState.Links links =
-                    Snapshots.of(cluster).servers().get(0).now().links();
+                    Snapshots.of(cluster).servers().get(0).live().links();
             assertThat(Objects.requireNonNull(links).leafNodes()).isEqualTo(connected == 0 ? List.of() : null);
         }
     }
@@ -472,7 +472,7 @@ final class ObserverTest {
 
         assertThat(snapshot.servers())
                 .singleElement()
-                .satisfies(s -> assertThat(s.now().settings())
+                .satisfies(s -> assertThat(s.live().settings())
                         .contains("\"accounts\":{\"CORE\":{},\"IDLE\":{\"jetstream\":true}}"));
     }
 
@@ -513,7 +513,7 @@ final class ObserverTest {
         ClusterSnapshot snapshot =
                 Snapshots.of(new FixedReplies(List.of(ping("a")), Map.of("Na", jsz("a", "a", mirror))));
 
-        assertThat(snapshot.streams().get(0).now().origins())
+        assertThat(snapshot.streams().get(0).live().origins())
                 .containsExactly(new StreamState.Origin("O", 0, null, null));
     }
 
@@ -530,7 +530,7 @@ final class ObserverTest {
         ClusterSnapshot snapshot =
                 Snapshots.of(new FixedReplies(List.of(ping("a")), Map.of("Na", jsz("a", "a", streams))));
 
-        assertThat(snapshot.streams().get(0).now().origins())
+        assertThat(snapshot.streams().get(0).live().origins())
                 .extracting(StreamState.Origin::lag)
                 .containsExactly(3300L);
     }
@@ -621,7 +621,7 @@ final class ObserverTest {
         return Objects.requireNonNull(Snapshots.of(new Leaderless(version))
                         .servers()
                         .get(0)
-                        .now()
+                        .live()
                         .meta())
                 .log();
     }
@@ -633,9 +633,9 @@ final class ObserverTest {
         assertThat(snapshot.streams())
                 .hasSize(10_000)
                 .allMatch(s -> s.members().size() == 3
-                        && s.now().replicas().size() == 3
-                        && s.now().leader() != null
-                        && s.consumers().get(0).now() != null);
+                        && s.live().replicas().size() == 3
+                        && s.live().leader() != null
+                        && s.consumers().get(0).live() != null);
     }
 
     /** An account whose meta leader lists a stream and its consumers. */

@@ -40,7 +40,7 @@ class RestartedPeersTest {
     }
 
     private static ClusterSnapshot withRestartedServer(Duration uptime, Duration sinceLastContact) {
-        var reportedAsCurrent = new Member.Now(/* current= */ true, /* offline= */ false, 0, sinceLastContact);
+        var reportedAsCurrent = new Member.Live(/* current= */ true, /* offline= */ false, 0, sinceLastContact);
         ClusterSnapshot snapshot = World.healthy()
                 .snapshot()
                 .withMappedMembers((group, member) ->
@@ -55,7 +55,7 @@ class RestartedPeersTest {
         Instant started = Instant.parse("2026-01-01T00:00:00Z");
         var links =
                 new ServerState.Links(started.plus(uptime).toString(), List.of(), List.of(), null, null, 0, List.of());
-        ServerState.Now now = server.now();
+        ServerState.Live live = server.live();
         return new ServerState(
                 server.name(),
                 server.peer(),
@@ -65,6 +65,7 @@ class RestartedPeersTest {
                 server.site(),
                 server.tags(),
                 server.jetstream(),
-                new ServerState.Now(now.id(), started.toString(), null, null, now.meta(), now.usage(), null, links));
+                new ServerState.Live(
+                        live.id(), started.toString(), null, null, live.meta(), live.usage(), null, links));
     }
 }

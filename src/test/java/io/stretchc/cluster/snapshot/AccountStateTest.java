@@ -104,7 +104,7 @@ class AccountStateTest {
         var config = new StreamConfig(
                 replicas, null, List.of(), List.of(), "file", "limits", "{\"max_bytes\":" + maxBytes + "}");
         var server = new ServerName("n1");
-        var now = new StreamState.Now(server, List.of(new StreamState.Replica(server, 1, bytes, 1, 1)));
-        return new StreamState("A", "S", config, List.of(), List.of(), now);
+        var live = new StreamState.Live(server, List.of(new StreamState.Replica(server, 1, bytes, 1, 1)));
+        return new StreamState("A", "S", config, List.of(), List.of(), live);
     }
 }

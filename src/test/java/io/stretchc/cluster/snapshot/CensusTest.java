@@ -22,15 +22,15 @@ final class CensusTest {
                 cluster,
                 version,
                 JetStream.ENABLED,
-                new ServerState.Now(id, "2026-01-01T00:00:00Z", null, null, 0, 0));
+                new ServerState.Live(id, "2026-01-01T00:00:00Z", null, null, 0, 0));
     }
 
     private static ServerState greetingOnly(String name, String id, String cluster, String version) {
-        return server(name, cluster, version, JetStream.UNKNOWN, new ServerState.Now(id, null, null, null, 0, 0));
+        return server(name, cluster, version, JetStream.UNKNOWN, new ServerState.Live(id, null, null, null, 0, 0));
     }
 
     private static ServerState server(
-            String name, String cluster, String version, JetStream jetStream, ServerState.Now now) {
+            String name, String cluster, String version, JetStream jetStream, ServerState.Live live) {
         return new ServerState(
                 name(name),
                 "p",
@@ -40,11 +40,11 @@ final class CensusTest {
                 null,
                 List.of(),
                 jetStream,
-                now);
+                live);
     }
 
     private static ClusterSnapshot snapshot(ServerState... servers) {
-        var meta = new MetaGroup(2, List.of(), new MetaGroup.Now(null, List.of(name("a"), name("b"))));
+        var meta = new MetaGroup(2, List.of(), new MetaGroup.Live(null, List.of(name("a"), name("b"))));
         return new ClusterSnapshot("C", null, List.of(servers), meta, List.of(), List.of());
     }
 

@@ -128,8 +128,8 @@ final class StatusReaderTest {
                 booted.site(),
                 tags,
                 booted.jetstream(),
-                new ServerState.Now(
-                        "N", "2025-12-31T23:00:00.5Z", null, booted.now().meta(), 0, 0));
+                new ServerState.Live(
+                        "N", "2025-12-31T23:00:00.5Z", null, booted.live().meta(), 0, 0));
         var both = new ClusterSnapshot(
                 snapshot.cluster(),
                 snapshot.domain(),

@@ -116,14 +116,14 @@ final class TwoSites {
                 .map(r -> new StreamState.Replica(new ServerName(r), 5, 50, 1, 5))
                 .toList();
         var config = new StreamConfig(replicas.length, null, List.of(), List.of("orders"), "file", "limits", "{}");
-        var now = new StreamState.Now(new ServerName(replicas[0]), copies);
-        streams.add(new StreamState("APP", "ORDERS", config, group(List.of(replicas)), List.of(), now));
+        var live = new StreamState.Live(new ServerName(replicas[0]), copies);
+        streams.add(new StreamState("APP", "ORDERS", config, group(List.of(replicas)), List.of(), live));
         return this;
     }
 
     private Partition build() {
-        var now = new MetaGroup.Now(leader, Stream.ofNullable(leader).toList());
-        var meta = new MetaGroup(members.size(), group(members), now);
+        var live = new MetaGroup.Live(leader, Stream.ofNullable(leader).toList());
+        var meta = new MetaGroup(members.size(), group(members), live);
         List<ServerState> servers = processes.stream().map(this::state).toList();
         return new Partition(new ClusterSnapshot("C", null, servers, meta, streams, List.of()));
     }
@@ -132,16 +132,16 @@ final class TwoSites {
         var name = new ServerName(process.name());
         var view = new ServerState.MetaView(leader, members.size(), loweredQuorum, loweredQuorum > 0);
         String id = "N" + name + process.tags() + process.started();
-        var now = new ServerState.Now(id, process.started().toString(), null, view, 0, 0);
+        var live = new ServerState.Live(id, process.started().toString(), null, view, 0, 0);
         var version = new ServerVersion(2, 12, 15);
         return new ServerState(
-                name, name.peerId(), version, "C", null, null, process.tags(), ServerState.JetStream.ENABLED, now);
+                name, name.peerId(), version, "C", null, null, process.tags(), ServerState.JetStream.ENABLED, live);
     }
 
     private static List<Member> group(List<String> names) {
         return names.stream()
                 .map(ServerName::new)
-                .map(n -> new Member(n, n.peerId(), Member.Now.withoutLag(/* current= */ true)))
+                .map(n -> new Member(n, n.peerId(), Member.Live.withoutLag(/* current= */ true)))
                 .toList();
     }
 }

@@ -287,14 +287,15 @@ public final class World {
         var all = new ArrayList<StreamState>();
         streams.forEach((name, s) -> all.add(state(name, s)));
         ServerName leader = claims.size() == 1 ? new ServerName(claims.get(0)) : null;
-        var now = new MetaGroup.Now(leader, claims.stream().map(ServerName::new).toList());
+        var live =
+                new MetaGroup.Live(leader, claims.stream().map(ServerName::new).toList());
         var meta = new MetaGroup(
                 size,
                 members.stream()
                         .map(m ->
-                                member(m, new Member.Now(!offline.contains(m), offline.contains(m), 0, lastHeartbeat)))
+                                member(m, new Member.Live(!offline.contains(m), offline.contains(m), 0, lastHeartbeat)))
                         .toList(),
-                now);
+                live);
         partitioned.forEach(n -> states.add(greeted(n)));
         return new ClusterSnapshot(cluster, "hub", states, meta, all, gaps, accounts);
     }
@@ -310,7 +311,7 @@ public final class World {
                 null,
                 List.of(),
                 JetStream.UNKNOWN,
-                new ServerState.Now("N" + name, null, null, null, 0, 0));
+                new ServerState.Live("N" + name, null, null, null, 0, 0));
     }
 
     private ServerState state(String name, Server s) {
@@ -328,7 +329,7 @@ public final class World {
                 null,
                 s.tags,
                 s.jetstream,
-                new ServerState.Now(
+                new ServerState.Live(
                         "N" + name,
                         "2026-01-01T00:00:00Z",
                         s.digest,
@@ -340,10 +341,10 @@ public final class World {
     }
 
     /** A name in parentheses is a peer id without a known name. */
-    private static Member member(String name, Member.Now now) {
+    private static Member member(String name, Member.Live live) {
         return name.startsWith("(")
-                ? new Member(null, name.substring(1, name.length() - 1), now)
-                : new Member(new ServerName(name), new ServerName(name).peerId(), now);
+                ? new Member(null, name.substring(1, name.length() - 1), live)
+                : new Member(new ServerName(name), new ServerName(name).peerId(), live);
     }
 
     private static StreamState state(String name, Stream s) {
@@ -372,11 +373,11 @@ public final class World {
                 s.consumerReplicas,
                 s.consumerConfig,
                 s.consumerMembers.stream()
-                        .map(m -> member(m, Member.Now.withoutLag(led)))
+                        .map(m -> member(m, Member.Live.withoutLag(led)))
                         .toList(),
                 leader == null || !s.consumerLed
                         ? null
-                        : new ConsumerState.Now(leader, s.delivered, s.delivered, s.ackFloor, s.ackFloor, 0, 2));
+                        : new ConsumerState.Live(leader, s.delivered, s.delivered, s.ackFloor, s.ackFloor, 0, 2));
         var consumers = new ArrayList<>(s.consumer ? List.of(consumer) : List.of());
         s.unseen.forEach(u -> consumers.add(ConsumerState.listedOnly(u)));
         return new StreamState(
@@ -385,7 +386,7 @@ public final class World {
                 config,
                 members,
                 consumers,
-                new StreamState.Now(
+                new StreamState.Live(
                         s.listed, leader, copies, s.refused, s.origins, null, /* unassigned= */ false, null, s.flow));
     }
 
@@ -397,12 +398,12 @@ public final class World {
         return StatusReader.read(TOPOLOGY, snapshot(), null, "stretch.yaml", List.of());
     }
 
-    private static Member.Now replicationState(Stream stream, String member) {
+    private static Member.Live replicationState(Stream stream, String member) {
         if (stream.following.contains(member)) {
-            return new Member.Now(/* current= */ false, /* offline= */ false, 3, stream.heard, /* keepsUp= */ true);
+            return new Member.Live(/* current= */ false, /* offline= */ false, 3, stream.heard, /* keepsUp= */ true);
         }
         boolean isBehind = stream.behind.contains(member);
-        return new Member.Now(
+        return new Member.Live(
                 stream.leader != null && !isBehind, /* offline= */ false, isBehind ? stream.lag : 0, stream.heard);
     }
 }

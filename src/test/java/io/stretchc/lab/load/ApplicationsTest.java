@@ -94,7 +94,7 @@ final class ApplicationsTest {
 
     private static StreamState stream(String name, String retention, String json) {
         var config = new StreamConfig(3, null, List.of(), List.of(name), "file", retention, json);
-        return new StreamState("APP", name, config, List.of(), List.of(), new StreamState.Now(null, List.of()));
+        return new StreamState("APP", name, config, List.of(), List.of(), new StreamState.Live(null, List.of()));
     }
 
     private static final class VirtualTime implements Applications.Scheduler {

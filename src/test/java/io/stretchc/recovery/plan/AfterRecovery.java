@@ -90,12 +90,12 @@ public final class AfterRecovery {
                 "limits",
                 "{\"name\":\"" + s.name() + "\"}");
         // a member that comes back has what it had, as far as a plan could know
-        long known = s.now().replicas().stream()
+        long known = s.live().replicas().stream()
                 .mapToLong(StreamState.Replica::lastSequence)
                 .filter(n -> n != StreamGroup.Replica.UNKNOWN.lastSequence())
                 .max()
                 .orElse(1);
-        List<StreamState.Replica> copies = s.now().replicas().stream()
+        List<StreamState.Replica> copies = s.live().replicas().stream()
                 .map(c -> copy(c.server(), Math.min(known, c.lastSequence())))
                 .toList();
         return new StreamState(
@@ -104,7 +104,7 @@ public final class AfterRecovery {
                 config,
                 s.members(),
                 s.consumers(),
-                new StreamState.Now(s.now().leader(), copies));
+                new StreamState.Live(s.live().leader(), copies));
     }
 
     private static StreamState.Replica copy(ServerName server, long last) {
@@ -137,7 +137,7 @@ public final class AfterRecovery {
                         .map(d -> StreamRequest.of(d, current.placementTags()))
                         .findFirst()
                         .orElse(current.json()));
-        return new StreamState(s.account(), s.name(), config, s.members(), s.consumers(), s.now());
+        return new StreamState(s.account(), s.name(), config, s.members(), s.consumers(), s.live());
     }
 
     /** Resets the process ids, so that the next plan can restart servers: a start always gives the same new id. */
@@ -161,7 +161,7 @@ public final class AfterRecovery {
                 world.standbys(),
                 world.meta(),
                 world.streams(),
-                world.cuts(),
+                world.unreachableSites(),
                 world.attested(),
                 world.removed());
     }
@@ -177,13 +177,13 @@ public final class AfterRecovery {
                 .map(m -> new Member(
                         m.name(),
                         m.peer(),
-                        new Member.Now(m.keepsUp(), !m.keepsUp(), 0, m.now().sinceLastContact())))
+                        new Member.Live(m.keepsUp(), !m.keepsUp(), 0, m.live().sinceLastContact())))
                 .toList();
         return new ClusterSnapshot(
                 s.cluster(),
                 s.domain(),
                 s.servers(),
-                new MetaGroup(s.meta().size(), members, s.meta().now()),
+                new MetaGroup(s.meta().size(), members, s.meta().live()),
                 s.streams(),
                 s.gaps());
     }

@@ -145,7 +145,7 @@ final class ConnectedClustersTest {
                 null,
                 List.of(),
                 like.jetstream(),
-                like.now()));
+                like.live()));
         var both =
                 new ClusterSnapshot(seen.cluster(), seen.domain(), servers, seen.meta(), seen.streams(), seen.gaps());
 

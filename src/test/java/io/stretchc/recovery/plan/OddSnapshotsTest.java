@@ -146,7 +146,7 @@ public class OddSnapshotsTest {
                     .append(" of ")
                     .append(labels(odd.meta().members()))
                     .append(" led by ")
-                    .append(odd.meta().now().leader());
+                    .append(odd.meta().live().leader());
             odd.streams()
                     .forEach(s -> text.append('\n')
                             .append(s.name())
@@ -157,19 +157,19 @@ public class OddSnapshotsTest {
                             .append(' ')
                             .append(labels(s.members()))
                             .append(" led by ")
-                            .append(s.now().leader())
+                            .append(s.live().leader())
                             .append(", copies ")
-                            .append(s.now().replicas().stream()
+                            .append(s.live().replicas().stream()
                                     .map(c -> c.server() + ":" + c.lastSequence())
                                     .toList()));
             return text.toString();
         }
 
         private static List<String> labels(List<Member> members) {
-            return members.stream().map(m -> m.label() + stateMark(m.now())).toList();
+            return members.stream().map(m -> m.label() + stateMark(m.live())).toList();
         }
 
-        private static String stateMark(Member.Now state) {
+        private static String stateMark(Member.Live state) {
             if (state.offline()) {
                 return "!";
             }
@@ -212,7 +212,7 @@ public class OddSnapshotsTest {
                     now.servers().isEmpty()
                             ? now
                             : switchedOff(now, any(now.servers()).name());
-                case 3 -> meta(now, new MetaGroup(now.meta().size(), List.of(), new MetaGroup.Now(null, List.of())));
+                case 3 -> meta(now, new MetaGroup(now.meta().size(), List.of(), new MetaGroup.Live(null, List.of())));
                 case 4 -> forgotten(now);
                 case 5 ->
                     streams(
@@ -239,27 +239,27 @@ public class OddSnapshotsTest {
             int at = random.nextInt(members.size());
             Member m = members.remove(at);
             if (m.is(
-                    now.meta().now().leader() == null
+                    now.meta().live().leader() == null
                             ? new ServerName("-")
-                            : now.meta().now().leader())) {
+                            : now.meta().live().leader())) {
                 return now;
             }
             int size = members.size();
             if (random.nextBoolean()) {
-                members.add(new Member(null, m.peer(), m.now()));
+                members.add(new Member(null, m.peer(), m.live()));
                 size++;
             }
-            return meta(now, new MetaGroup(size, members, now.meta().now()));
+            return meta(now, new MetaGroup(size, members, now.meta().live()));
         }
 
         private ClusterSnapshot resized(ClusterSnapshot now) {
             int size = Math.max(0, now.meta().size() + random.nextInt(4) - 1);
             return meta(
-                    now, new MetaGroup(size, now.meta().members(), now.meta().now()));
+                    now, new MetaGroup(size, now.meta().members(), now.meta().live()));
         }
 
         private ClusterSnapshot without(ClusterSnapshot now, ServerName gone) {
-            ServerName leader = now.meta().now().leader();
+            ServerName leader = now.meta().live().leader();
             boolean led = leader != null && !leader.equals(gone);
             var left = new ClusterSnapshot(
                     now.cluster(),
@@ -268,7 +268,7 @@ public class OddSnapshotsTest {
                     new MetaGroup(
                             now.meta().size(),
                             now.meta().members(),
-                            new MetaGroup.Now(led ? leader : null, led ? List.of(leader) : List.of())),
+                            new MetaGroup.Live(led ? leader : null, led ? List.of(leader) : List.of())),
                     now.streams(),
                     now.gaps());
             return emptied(left, gone);
@@ -283,22 +283,22 @@ public class OddSnapshotsTest {
                                     s,
                                     s.config(),
                                     s.members(),
-                                    new StreamState.Now(
-                                            server.equals(s.now().leader())
+                                    new StreamState.Live(
+                                            server.equals(s.live().leader())
                                                     ? null
-                                                    : s.now().leader(),
-                                            s.now().replicas().stream()
+                                                    : s.live().leader(),
+                                            s.live().replicas().stream()
                                                     .filter(c -> !c.server().equals(server))
                                                     .toList())))
                             .toList());
         }
 
         private ClusterSnapshot switchedOff(ClusterSnapshot now, ServerName server) {
-            ServerName leader = now.meta().now().leader();
+            ServerName leader = now.meta().live().leader();
             ClusterSnapshot left = server.equals(leader)
                     ? meta(
                             now,
-                            new MetaGroup(now.meta().size(), now.meta().members(), new MetaGroup.Now(null, List.of())))
+                            new MetaGroup(now.meta().size(), now.meta().members(), new MetaGroup.Live(null, List.of())))
                     : now;
             return emptied(
                     new ClusterSnapshot(
@@ -323,7 +323,8 @@ public class OddSnapshotsTest {
                     s.site(),
                     s.tags(),
                     ServerState.JetStream.DISABLED,
-                    new ServerState.Now(s.now().id(), s.now().started(), s.now().configDigest(), null, 0, 0));
+                    new ServerState.Live(
+                            s.live().id(), s.live().started(), s.live().configDigest(), null, 0, 0));
         }
 
         private StreamState changed(StreamState s) {
@@ -333,9 +334,9 @@ public class OddSnapshotsTest {
                     .map(ServerName::new)
                     .toList();
             var members = new ArrayList<>(s.members());
-            var copies = new ArrayList<>(s.now().replicas());
+            var copies = new ArrayList<>(s.live().replicas());
             StreamConfig config = s.config();
-            ServerName leader = s.now().leader();
+            ServerName leader = s.live().leader();
             switch (random.nextInt(8)) {
                 case 6 -> {
                     // the meta leader names it, and no server that answers has anything of it
@@ -354,7 +355,7 @@ public class OddSnapshotsTest {
                     ServerName more = any(names);
                     if (members.stream().noneMatch(m -> m.is(more))) {
                         members.add(new Member(
-                                more, more.peerId(), new Member.Now(random.nextBoolean(), false, 0, Duration.ZERO)));
+                                more, more.peerId(), new Member.Live(random.nextBoolean(), false, 0, Duration.ZERO)));
                     }
                 }
                 case 2 -> leader = null;
@@ -383,17 +384,17 @@ public class OddSnapshotsTest {
                             config.json());
                 default -> {
                     members.replaceAll(m -> random.nextBoolean()
-                            ? new Member(m.name(), m.peer(), new Member.Now(false, true, 3, Duration.ofMinutes(3)))
+                            ? new Member(m.name(), m.peer(), new Member.Live(false, true, 3, Duration.ofMinutes(3)))
                             : m);
                     Collections.shuffle(members, random);
                 }
             }
-            return stream(s, config, members, new StreamState.Now(leader, copies));
+            return stream(s, config, members, new StreamState.Live(leader, copies));
         }
 
         private static StreamState stream(
-                StreamState s, StreamConfig config, List<Member> members, StreamState.Now now) {
-            return new StreamState(s.account(), s.name(), config, members, s.consumers(), now);
+                StreamState s, StreamConfig config, List<Member> members, StreamState.Live live) {
+            return new StreamState(s.account(), s.name(), config, members, s.consumers(), live);
         }
 
         private static ClusterSnapshot meta(ClusterSnapshot now, MetaGroup meta) {

@@ -176,7 +176,7 @@ public record PlannedScenario(String word, World start, ResolvedTopology topolog
                 reserves,
                 w.meta(),
                 w.streams(),
-                w.cuts(),
+                w.unreachableSites(),
                 w.attested(),
                 new TreeSet<>(removed));
     }

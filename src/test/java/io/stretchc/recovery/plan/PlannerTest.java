@@ -402,7 +402,7 @@ class PlannerTest {
                 listed.streams().stream().filter(s -> !s.name().equals("foo")).toList();
         var nothing = new StreamConfig(0, null, List.of(), List.of(), "", "", "{}");
         var nameOnly =
-                new StreamState("APP", "foo", nothing, List.of(), List.of(), new StreamState.Now(null, List.of()));
+                new StreamState("APP", "foo", nothing, List.of(), List.of(), new StreamState.Live(null, List.of()));
         List<StreamState> named =
                 Stream.concat(others.stream(), Stream.of(nameOnly)).toList();
 

@@ -185,6 +185,6 @@ class PlanningAgainTest {
                         json),
                 stream.members(),
                 stream.consumers(),
-                stream.now());
+                stream.live());
     }
 }

@@ -138,14 +138,14 @@ public final class SmallClusters {
                     null,
                     java.util.Objects.requireNonNull(models.get(name)).tags(),
                     ServerState.JetStream.ENABLED,
-                    new ServerState.Now("N" + name, "2026-01-01T00:00:00Z", null, view, 0, 0)));
+                    new ServerState.Live("N" + name, "2026-01-01T00:00:00Z", null, view, 0, 0)));
         }
         boolean reportsMembers = leader != null || (ServerFact.META_RESCUE.isTrueFor(version) && !alive.isEmpty());
         List<Member> members = reportsMembers
                 ? models.keySet().stream().map(n -> member(n, alive)).toList()
                 : List.of();
         var meta =
-                new MetaGroup(size, members, new MetaGroup.Now(leader, leader == null ? List.of() : List.of(leader)));
+                new MetaGroup(size, members, new MetaGroup.Live(leader, leader == null ? List.of() : List.of(leader)));
         var seen = new ArrayList<StreamState>();
         for (Stream s : streams) {
             List<String> holders = s.members().stream().filter(alive::contains).toList();
@@ -162,7 +162,7 @@ public final class SmallClusters {
                             ? List.of()
                             : s.members().stream().map(m -> member(m, alive)).toList(),
                     List.of(),
-                    new StreamState.Now(
+                    new StreamState.Live(
                             led ? new ServerName(holders.get(0)) : null,
                             holders.stream()
                                     .map(h -> new StreamState.Replica(new ServerName(h), 5, 50, 1, 5))
@@ -172,7 +172,7 @@ public final class SmallClusters {
     }
 
     private static Member member(String name, List<String> alive) {
-        var now = new Member.Now(alive.contains(name), false, 0, Duration.ZERO);
-        return new Member(new ServerName(name), new ServerName(name).peerId(), now);
+        var live = new Member.Live(alive.contains(name), false, 0, Duration.ZERO);
+        return new Member(new ServerName(name), new ServerName(name).peerId(), live);
     }
 }

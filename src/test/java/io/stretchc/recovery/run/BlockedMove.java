@@ -92,12 +92,13 @@ final class BlockedMove {
                             ? consumer("new", "durable_name", List.of(oldPeer, peers.get(0), peers.get(1)))
                             : consumer("new", "name", List.of(oldPeer)));
         }
-        return stream.with(peers, consumers, stream.now());
+        return stream.with(peers, consumers, stream.live());
     }
 
     private static ConsumerState consumer(String name, String nameKey, List<Member> peers) {
         String config = "{\"%s\":\"%s\",\"num_replicas\":%d}".formatted(nameKey, name, peers.size());
-        var position = new ConsumerState.Now(Objects.requireNonNull(peers.get(0).name()), 1, 1, 1, 1, 0, 0);
+        var position =
+                new ConsumerState.Live(Objects.requireNonNull(peers.get(0).name()), 1, 1, 1, 1, 0, 0);
         return new ConsumerState(name, nameKey.equals("durable_name"), peers.size(), config, peers, position);
     }
 }

@@ -118,8 +118,10 @@ class BlockedMoveRuleTest {
     private static StreamState withUnlistedOldPeerAhead(StreamState stream, @Nullable ServerName leader) {
         long lastSequence = stream.maxOverReplicas(StreamState.Replica::lastSequence);
         var replicas = new ArrayList<>(List.of(new StreamState.Replica(OLD_PEER, 1, 1, 1, lastSequence)));
-        stream.now().replicas().forEach(replica -> replicas.add(new StreamState.Replica(replica.server(), 0, 0, 0, 0)));
-        return stream.with(stream.members(), stream.consumers(), new StreamState.Now(leader, replicas));
+        stream.live()
+                .replicas()
+                .forEach(replica -> replicas.add(new StreamState.Replica(replica.server(), 0, 0, 0, 0)));
+        return stream.with(stream.members(), stream.consumers(), new StreamState.Live(leader, replicas));
     }
 
     @Test
@@ -149,7 +151,7 @@ class BlockedMoveRuleTest {
                 name, /* durable= */ true, 0, "{\"durable_name\":\"" + name + "\"}", stream.members(), null);
         List<Member> lagging =
                 stream.members().stream().map(peer -> peer.withKeepsUp(false)).toList();
-        return stream.with(lagging, List.of(consumer), stream.now());
+        return stream.with(lagging, List.of(consumer), stream.live());
     }
 
     @Test

@@ -88,7 +88,7 @@ class ConsumerRepairsTest {
         String scaledDown = CONSUMERS.get(0).json().replace(":3}", ":1}");
         var consumer = new ConsumerState("billing", true, 1, scaledDown, List.of(), null);
         ClusterSnapshot seen = healthy.with(
-                healthy.servers(), healthy.meta(), List.of(foo.with(foo.members(), List.of(consumer), foo.now())));
+                healthy.servers(), healthy.meta(), List.of(foo.with(foo.members(), List.of(consumer), foo.live())));
 
         ConsumerRepairs next = startRun(account);
         next.finishRescale(FOO, seen).orElseThrow().making().make();

@@ -98,7 +98,7 @@ class EngineTest {
                         seen.cluster(),
                         seen.domain(),
                         seen.servers(),
-                        new MetaGroup(seen.meta().size(), seen.meta().members(), new MetaGroup.Now(null, List.of())),
+                        new MetaGroup(seen.meta().size(), seen.meta().members(), new MetaGroup.Live(null, List.of())),
                         seen.streams(),
                         seen.gaps());
 
@@ -127,7 +127,7 @@ class EngineTest {
                                         seen.meta().members().stream()
                                                 .filter(m -> !m.label().equals("us_9"))
                                                 .toList(),
-                                        seen.meta().now()),
+                                        seen.meta().live()),
                                 seen.streams(),
                                 seen.gaps());
 
@@ -150,7 +150,7 @@ class EngineTest {
                         seen.meta().members().stream()
                                 .filter(m -> !m.label().equals("us_1"))
                                 .toList(),
-                        seen.meta().now()),
+                        seen.meta().live()),
                 seen.streams(),
                 seen.gaps());
 
@@ -179,7 +179,7 @@ class EngineTest {
                 .filter(stream -> stream.name().equals("foo"))
                 .findFirst()
                 .orElseThrow();
-        var nothing = new StreamState.Now(null, List.of());
+        var nothing = new StreamState.Live(null, List.of());
         run.cluster().snapshotFilter = snapshot -> {
             var streams = new ArrayList<>(snapshot.streams());
             streams.add(new StreamState("APP", "orders", foo.config(), foo.members(), List.of(), nothing));
@@ -318,7 +318,7 @@ class EngineTest {
         run.cluster().snapshotFilter = seen -> {
             seen.streams().stream()
                     .filter(stream -> stream.members().size() > 2)
-                    .flatMap(stream -> Stream.ofNullable(stream.now().leader()))
+                    .flatMap(stream -> Stream.ofNullable(stream.live().leader()))
                     .filter(l -> !run.cluster().world().reachableServers().contains(l))
                     .forEach(leading::add);
             return seen;
@@ -635,7 +635,7 @@ class EngineTest {
                                 snapshot.meta().members().stream()
                                         .filter(m -> !m.peer().equals(id))
                                         .toList(),
-                                snapshot.meta().now()),
+                                snapshot.meta().live()),
                         snapshot.streams(),
                         snapshot.gaps());
 
@@ -679,7 +679,7 @@ class EngineTest {
                                 .map(m -> m.is(server) ? m.withKeepsUp(false) : m)
                                 .toList(),
                         stream.consumers(),
-                        stream.now()))
+                        stream.live()))
                 .toList();
         return new ClusterSnapshot(
                 snapshot.cluster(), snapshot.domain(), snapshot.servers(), snapshot.meta(), streams, snapshot.gaps());
@@ -713,7 +713,7 @@ class EngineTest {
                             !peer.is(new ServerName("us_1")) || run.cluster().completedRestarts >= earlierRestarts + 3)
                     .toList();
             var meta = new MetaGroup(
-                    snapshot.meta().size(), members, snapshot.meta().now());
+                    snapshot.meta().size(), members, snapshot.meta().live());
             return snapshot.with(snapshot.servers(), meta, snapshot.streams());
         };
 
@@ -757,7 +757,7 @@ class EngineTest {
         run.runUntil("move-APP-foo");
         var leaders = new TreeSet<ServerName>();
         run.cluster().snapshotFilter = snapshot -> StuckClusters.withFoo(snapshot, stream -> {
-            Optional.ofNullable(stream.now().leader()).ifPresent(leaders::add);
+            Optional.ofNullable(stream.live().leader()).ifPresent(leaders::add);
             return leaders.size() == 1 ? StuckClusters.withOldPeer(stream, /* oldPeerKeepsUp= */ true) : stream;
         });
 
@@ -774,7 +774,7 @@ class EngineTest {
         var leaders = new TreeSet<ServerName>();
         long startNanos = run.cluster().nanos();
         run.cluster().snapshotFilter = snapshot -> StuckClusters.withFoo(snapshot, stream -> {
-            Optional.ofNullable(stream.now().leader()).ifPresent(leaders::add);
+            Optional.ofNullable(stream.live().leader()).ifPresent(leaders::add);
             return run.cluster().nanos() - startNanos < 20_000_000_000L
                     ? StuckClusters.withOldPeer(stream, /* oldPeerKeepsUp= */ false)
                     : stream;
@@ -787,7 +787,7 @@ class EngineTest {
 
     /** Returns the stream with followers that have only the first messages of its leader. */
     private static StreamState partlyReplicated(StreamState stream, long replicated, long total) {
-        ServerName leader = stream.now().leader();
+        ServerName leader = stream.live().leader();
         if (leader == null || replicated >= total) {
             return stream;
         }
@@ -799,10 +799,10 @@ class EngineTest {
                         .map(m -> new Member(
                                 m.name(),
                                 m.peer(),
-                                new Member.Now(m.is(leader), false, total - replicated, Duration.ZERO)))
+                                new Member.Live(m.is(leader), false, total - replicated, Duration.ZERO)))
                         .toList(),
                 stream.consumers(),
-                new StreamState.Now(
+                new StreamState.Live(
                         leader,
                         stream.members().stream()
                                 .map(m -> Objects.requireNonNull(m.name()))
@@ -817,9 +817,9 @@ class EngineTest {
                 stream.config(),
                 stream.members(),
                 stream.consumers(),
-                new StreamState.Now(
+                new StreamState.Live(
                         null,
-                        stream.now().replicas().stream()
+                        stream.live().replicas().stream()
                                 .map(c -> new StreamState.Replica(c.server(), 0, 0, 0, 0))
                                 .toList()));
     }
@@ -832,7 +832,7 @@ class EngineTest {
                 .toList();
         var members = stream.members().stream()
                 .map(m -> new Member(
-                        m.name(), m.peer(), new Member.Now(!m.is(new ServerName("emea_1")), false, 0, Duration.ZERO)))
+                        m.name(), m.peer(), new Member.Live(!m.is(new ServerName("emea_1")), false, 0, Duration.ZERO)))
                 .toList();
         return new StreamState(
                 stream.account(),
@@ -840,7 +840,7 @@ class EngineTest {
                 stream.config(),
                 members,
                 stream.consumers(),
-                new StreamState.Now(new ServerName("us_1"), copies));
+                new StreamState.Live(new ServerName("us_1"), copies));
     }
 
     /** The lost site returned, its servers rejoined the meta group, and it went down again. */
@@ -887,9 +887,9 @@ class EngineTest {
         List<Member> peers = snapshot.meta().members().stream()
                 .map(peer -> peer.withKeepsUp(false))
                 .toList();
-        var position = new ConsumerState.Now(new ServerName("emea_1"), 0, 0, 0, 0, 0, 0);
+        var position = new ConsumerState.Live(new ServerName("emea_1"), 0, 0, 0, 0, 0, 0);
         var consumer = new ConsumerState("billing", /* durable= */ true, peers.size(), "{}", peers, position);
         return StuckClusters.withFoo(
-                snapshot, stream -> stream.with(stream.members(), List.of(consumer), stream.now()));
+                snapshot, stream -> stream.with(stream.members(), List.of(consumer), stream.live()));
     }
 }

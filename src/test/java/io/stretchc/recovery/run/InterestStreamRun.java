@@ -37,7 +37,7 @@ final class InterestStreamRun {
     }
 
     List<ServerName> peers() {
-        return stream().now().replicas().stream().map(Replica::server).toList();
+        return stream().live().replicas().stream().map(Replica::server).toList();
     }
 
     ServerName peerInUs() {
@@ -89,10 +89,10 @@ final class InterestStreamRun {
                 old.storage(),
                 "interest",
                 old.json());
-        ServerName leader = Objects.requireNonNull(stream.now().leader());
+        ServerName leader = Objects.requireNonNull(stream.live().leader());
         var consumer = new ConsumerState(
-                "dur", true, 0, "{}", stream.members(), new ConsumerState.Now(leader, 0, 0, 0, 0, 5, 0));
-        List<Replica> replicas = stream.now().replicas().stream()
+                "dur", true, 0, "{}", stream.members(), new ConsumerState.Live(leader, 0, 0, 0, 0, 5, 0));
+        List<Replica> replicas = stream.live().replicas().stream()
                 .map(replica -> hasDiscarded.test(replica.server())
                         ? new Replica(replica.server(), 0, 0, replica.lastSequence() + 1, replica.lastSequence())
                         : replica)
@@ -103,6 +103,6 @@ final class InterestStreamRun {
                 config,
                 stream.members(),
                 List.of(consumer),
-                new StreamState.Now(leader, replicas));
+                new StreamState.Live(leader, replicas));
     }
 }

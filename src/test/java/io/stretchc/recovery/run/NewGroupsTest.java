@@ -47,7 +47,7 @@ class NewGroupsTest {
                 foo -> foo.with(
                         foo.members(),
                         List.of(new ConsumerState("session", /* durable= */ true, 0, "{}", foo.members(), null)),
-                        foo.now()));
+                        foo.live()));
     }
 
     private ClusterSnapshot withLeaderlessStream(StreamId id, long messages) {
@@ -60,7 +60,7 @@ class NewGroupsTest {
                 foo.config(),
                 foo.members(),
                 List.of(),
-                new StreamState.Now(null, List.of(replica))));
+                new StreamState.Live(null, List.of(replica))));
         return quiet.with(quiet.servers(), quiet.meta(), streams);
     }
 

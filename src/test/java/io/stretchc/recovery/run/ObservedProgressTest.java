@@ -101,21 +101,21 @@ class ObservedProgressTest {
 
     /** Gives the first process of {@code emea_3} another id than the plan knows. */
     private static ServerState rebooted(ServerState server) {
-        ServerState.Now now = server.now();
-        if (!now.id().equals("Nemea_3")) {
+        ServerState.Live live = server.live();
+        if (!live.id().equals("Nemea_3")) {
             return server;
         }
         return server.with(
                 server.jetstream(),
-                new ServerState.Now(
+                new ServerState.Live(
                         "Nrebooted",
-                        now.started(),
-                        now.configDigest(),
-                        now.configLoadTime(),
-                        now.meta(),
-                        now.usage(),
-                        now.settings(),
-                        now.links()));
+                        live.started(),
+                        live.configDigest(),
+                        live.configLoadTime(),
+                        live.meta(),
+                        live.usage(),
+                        live.settings(),
+                        live.links()));
     }
 
     private String server(int turn) {

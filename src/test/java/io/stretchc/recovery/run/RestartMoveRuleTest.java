@@ -94,7 +94,7 @@ class RestartMoveRuleTest {
                         stream -> stream.with(
                                 stream.members(),
                                 stream.consumers(),
-                                new StreamState.Now(null, stream.now().replicas())))
+                                new StreamState.Live(null, stream.live().replicas())))
                 : blockage.apply(snapshot);
 
         assertThatThrownBy(run::runToEnd)
@@ -187,18 +187,18 @@ class RestartMoveRuleTest {
 
         var peers = new ArrayList<>(stream.members());
         peers.add(newPeer);
-        var replicas = new ArrayList<>(stream.now().replicas());
+        var replicas = new ArrayList<>(stream.live().replicas());
         Replica any = replicas.get(0);
         replicas.add(new Replica(destination, any.messages(), any.bytes(), any.firstSequence(), any.lastSequence()));
         List<ConsumerState> consumers = List.of(
                 consumer("watcher", "name", oldPeer),
                 consumer("billing", "durable_name", billing == Billing.ON_THE_NEW_PEER ? newPeer : keptPeer));
-        return stream.with(peers, consumers, new StreamState.Now(keptPeer.name(), replicas));
+        return stream.with(peers, consumers, new StreamState.Live(keptPeer.name(), replicas));
     }
 
     private static ConsumerState consumer(String name, String nameKey, Member peer) {
         String config = "{\"%s\":\"%s\",\"num_replicas\":1}".formatted(nameKey, name);
-        var position = new ConsumerState.Now(Objects.requireNonNull(peer.name()), 1, 1, 1, 1, 0, 0);
+        var position = new ConsumerState.Live(Objects.requireNonNull(peer.name()), 1, 1, 1, 1, 0, 0);
         return new ConsumerState(name, nameKey.equals("durable_name"), 1, config, List.of(peer), position);
     }
 }

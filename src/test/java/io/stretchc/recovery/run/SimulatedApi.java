@@ -119,7 +119,7 @@ final class SimulatedApi {
         for (StreamState stream : streams) {
             if (stream.account().equals(parse(payload).path("account").asText())
                     && subject.equals("$SYS.REQ.SERVER.N"
-                            + String.valueOf(stream.now().leader()).replace('-', '_') + ".JSZ")) {
+                            + String.valueOf(stream.live().leader()).replace('-', '_') + ".JSZ")) {
                 ObjectNode detail = details.addObject().put("name", stream.name());
                 stream.config()
                         .mirror()

@@ -351,19 +351,19 @@ public final class SimulatedCluster implements Cluster, Clock {
     }
 
     @Override
-    public Unheld unheld() throws QueryFault {
+    public LostStreams findLostStreams() throws QueryFault {
         passKillPoint();
         if (listingFails) {
             throw QueryFault.unreachable("The streams cannot be listed.");
         }
         listingCount++;
         List<StreamState> all = servers.snapshot().streams();
-        var nothing = new StreamState.Now(null, List.of());
+        var nothing = new StreamState.Live(null, List.of());
         var without = new ArrayList<>(all);
-        without.removeIf(stream -> !stream.now().replicas().isEmpty());
+        without.removeIf(stream -> !stream.live().replicas().isEmpty());
         streamsWithoutReplica.forEach(
                 name -> without.add(new StreamState("APP", name, all.get(0).config(), List.of(), List.of(), nothing)));
-        return new Unheld(without, unlistableAccounts);
+        return new LostStreams(without, unlistableAccounts);
     }
 
     @Override

@@ -166,6 +166,6 @@ final class SimulatedConsumers {
                 consumer.replicas(),
                 config,
                 members,
-                isLed ? new ConsumerState.Now(Objects.requireNonNull(leader), 0, 0, 0, 0, 0, 0) : null);
+                isLed ? new ConsumerState.Live(Objects.requireNonNull(leader), 0, 0, 0, 0, 0, 0) : null);
     }
 }

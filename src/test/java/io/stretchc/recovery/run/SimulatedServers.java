@@ -514,7 +514,7 @@ final class SimulatedServers {
                         configs.of(stream(id).orElseThrow()),
                         state.members(),
                         consumers.observe(id, reachable),
-                        state.now()));
+                        state.live()));
             }
         }
         return new ClusterSnapshot(seen.cluster(), seen.domain(), seen.servers(), seen.meta(), streams, seen.gaps());

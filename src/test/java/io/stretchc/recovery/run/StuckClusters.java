@@ -87,7 +87,7 @@ final class StuckClusters {
                 : snapshot.with(
                         snapshot.servers(),
                         new MetaGroup(
-                                snapshot.meta().size(), snapshot.meta().members(), new MetaGroup.Now(null, List.of())),
+                                snapshot.meta().size(), snapshot.meta().members(), new MetaGroup.Live(null, List.of())),
                         snapshot.streams());
         return new Stuck(run, hasRestarted);
     }
@@ -211,14 +211,14 @@ final class StuckClusters {
                 List<Member> lagging = stream.members().stream()
                         .map(peer -> peer.withKeepsUp(false))
                         .toList();
-                return stream.with(lagging, List.of(consumer), stream.now());
+                return stream.with(lagging, List.of(consumer), stream.live());
             }
             List<Member> consumerPeers =
                     stream.members().stream().limit(replicas).toList();
-            var position = new ConsumerState.Now(
+            var position = new ConsumerState.Live(
                     Objects.requireNonNull(consumerPeers.get(0).name()), 0, 0, 0, 0, 0, 0);
             var consumer = new ConsumerState("billing", /* durable= */ true, replicas, config, consumerPeers, position);
-            return stream.with(stream.members(), List.of(consumer), stream.now());
+            return stream.with(stream.members(), List.of(consumer), stream.live());
         }
     }
 
@@ -246,7 +246,7 @@ final class StuckClusters {
                 ? snapshot
                 : withFoo(
                         snapshot,
-                        stream -> withConfig(stream.with(peers, List.of(), stream.now()), 3, List.of("site:lost")));
+                        stream -> withConfig(stream.with(peers, List.of(), stream.live()), 3, List.of("site:lost")));
         return new Stuck(run, isCancelled::get);
     }
 
@@ -265,14 +265,14 @@ final class StuckClusters {
 
     /** Adds an old peer to the stream, while its leader reports the followers as behind although they keep up. */
     static StreamState withOldPeer(StreamState stream, boolean oldPeerKeepsUp) {
-        ServerName leader = stream.now().leader();
-        var behind = new Member.Now(/* current= */ false, /* offline= */ false, 3, Duration.ZERO, /* keepsUp= */ true);
+        ServerName leader = stream.live().leader();
+        var behind = new Member.Live(/* current= */ false, /* offline= */ false, 3, Duration.ZERO, /* keepsUp= */ true);
         var peers = new ArrayList<Member>();
         for (Member peer : stream.members()) {
             peers.add(leader == null || peer.is(leader) ? peer : new Member(peer.name(), peer.peer(), behind));
         }
-        peers.add(new Member(null, "former", new Member.Now(oldPeerKeepsUp, /* offline= */ false, 0, Duration.ZERO)));
-        return stream.with(peers, stream.consumers(), stream.now());
+        peers.add(new Member(null, "former", new Member.Live(oldPeerKeepsUp, /* offline= */ false, 0, Duration.ZERO)));
+        return stream.with(peers, stream.consumers(), stream.live());
     }
 
     /** The leader counts only itself and a former peer, although all peers have their replicas. */
@@ -282,19 +282,19 @@ final class StuckClusters {
                 stream -> stream.with(
                         List.of(
                                 currentPeer(
-                                        Objects.requireNonNullElse(stream.now().leader(), new ServerName("emea_1"))
+                                        Objects.requireNonNullElse(stream.live().leader(), new ServerName("emea_1"))
                                                 .text()),
                                 currentPeer("us_1"),
                                 currentPeer("us_2"),
                                 currentPeer("us_3")),
                         stream.consumers(),
-                        stream.now()));
+                        stream.live()));
     }
 
     private static StreamState withUnrecordedTerm(StreamState stream) {
-        StreamState.Now now = stream.now();
-        var waiting = new StreamState.Now(
-                now.listed(), now.leader(), now.replicas(), null, now.origins(), "recording leadership term");
+        StreamState.Live live = stream.live();
+        var waiting = new StreamState.Live(
+                live.listed(), live.leader(), live.replicas(), null, live.origins(), "recording leadership term");
         return stream.with(withoutOneFollower(stream).members(), stream.consumers(), waiting);
     }
 
@@ -302,16 +302,16 @@ final class StuckClusters {
         return stream.with(
                 stream.members(),
                 stream.consumers(),
-                new StreamState.Now(null, stream.now().replicas()));
+                new StreamState.Live(null, stream.live().replicas()));
     }
 
     private static StreamState withoutOneFollower(StreamState stream) {
         var peers = new ArrayList<>(stream.members());
         peers.stream()
-                .filter(peer -> !Objects.equals(peer.name(), stream.now().leader()))
+                .filter(peer -> !Objects.equals(peer.name(), stream.live().leader()))
                 .findFirst()
                 .ifPresent(peers::remove);
-        return stream.with(peers, stream.consumers(), stream.now());
+        return stream.with(peers, stream.consumers(), stream.live());
     }
 
     private static StreamState withConfig(StreamState stream, int replicas, List<String> tags) {
@@ -319,13 +319,13 @@ final class StuckClusters {
         var config = new StreamConfig(
                 replicas, old.placementCluster(), tags, old.subjects(), old.storage(), old.retention(), old.json());
         return new StreamState(
-                stream.account(), stream.name(), config, stream.members(), stream.consumers(), stream.now());
+                stream.account(), stream.name(), config, stream.members(), stream.consumers(), stream.live());
     }
 
     static Member currentPeer(String server) {
         var name = new ServerName(server);
         return new Member(
-                name, name.peerId(), new Member.Now(/* current= */ true, /* offline= */ false, 0, Duration.ZERO));
+                name, name.peerId(), new Member.Live(/* current= */ true, /* offline= */ false, 0, Duration.ZERO));
     }
 
     private static int last(List<Integer> values) {

@@ -89,13 +89,13 @@ class WriteAvailabilityTest {
                 foo -> foo.with(
                         foo.members().stream()
                                 .filter(peer ->
-                                        Objects.equals(peer.name(), foo.now().leader()))
+                                        Objects.equals(peer.name(), foo.live().leader()))
                                 .toList(),
                         List.of(),
-                        new StreamState.Now(
+                        new StreamState.Live(
                                 /* listed= */ true,
-                                foo.now().leader(),
-                                foo.now().replicas(),
+                                foo.live().leader(),
+                                foo.live().replicas(),
                                 null,
                                 List.of(),
                                 "removing peers")));

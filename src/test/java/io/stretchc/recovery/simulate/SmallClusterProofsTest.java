@@ -147,7 +147,14 @@ class SmallClusterProofsTest {
                         n.processId(),
                         n.configLoadTime()));
         return Worlds.world(
-                w.uniquePrefix(), nodes, w.standbys(), w.meta(), w.streams(), w.cuts(), w.attested(), w.removed());
+                w.uniquePrefix(),
+                nodes,
+                w.standbys(),
+                w.meta(),
+                w.streams(),
+                w.unreachableSites(),
+                w.attested(),
+                w.removed());
     }
 
     private static List<ServerName> names(int... perSite) {

@@ -108,7 +108,7 @@ class SnapshotProjectionTest {
         assertThat(usr3.in(project(bridged))).hasValueSatisfying(s -> {
             assertThat(s.config().replicas()).isZero();
             assertThat(s.members()).isEmpty();
-            assertThat(s.now().listed()).isTrue();
+            assertThat(s.live().listed()).isTrue();
         });
     }
 
@@ -149,7 +149,7 @@ class SnapshotProjectionTest {
             all.add(new ServerCondition.RunsVersion(server.name(), server.version()));
         }
         for (StreamState stream : snapshot.streams()) {
-            if (stream.now().replicas().isEmpty()) {
+            if (stream.live().replicas().isEmpty()) {
                 continue; // a world does not show a configuration that no server has
             }
             var id = new StreamId(stream.account(), stream.name());

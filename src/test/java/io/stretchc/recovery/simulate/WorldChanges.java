@@ -72,7 +72,7 @@ public final class WorldChanges {
                 new TreeSet<>(),
                 changed.attested(),
                 changed.removed(),
-                changed.forgetful());
+                changed.restartedSinceRemoval());
     }
 
     /** Ends the process of a server. It leads nothing any more, and forgets a lowered quorum. Its store stays. */
@@ -108,9 +108,9 @@ public final class WorldChanges {
 
     /** Returns a peer as a snapshot shows it. A world names a peer whose server name is unknown after its id. */
     public static Member member(ServerName peer, boolean isCurrent) {
-        Member.Now now = Member.Now.withoutLag(isCurrent);
+        Member.Live live = Member.Live.withoutLag(isCurrent);
         return UnnamedPeers.decode(peer)
-                .map(id -> new Member(null, id, now))
-                .orElseGet(() -> new Member(peer, peer.peerId(), now));
+                .map(id -> new Member(null, id, live))
+                .orElseGet(() -> new Member(peer, peer.peerId(), live));
     }
 }

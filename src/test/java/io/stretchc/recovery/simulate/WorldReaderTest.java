@@ -29,7 +29,7 @@ class WorldReaderTest {
     void aLostSiteIsUnreachableAndItsReplicasAreUnknown() {
         World world = lost();
 
-        assertThat(world.cuts()).containsExactly(US);
+        assertThat(world.unreachableSites()).containsExactly(US);
         assertThat(world.reachableServers()).containsExactlyElementsOf(Worlds.names("emea_1 emea_2 emea_3"));
         assertThat(world.meta().peers()).hasSize(6);
         assertThat(world.meta().leader()).isNull();
@@ -43,7 +43,7 @@ class WorldReaderTest {
         World world = World.of(
                 io.stretchc.cluster.status.World.healthy().snapshot(), io.stretchc.cluster.status.World.TOPOLOGY);
 
-        assertThat(world.cuts()).isEmpty();
+        assertThat(world.unreachableSites()).isEmpty();
         assertThat(world.meta().leader()).isEqualTo(new ServerName("emea_1"));
         assertThat(foo(world).leader()).isNotNull();
         assertThat(world.settled()).isEqualTo(world);

@@ -52,7 +52,7 @@ public final class Worlds {
 
     /** Makes a site unreachable, with its servers either dead or alive behind a partition. */
     static World cut(World world, SiteName site, boolean alive) {
-        var cuts = new TreeSet<>(world.cuts());
+        var cuts = new TreeSet<>(world.unreachableSites());
         cuts.add(site);
         var nodes = new TreeMap<>(world.nodes());
         Node.State state = alive ? Node.State.UP : Node.State.DOWN;
@@ -66,7 +66,7 @@ public final class Worlds {
                 cuts,
                 world.attested(),
                 world.removed(),
-                world.forgetful());
+                world.restartedSinceRemoval());
     }
 
     static Worlds on(String version) {

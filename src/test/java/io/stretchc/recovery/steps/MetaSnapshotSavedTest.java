@@ -34,13 +34,13 @@ final class MetaSnapshotSavedTest {
     private static ClusterSnapshot withLog(long lastIndex, long entriesSinceSnapshot) {
         ClusterSnapshot healthy = World.healthy().snapshot();
         var view = new ServerState.MetaView(
-                healthy.meta().now().leader(),
+                healthy.meta().live().leader(),
                 healthy.meta().size(),
                 0,
                 /* rescue= */ false,
                 new ServerState.MetaLog(lastIndex, entriesSinceSnapshot));
         List<ServerState> servers = healthy.servers().stream()
-                .map(server -> server.with(server.jetstream(), server.now().with(view)))
+                .map(server -> server.with(server.jetstream(), server.live().with(view)))
                 .toList();
         return healthy.with(servers, healthy.meta(), healthy.streams());
     }

@@ -96,7 +96,7 @@ public final class CopyingStreams {
     /** A mirror has the sequences of its origin, so they can be compared. A sourcing stream has its own. */
     private static boolean mayHaveLostMessages(StreamState stream, LossEntry loss) {
         Stream<Replica> replicasWithMessages =
-                stream.now().replicas().stream().filter(replica -> replica.messages() > 0);
+                stream.live().replicas().stream().filter(replica -> replica.messages() > 0);
         if (hasSources(stream)) {
             return loss.impact().hasNoSurvivor()
                     && replicasWithMessages.findAny().isPresent();

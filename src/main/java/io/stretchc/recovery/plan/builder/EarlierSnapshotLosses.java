@@ -36,7 +36,7 @@ final class EarlierSnapshotLosses {
         ClusterSnapshot earlier = context.input().earlierSnapshot();
         earlierStreams = earlier == null || !scenario.recovers() ? List.of() : earlier.streams();
         listedAccounts = context.snapshot().streams().stream()
-                .filter(stream -> Boolean.TRUE.equals(stream.now().listed()))
+                .filter(stream -> Boolean.TRUE.equals(stream.live().listed()))
                 .map(StreamState::account)
                 .collect(Collectors.toSet());
     }
@@ -97,6 +97,6 @@ final class EarlierSnapshotLosses {
 
     private boolean isGoneAlready(Member peer) {
         ClusterSnapshot earlier = Objects.requireNonNull(context.input().earlierSnapshot());
-        return earlier.meta().now().leader() != null && !earlier.meta().hasMember(peer.peer());
+        return earlier.meta().live().leader() != null && !earlier.meta().hasMember(peer.peer());
     }
 }

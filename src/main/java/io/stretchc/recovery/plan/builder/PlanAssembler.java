@@ -224,7 +224,7 @@ final class PlanAssembler {
 
     private void addLeaderMove(StreamState stream, PlacementSearch placements, Set<ServerName> removedServers) {
         List<ServerName> holders =
-                stream.now().replicas().stream().map(Replica::server).toList();
+                stream.live().replicas().stream().map(Replica::server).toList();
         List<ServerName> preferred = Lists.without(placements.inPreferredSite(stream, holders), removedServers);
         if (!preferred.isEmpty() && preferred.size() < holders.size()) {
             streamSteps
@@ -242,7 +242,7 @@ final class PlanAssembler {
         earlierLosses.findStreams().stream()
                 .filter(loss -> !reported.contains(loss.id()))
                 .forEach(losses::add);
-        boolean isTemporaryFailover = scenario.lost() != null && !scenario.givesUp();
+        boolean isTemporaryFailover = scenario.lost() != null && !scenario.assumesPermanentLoss();
         if (!isTemporaryFailover) {
             losses.replaceAll(loss -> copyingStreams.mentionSurvivingCopies(loss, context.version()));
         }

@@ -100,7 +100,8 @@ public final class ServerSteps {
 
     /** Restarts a running member unchanged, while the other members are reachable. */
     public StepDraft restart(ServerName server, List<ServerName> otherMembers) {
-        String processId = context.snapshot().server(server).orElseThrow().now().id();
+        String processId =
+                context.snapshot().server(server).orElseThrow().live().id();
         return sequence.draft("restart-" + server, new RestartServer(server, context.roleOf(server)))
                 .requires(new MetaLeaderElected(), new JetStreamEnabled(otherMembers), new QuorumWithout(server))
                 .ensures(new Restarted(server, processId), new MetaCurrent(List.of(server)), new QuorumWithout(server))
@@ -126,13 +127,13 @@ public final class ServerSteps {
 
     private Condition hasRestarted(ServerState server) {
         return isInMetaGroup(server.name())
-                ? new Restarted(server.name(), server.now().id())
+                ? new Restarted(server.name(), server.live().id())
                 : hasReloaded(server);
     }
 
     private static Condition hasReloaded(ServerState server) {
         return new Reconfigured(
-                server.name(), Objects.requireNonNullElse(server.now().configLoadTime(), ""));
+                server.name(), Objects.requireNonNullElse(server.live().configLoadTime(), ""));
     }
 
     private static String describeProcess(ServerName server) {

@@ -32,7 +32,7 @@ public record StalledCopies(PlanningContext context) {
 
     private boolean isLost(StreamId id, StreamAssessment copy) {
         StreamState origin = id.in(context.snapshot()).orElse(null);
-        if (origin == null || origin.now().replicas().isEmpty()) {
+        if (origin == null || origin.live().replicas().isEmpty()) {
             return !context.input().backups().containsKey(id);
         }
         return copy.state().config().mirror().isPresent() && isFarAhead(copy, origin);
@@ -41,7 +41,7 @@ public record StalledCopies(PlanningContext context) {
     /** Under load, a mirror that is queried later seems ahead, but not by more than its origin has ever stored. */
     private static boolean isFarAhead(StreamAssessment mirror, StreamState origin) {
         long originSequence = origin.maxOverReplicas(StreamState.Replica::lastSequence);
-        return origin.now().leader() != null
+        return origin.live().leader() != null
                 && mirror.lastSequence() - originSequence
                         > Math.min(originSequence, StreamState.Origin.NORMAL_LAG_LIMIT);
     }

@@ -125,7 +125,7 @@ final class MetaGroupPreconditions {
         if (context.isMembershipKnown() || context.survivors().isEmpty()) {
             return List.of();
         }
-        String remedy = context.snapshot().meta().now().leader() != null
+        String remedy = context.snapshot().meta().live().leader() != null
                 ? "Remove the stale peers first: `stretchc plan --remove-stale-peers TOPOLOGY`."
                 : "List every permanently lost server that had joined the cluster: `stretchc plan --lost"
                         + " NAME,NAME TOPOLOGY`. If the topology changed recently, use its previous revision (`git"
@@ -154,7 +154,7 @@ final class MetaGroupPreconditions {
         boolean verifiesQuorum = purpose != Purpose.PURGE && context.isMembershipKnown();
         ServerName leader = verifiesQuorum
                 ? context.metaLeader()
-                : context.snapshot().meta().now().leader();
+                : context.snapshot().meta().live().leader();
         if (leader != null) {
             return List.of();
         }

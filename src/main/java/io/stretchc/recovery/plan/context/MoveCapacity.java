@@ -23,7 +23,7 @@ public final class MoveCapacity {
         this.placements = placements;
         storage = new StoreCapacity(context.cluster().all().toList());
         for (ServerState server : context.reachableServers().values()) {
-            long limit = server.now().usage().storageLimit();
+            long limit = server.live().usage().storageLimit();
             if (limit > 0) {
                 storage.setLimit(server.name(), limit);
             }

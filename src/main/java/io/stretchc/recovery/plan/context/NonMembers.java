@@ -50,7 +50,7 @@ public final class NonMembers {
     }
 
     private static boolean isEmpty(ServerState server) {
-        return server.now().usage().storage() == 0 && server.now().usage().memory() == 0;
+        return server.live().usage().storage() == 0 && server.live().usage().memory() == 0;
     }
 
     private static boolean hasMissedItsJoin(ServerState server, Duration leaderUptime) {

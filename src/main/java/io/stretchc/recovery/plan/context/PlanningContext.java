@@ -410,7 +410,7 @@ public final class PlanningContext {
 
     private boolean hasFullFileStorage(ServerName server) {
         ServerState state = reachableServers.get(server);
-        return state != null && state.now().usage().isFull("file");
+        return state != null && state.live().usage().isFull("file");
     }
 
     private static List<ServerName> narrowIfPossible(List<ServerName> servers, Predicate<ServerName> filter) {
@@ -496,7 +496,7 @@ public final class PlanningContext {
             return reachableServers.isEmpty() ? null : reachableServers.firstKey();
         }
         return countVotes(reachableMembers()) >= snapshot.quorum()
-                ? snapshot.meta().now().leader()
+                ? snapshot.meta().live().leader()
                 : null;
     }
 
@@ -553,7 +553,7 @@ public final class PlanningContext {
     /** Returns whether a reachable server has a lowered quorum ({@code META.RESCUE}). */
     public boolean isRescueActive() {
         return reachableServers.values().stream()
-                .map(server -> server.now().meta())
+                .map(server -> server.live().meta())
                 .anyMatch(meta -> meta != null && meta.rescue());
     }
 

@@ -212,7 +212,7 @@ public final class Readmission {
     /** Returns whether every stream that has a leader and a replica on the server keeps its majority without it. */
     private boolean canRestartSafely(ServerName server) {
         return context.snapshot().streams().stream()
-                .filter(stream -> stream.hasMember(server) && stream.now().leader() != null)
+                .filter(stream -> stream.hasMember(server) && stream.live().leader() != null)
                 .allMatch(stream -> new QuorumWithout(server).hasEnoughCurrentReplicas(context.snapshot(), stream));
     }
 }

@@ -45,7 +45,7 @@ public record StreamAssessment(
 
     static StreamAssessment of(StreamState state, PlanningContext context) {
         List<Member> peers = state.members();
-        List<Replica> held = state.now().replicas().stream()
+        List<Replica> held = state.live().replicas().stream()
                 .filter(replica -> context.isReachable(replica.server()) && state.hasMember(replica.server()))
                 .sorted(HIGHEST_SEQUENCE_FIRST)
                 .toList();
@@ -96,7 +96,7 @@ public record StreamAssessment(
     }
 
     public @Nullable ServerName leader() {
-        return state.now().leader();
+        return state.live().leader();
     }
 
     /** Returns the size of the largest replica. */
@@ -219,7 +219,7 @@ public record StreamAssessment(
         if (leader() != null) {
             return Optional.empty();
         }
-        return state.now().replicas().stream()
+        return state.live().replicas().stream()
                 .filter(replica -> replica.lastSequence() > lastSequence && !state.hasMember(replica.server()))
                 .min(HIGHEST_SEQUENCE_FIRST);
     }

@@ -42,7 +42,7 @@ final class StreamPreconditions {
 
     /** A plan would mistake a stream that its servers refuse to serve for one without any replica. */
     List<Refusal> checkAllAreServed() {
-        return context.streams(stream -> stream.state().now().offlineReason() != null)
+        return context.streams(stream -> stream.state().live().offlineReason() != null)
                 .limit(1)
                 .map(stream -> Refusal.of(
                         Reason.NOT_SERVED,
@@ -52,7 +52,7 @@ final class StreamPreconditions {
 
                 Start these servers with the version that they ran before, then run this command again.""",
                         stream.id(),
-                        stream.state().now().offlineReason()))
+                        stream.state().live().offlineReason()))
                 .toList();
     }
 
@@ -83,7 +83,7 @@ final class StreamPreconditions {
 
     private boolean hasHolderWithFullStorage(StreamAssessment stream) {
         String storage = stream.state().config().storage();
-        return context.findRunning(server -> server.now().usage().isFull(storage)).stream()
+        return context.findRunning(server -> server.live().usage().isFull(storage)).stream()
                 .anyMatch(stream.holders()::contains);
     }
 

@@ -285,7 +285,7 @@ final class ConsumerPlanner {
     }
 
     private String describePosition(ConsumerDifference difference) {
-        ConsumerState.Now position = stateOf(difference).now();
+        ConsumerState.Live position = stateOf(difference).live();
         if (position == null) {
             return "Its position, which is unknown because it has no leader, is lost.";
         }
@@ -315,9 +315,9 @@ final class ConsumerPlanner {
             return Optional.empty();
         }
         long unacknowledged = deleted.stream()
-                .map(consumer -> Optional.ofNullable(consumer.now()))
+                .map(consumer -> Optional.ofNullable(consumer.live()))
                 .mapToLong(position ->
-                        position.map(now -> now.pending() + now.ackPending()).orElse(stream.messages()))
+                        position.map(live -> live.pending() + live.ackPending()).orElse(stream.messages()))
                 .sum();
         return Optional.of(LossReport.forDeletedInterest(
                 stream, deleted.stream().map(ConsumerState::name).toList(), unacknowledged));

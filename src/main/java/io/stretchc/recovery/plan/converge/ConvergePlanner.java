@@ -277,7 +277,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
     private void checkReloadCanBeVerified(ServerName server) {
         if (context.snapshot()
                 .server(server)
-                .filter(state -> state.now().configLoadTime() == null)
+                .filter(state -> state.live().configLoadTime() == null)
                 .isPresent()) {
             findings.refuse(Reason.RELOAD_UNVERIFIABLE, """
                 Cannot verify a reload of server `%s`. It did not report when it last loaded its configuration.

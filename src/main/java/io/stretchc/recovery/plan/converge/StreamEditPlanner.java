@@ -188,7 +188,7 @@ final class StreamEditPlanner {
         }
         String promotion = "The mirror becomes a regular stream, and stops receiving messages from its origin. It"
                 + " cannot become a mirror again.";
-        long lag = stream.state().now().origins().stream()
+        long lag = stream.state().live().origins().stream()
                 .mapToLong(StreamState.Origin::lag)
                 .sum();
         if (lag == 0) {

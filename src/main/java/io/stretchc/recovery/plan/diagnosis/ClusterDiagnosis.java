@@ -59,7 +59,7 @@ public final class ClusterDiagnosis {
 
     /** Returns the streams with a leader and fewer peers than replicas. nats-server never adds these (2.14.10). */
     List<StreamId> streamsLackingPeers() {
-        return findStreams(stream -> stream.state().now().leader() != null
+        return findStreams(stream -> stream.state().live().leader() != null
                 && stream.state().members().size() < stream.replicas());
     }
 

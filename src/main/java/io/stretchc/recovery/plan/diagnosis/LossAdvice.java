@@ -131,6 +131,6 @@ public record LossAdvice(LossQuestion question, PlanInput input, String commandA
     }
 
     private boolean hasMetaLeader() {
-        return input.snapshot().meta().now().leader() != null;
+        return input.snapshot().meta().live().leader() != null;
     }
 }

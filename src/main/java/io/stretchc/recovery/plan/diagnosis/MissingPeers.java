@@ -36,7 +36,7 @@ final class MissingPeers {
     MissingPeers(PlanningContext context) {
         this.context = context;
         this.reportedSettings = context.snapshot().ownClusterServers().stream()
-                .flatMap(server -> Stream.ofNullable(server.now().settings()))
+                .flatMap(server -> Stream.ofNullable(server.live().settings()))
                 .toList();
         Set<ServerName> standIns = context.runningStandIns();
         List<ServerName> failedJoins = NonMembers.findFailedJoins(context);

@@ -309,7 +309,7 @@ public final class HomePlanner extends AbstractScenarioPlanner {
     }
 
     private static boolean hasStoppedRetrying(StreamAssessment stream) {
-        return stream.state().now().origins().stream()
+        return stream.state().live().origins().stream()
                 .flatMap(origin -> Stream.ofNullable(origin.sinceContact()))
                 .anyMatch(sinceLastContact -> sinceLastContact.compareTo(STALLED_COPY_THRESHOLD) >= 0);
     }

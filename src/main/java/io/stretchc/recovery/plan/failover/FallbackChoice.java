@@ -153,7 +153,7 @@ final class FallbackChoice {
     private boolean isListedAsOnline(ServerName server) {
         return context.snapshot().meta().members().stream()
                 .anyMatch(
-                        member -> server.equals(member.name()) && !member.now().offline());
+                        member -> server.equals(member.name()) && !member.live().offline());
     }
 
     private Optional<FallbackDecision> tryTemporaryTags(

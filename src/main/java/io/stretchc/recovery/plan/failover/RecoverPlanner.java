@@ -340,7 +340,7 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
     }
 
     private static boolean hasIncompleteReplica(StreamAssessment stream) {
-        return stream.state().now().replicas().stream()
+        return stream.state().live().replicas().stream()
                 .anyMatch(replica -> replica.lastSequence() < stream.lastSequence());
     }
 

@@ -447,7 +447,7 @@ final class StreamRecoveryDecisions {
      */
     private void restoreStreamsKnownOnlyFromBackups(Set<StreamId> declaredButMissing) {
         ClusterSnapshot snapshot = context.snapshot();
-        if (snapshot.meta().now().leader() != null && !snapshot.hasGap(Gap.Kind.ACCOUNT)) {
+        if (snapshot.meta().live().leader() != null && !snapshot.hasGap(Gap.Kind.ACCOUNT)) {
             return;
         }
         context.input().backups().forEach((id, backup) -> {

@@ -22,7 +22,7 @@ final class UnassignedStreams {
 
     static void warnAboutEmptyLeaders(PlanningContext context, PlanFindings findings) {
         List<StreamAssessment> atRisk = context.streams(stream ->
-                        stream.state().now().unassigned() && stream.hasOnlyMinorityLeft() && stream.lastSequence() > 0)
+                        stream.state().live().unassigned() && stream.hasOnlyMinorityLeft() && stream.lastSequence() > 0)
                 .toList();
         if (atRisk.isEmpty()) {
             return;

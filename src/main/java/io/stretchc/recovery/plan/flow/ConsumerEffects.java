@@ -37,7 +37,7 @@ final class ConsumerEffects {
     private final JsonNode after;
 
     /** Null if the consumer has no leader. */
-    private final ConsumerState.@Nullable Now progress;
+    private final ConsumerState.@Nullable Live progress;
 
     ConsumerEffects(
             ConsumerAction action,
@@ -51,7 +51,7 @@ final class ConsumerEffects {
         this.addedSources = addedSources;
         before = JsonText.parseOrMissing(consumer.json());
         after = JsonText.parseOrMissing(StreamEdit.apply(consumer.json(), action.changes()));
-        progress = consumer.now();
+        progress = consumer.live();
     }
 
     Stream<MessageEffect> find() {

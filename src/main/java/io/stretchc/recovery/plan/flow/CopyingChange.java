@@ -83,7 +83,7 @@ record CopyingChange(StreamSpec spec, @Nullable StreamState state, JsonNode conf
     boolean reportsNoLag(Source source) {
         List<StreamState.Origin> reports = state == null
                 ? List.of()
-                : state.now().origins().stream()
+                : state.live().origins().stream()
                         .filter(origin -> origin.name().equals(source.name()))
                         .toList();
         return !reports.isEmpty() && reports.stream().allMatch(origin -> origin.lag() == 0 && !origin.isDisconnected());

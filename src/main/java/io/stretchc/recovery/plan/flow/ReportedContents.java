@@ -11,7 +11,7 @@ public record ReportedContents(Optional<StreamContents.Extent> extent) implement
     static final ReportedContents UNKNOWN = new ReportedContents(Optional.empty());
 
     static ReportedContents of(StreamState stream) {
-        return new ReportedContents(stream.now().replicas().stream()
+        return new ReportedContents(stream.live().replicas().stream()
                 .max(Comparator.comparingLong(StreamState.Replica::lastSequence))
                 .map(replica -> new Extent(replica.firstSequence(), replica.lastSequence(), replica.messages())));
     }

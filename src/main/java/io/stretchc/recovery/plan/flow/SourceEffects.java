@@ -274,7 +274,7 @@ final class SourceEffects {
             return Position.declaredBy(source.config(), origin);
         }
         return streams.findConsumer(change.stream().account(), source)
-                .map(ConsumerState::now)
+                .map(ConsumerState::live)
                 .map(position -> Position.after(position.ackFloor()))
                 .orElse(Position.UNKNOWN);
     }

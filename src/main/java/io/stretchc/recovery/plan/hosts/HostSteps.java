@@ -101,7 +101,7 @@ public record HostSteps(
 
     private List<ServerLocation> findServersDeclaredLost(Scenario scenario) {
         SiteName site = scenario.lost();
-        if (!scenario.givesUp()) {
+        if (!scenario.assumesPermanentLoss()) {
             return List.of();
         }
         return input.withFailureScope(site)

@@ -158,7 +158,7 @@ public final class PurgePlanner extends AbstractScenarioPlanner {
         return peers.size() > 1
                 && context.snapshot().meta().members().stream()
                         .filter(member -> member.name() == null || !context.isReachable(member.name()))
-                        .anyMatch(member -> !member.now().offline() && peerIds.contains(member.peer()));
+                        .anyMatch(member -> !member.live().offline() && peerIds.contains(member.peer()));
     }
 
     /** Returns whether a request to remove the peer from a stream can identify it, by name or by id. */

@@ -120,7 +120,7 @@ public final class RefillPlanner extends AbstractScenarioPlanner {
     }
 
     private static long highestSequence(StreamState stream, Predicate<ServerName> servers) {
-        return stream.now().replicas().stream()
+        return stream.live().replicas().stream()
                 .filter(replica -> servers.test(replica.server()))
                 .mapToLong(Replica::lastSequence)
                 .max()

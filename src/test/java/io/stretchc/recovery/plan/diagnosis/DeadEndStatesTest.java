@@ -84,12 +84,12 @@ final class DeadEndStatesTest {
                 server.site(),
                 server.tags(),
                 server.jetstream(),
-                new ServerState.Now("N1", "2026-01-01T00:00:00Z", null, null, 0, 0));
+                new ServerState.Live("N1", "2026-01-01T00:00:00Z", null, null, 0, 0));
         var snapshot = new ClusterSnapshot(
                 "",
                 null,
                 List.of(alone),
-                new MetaGroup(0, List.of(), new MetaGroup.Now(null, List.of())),
+                new MetaGroup(0, List.of(), new MetaGroup.Live(null, List.of())),
                 List.of(),
                 List.of());
 

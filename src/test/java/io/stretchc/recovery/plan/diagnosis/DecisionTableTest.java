@@ -308,8 +308,8 @@ class DecisionTableTest {
                 server.site(),
                 server.tags(),
                 server.jetstream(),
-                new ServerState.Now("N1", "2026-01-01T00:00:00Z", null, null, 0, 0));
-        var noGroup = new MetaGroup(0, List.of(), new MetaGroup.Now(null, List.of()));
+                new ServerState.Live("N1", "2026-01-01T00:00:00Z", null, null, 0, 0));
+        var noGroup = new MetaGroup(0, List.of(), new MetaGroup.Live(null, List.of()));
         return new ClusterSnapshot("", null, List.of(alone), noGroup, List.of(), List.of());
     }
 

@@ -150,7 +150,7 @@ class RecommendationConvergenceTest {
                 world.standbys(),
                 meta,
                 world.streams(),
-                world.cuts(),
+                world.unreachableSites(),
                 world.attested(),
                 removed);
 

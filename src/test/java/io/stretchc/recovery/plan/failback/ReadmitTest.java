@@ -249,7 +249,7 @@ class ReadmitTest {
                 world.standbys(),
                 world.meta(),
                 streams,
-                world.cuts(),
+                world.unreachableSites(),
                 world.attested(),
                 world.removed());
     }

@@ -372,7 +372,7 @@ class FallbackPlanTest {
                 back.standbys(),
                 back.meta(),
                 streams,
-                back.cuts(),
+                back.unreachableSites(),
                 back.attested(),
                 back.removed());
 

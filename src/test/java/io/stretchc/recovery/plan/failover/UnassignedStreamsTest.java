@@ -79,7 +79,7 @@ final class UnassignedStreamsTest {
                         .filter(member -> stream.replicaOn(member.name()).isPresent())
                         .toList(),
                 List.of(),
-                new StreamState.Now(
-                        null, null, stream.now().replicas(), null, List.of(), null, /* unassigned= */ true));
+                new StreamState.Live(
+                        null, null, stream.live().replicas(), null, List.of(), null, /* unassigned= */ true));
     }
 }
