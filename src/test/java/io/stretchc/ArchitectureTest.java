@@ -32,6 +32,10 @@ import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ClusterAction.RemovePeer;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.MetaCondition;
+import io.stretchc.render.HtmlPlan;
+import io.stretchc.render.MarkdownPlan;
+import io.stretchc.render.ShellPlan;
+import io.stretchc.render.TextPlan;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -149,13 +153,19 @@ class ArchitectureTest {
         slices().matching(ROOT + ".(*)..").should().beFreeOfCycles().check(CLASSES);
     }
 
-    /** The public API puts the plan model and {@link Planner} into one package, so the planner's own edges are exempt. */
+    /**
+     * The public API puts {@link Planner} into one package with the plan model, and the renderers of plans with {@code
+     * Screen}. The edges from these entry points into the packages below them are exempt.
+     */
     @Test
     void packagesAreFreeOfCycles() {
         slices().matching(ROOT + ".(**)")
                 .should()
                 .beFreeOfCycles()
                 .ignoreDependency(belongToAnyOf(Planner.class), resideInAPackage(in("recovery.plan")))
+                .ignoreDependency(
+                        belongToAnyOf(TextPlan.class, MarkdownPlan.class, HtmlPlan.class, ShellPlan.class),
+                        resideInAPackage(in("render.plan")))
                 .check(CLASSES);
     }
 

@@ -2,8 +2,8 @@ package io.stretchc.cli;
 
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.render.layout.ErrorText;
-import io.stretchc.render.layout.Screen;
+import io.stretchc.render.ErrorText;
+import io.stretchc.render.Screen;
 import java.io.PrintWriter;
 import java.util.Map;
 import picocli.CommandLine;

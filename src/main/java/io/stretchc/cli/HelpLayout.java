@@ -1,6 +1,6 @@
 package io.stretchc.cli;
 
-import io.stretchc.render.layout.Screen;
+import io.stretchc.render.Screen;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -6,8 +6,10 @@ import io.stretchc.platform.json.JsonResult;
 import io.stretchc.platform.template.PackagedText;
 import io.stretchc.platform.template.Template;
 import io.stretchc.recovery.plan.Plan;
-import io.stretchc.render.layout.Markdown;
-import io.stretchc.render.layout.Screen;
+import io.stretchc.render.plan.MarkdownPlanPreview;
+import io.stretchc.render.plan.PlanDescriptions;
+import io.stretchc.render.plan.PlanPage;
+import io.stretchc.render.plan.TextPlanChanges;
 import java.util.List;
 
 /**

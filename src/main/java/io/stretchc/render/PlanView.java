@@ -41,7 +41,7 @@ public record PlanView(
     }
 
     /** Returns the command that applies the plan, with the approvals that it needs. */
-    String applyCommand() {
+    public String applyCommand() {
         var command = new StringBuilder("stretchc apply " + ShellWord.quote(file));
         command.append(plan.needsApprovalById() ? " --approve " + Plan.shortId(id) : " --yes");
         plan.sitesToAttest().forEach(site -> command.append(" --attest-lost " + ShellWord.quote(site.text())));
@@ -57,13 +57,12 @@ public record PlanView(
     }
 
     /** Returns the state of a step, or null if the view shows no run. */
-    @Nullable
-    StepState stateOf(StepId step) {
+    public @Nullable StepState stateOf(StepId step) {
         return states == null ? null : states.getOrDefault(step, StepState.TO_DO);
     }
 
     /** Returns the command that shows every step of the plan. */
-    String detailsCommand() {
+    public String detailsCommand() {
         return "stretchc show " + ShellWord.quote(file) + " --details";
     }
 }

@@ -13,6 +13,7 @@ import io.stretchc.recovery.steps.NameLists;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.render.plan.OwnerTasks;
 import io.stretchc.render.shell.ShellActions;
 import io.stretchc.render.shell.ShellCheck;
 import io.stretchc.render.shell.ShellChecks;

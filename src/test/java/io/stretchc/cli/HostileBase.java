@@ -14,7 +14,7 @@ import io.stretchc.compiler.check.CheckedTopology;
 import io.stretchc.compiler.compile.ConfigCompiler;
 import io.stretchc.language.schema.TopologySchema;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.render.layout.Screen;
+import io.stretchc.render.Screen;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -12,6 +12,8 @@ import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlannedScenario;
 import io.stretchc.recovery.steps.StepId;
+import io.stretchc.render.plan.ServerOutcomes;
+import io.stretchc.render.plan.StepGroup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -178,7 +180,7 @@ public class HtmlPlanTest {
         return new PlanView(plan, new PlanCodec().id(plan), "plan.yaml");
     }
 
-    static String renderPage(PlanView view) {
+    public static String renderPage(PlanView view) {
         return HtmlPlan.render(view, template("plan"));
     }
 

@@ -14,7 +14,7 @@ import io.stretchc.recovery.run.Consent;
 import io.stretchc.recovery.run.Driver;
 import io.stretchc.recovery.run.MessageEffectCheck;
 import io.stretchc.recovery.run.StepLabels;
-import io.stretchc.render.PlanSummary;
+import io.stretchc.render.plan.PlanSummary;
 import java.util.List;
 import java.util.TreeMap;
 

@@ -1,7 +1,7 @@
 package io.stretchc.application.backup;
 
 import io.stretchc.application.session.Console;
-import io.stretchc.render.layout.ByteSizes;
+import io.stretchc.render.ByteSizes;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
 

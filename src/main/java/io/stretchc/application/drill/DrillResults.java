@@ -22,7 +22,7 @@ import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
-import io.stretchc.render.PlanTimeEstimate;
+import io.stretchc.render.plan.PlanTimeEstimate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

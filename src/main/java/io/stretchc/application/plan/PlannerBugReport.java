@@ -5,8 +5,8 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.simulate.UnsafePlanException;
 import io.stretchc.recovery.simulate.Violation;
-import io.stretchc.render.layout.ErrorText;
-import io.stretchc.render.layout.Screen;
+import io.stretchc.render.ErrorText;
+import io.stretchc.render.Screen;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -1,7 +1,7 @@
 package io.stretchc.cli.common;
 
 import io.stretchc.application.session.Console;
-import io.stretchc.render.layout.Screen;
+import io.stretchc.render.Screen;
 import java.util.function.Function;
 import java.util.function.Supplier;
 

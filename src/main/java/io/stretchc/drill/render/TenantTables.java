@@ -3,8 +3,8 @@ package io.stretchc.drill.render;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.drill.report.TenantReport;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.render.layout.Screen;
-import io.stretchc.render.layout.TextTable;
+import io.stretchc.render.Screen;
+import io.stretchc.render.TextTable;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -4,9 +4,9 @@ import io.stretchc.language.schema.TopologyKey;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.release.KnownVersions;
 import io.stretchc.release.ServerFact;
-import io.stretchc.render.layout.Screen;
-import io.stretchc.render.layout.TextLines;
-import io.stretchc.render.layout.TextTable;
+import io.stretchc.render.Screen;
+import io.stretchc.render.TextLines;
+import io.stretchc.render.TextTable;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -3,7 +3,7 @@ package io.stretchc.render.diagnostics;
 import io.stretchc.language.diag.Diagnostic;
 import io.stretchc.language.diag.Severity;
 import io.stretchc.language.diag.Span;
-import io.stretchc.render.layout.TextLines;
+import io.stretchc.render.TextLines;
 
 /** Renders diagnostics as GitHub workflow commands, which GitHub shows as annotations of the changed lines. */
 public final class GithubDiagnostics {

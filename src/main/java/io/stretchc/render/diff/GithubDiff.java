@@ -2,8 +2,8 @@ package io.stretchc.render.diff;
 
 import io.stretchc.change.diff.Acknowledgements;
 import io.stretchc.change.diff.ChangeReview;
+import io.stretchc.render.TextLines;
 import io.stretchc.render.diagnostics.GithubDiagnostics;
-import io.stretchc.render.layout.TextLines;
 
 /** Renders the critical findings of a change as GitHub workflow commands, which annotate the lines that cause them. */
 public final class GithubDiff {

@@ -17,7 +17,7 @@ import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.JsonResult;
 import io.stretchc.recovery.steps.StreamId;
-import io.stretchc.render.layout.TextLines;
+import io.stretchc.render.TextLines;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;

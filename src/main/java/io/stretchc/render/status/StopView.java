@@ -8,8 +8,8 @@ import io.stretchc.change.stop.StopAnswer;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.JsonResult;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.render.layout.Screen;
-import io.stretchc.render.layout.TextLines;
+import io.stretchc.render.Screen;
+import io.stretchc.render.TextLines;
 import java.util.List;
 
 /**

@@ -1,8 +1,8 @@
 package io.stretchc.render.survival;
 
 import io.stretchc.change.survival.SurvivalTable;
-import io.stretchc.render.layout.Markdown;
-import io.stretchc.render.layout.TextLines;
+import io.stretchc.render.Markdown;
+import io.stretchc.render.TextLines;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -8,7 +8,7 @@ import io.stretchc.change.survival.SurvivalAnalysis;
 import io.stretchc.change.survival.SurvivalTable;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.platform.text.StreamPath;
-import io.stretchc.render.layout.Grouping;
+import io.stretchc.render.Grouping;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

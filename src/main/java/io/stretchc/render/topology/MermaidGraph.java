@@ -7,7 +7,7 @@ import io.stretchc.language.topology.GatewaySpec;
 import io.stretchc.language.topology.Placement;
 import io.stretchc.language.topology.Site;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.render.layout.TextLines;
+import io.stretchc.render.TextLines;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -25,7 +25,7 @@ import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.StartServer;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
-import io.stretchc.render.PlanSummary;
+import io.stretchc.render.plan.PlanSummary;
 import java.io.ByteArrayInputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -9,7 +9,7 @@ import io.stretchc.recovery.codec.Forgery;
 import io.stretchc.recovery.codec.PlanCodec;
 import io.stretchc.recovery.plan.PlannedScenario;
 import io.stretchc.render.PlanView;
-import io.stretchc.render.layout.Screen;
+import io.stretchc.render.Screen;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -9,7 +9,7 @@ import io.stretchc.cluster.snapshot.MessageFlow;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.render.layout.Screen;
+import io.stretchc.render.Screen;
 import io.stretchc.render.status.VerifyView;
 import java.util.List;
 import java.util.Set;

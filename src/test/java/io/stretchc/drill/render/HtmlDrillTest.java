@@ -7,7 +7,7 @@ import io.stretchc.drill.report.DrillReport;
 import io.stretchc.drill.report.Drills;
 import io.stretchc.golden.GoldenFile;
 import io.stretchc.render.HtmlPlanTest;
-import io.stretchc.render.layout.Screen;
+import io.stretchc.render.Screen;
 import java.io.StringReader;
 import java.nio.file.Path;
 import java.util.List;

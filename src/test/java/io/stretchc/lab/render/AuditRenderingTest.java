@@ -14,7 +14,7 @@ import io.stretchc.lab.ledger.Payload;
 import io.stretchc.lab.ledger.ReplicaContent;
 import io.stretchc.lab.ledger.StreamKind;
 import io.stretchc.lab.ledger.StreamReplicas;
-import io.stretchc.render.layout.Screen;
+import io.stretchc.render.Screen;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;

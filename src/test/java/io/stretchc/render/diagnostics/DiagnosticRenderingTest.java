@@ -7,7 +7,7 @@ import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Diagnostic;
 import io.stretchc.language.diag.Severity;
 import io.stretchc.language.diag.Span;
-import io.stretchc.render.layout.Screen;
+import io.stretchc.render.Screen;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,7 +7,7 @@ import io.stretchc.cluster.status.ClusterStatus;
 import io.stretchc.cluster.status.Health;
 import io.stretchc.cluster.status.StatusReader;
 import io.stretchc.cluster.status.World;
-import io.stretchc.render.layout.Screen;
+import io.stretchc.render.Screen;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;

@@ -1,0 +1,69 @@
+package io.stretchc.render;
+
+import io.stretchc.platform.text.Messages;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Findings whose messages differ only in names, which are in backticks. Renderers show the first finding in full, and
+ * the others as a list.
+ *
+ * @param message returns the message of a finding
+ */
+public record FindingGroup<T>(List<T> findings, Function<T, String> message) {
+
+    /**
+     * Groups findings, in the order of the first finding of each group.
+     *
+     * @param cause returns what else must be equal within a group
+     */
+    public static <T> List<FindingGroup<T>> group(
+            List<T> findings, Function<T, String> message, Function<T, Object> cause) {
+        Function<T, Object> key = finding ->
+                List.of(cause.apply(finding), SentenceValues.replaceNames(message.apply(finding), name -> "`"));
+        return Grouping.byKey(findings, key).stream()
+                .map(similar -> new FindingGroup<>(similar, message))
+                .toList();
+    }
+
+    public T first() {
+        return findings.get(0);
+    }
+
+    public boolean hasOthers() {
+        return findings.size() > 1;
+    }
+
+    /** Renders {@link #listOthers} as a paragraph, or returns an empty string if there are no others. */
+    public String renderOthers(Screen screen, String indent, Function<T, String> label, int limit) {
+        return hasOthers() ? screen.wrapParagraph(indent, indent, "also affected: " + listOthers(label, limit)) : "";
+    }
+
+    /**
+     * Lists up to {@code limit} findings after the first, each with its label and the names in which its message
+     * differs.
+     */
+    public String listOthers(Function<T, String> label, int limit) {
+        List<String> firstNames = quotedNames(first());
+        List<String> others = findings.stream()
+                .skip(1)
+                .map(other -> label.apply(other) + describeDifferences(firstNames, quotedNames(other)))
+                .toList();
+        return Messages.joinAbbreviated(others, limit, limit);
+    }
+
+    private static String describeDifferences(List<String> firstNames, List<String> otherNames) {
+        String differences = IntStream.range(0, firstNames.size())
+                .filter(i -> !firstNames.get(i).equals(otherNames.get(i)))
+                .mapToObj(otherNames::get)
+                .distinct()
+                .collect(Collectors.joining(", "));
+        return differences.isEmpty() ? "" : " (" + differences + ")";
+    }
+
+    private List<String> quotedNames(T finding) {
+        return SentenceValues.findNames(message.apply(finding));
+    }
+}

@@ -1,0 +1,165 @@
+package io.stretchc.render.plan;
+
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.ConsumerLoss;
+import io.stretchc.recovery.plan.LossEntry;
+import io.stretchc.recovery.plan.MessageEffect;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.steps.Backup;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * One row of the data at risk: a stream, or some consumers of a stream. All cells but the explanation are derived from
+ * typed fields. Names are not escaped.
+ *
+ * @param name {@code ACCOUNT/STREAM}, or {@code consumer NAME of ACCOUNT/STREAM}
+ * @param messages the number of messages that survive or are stored now, for display; empty for consumers and sources
+ * @param atRisk what can be lost
+ * @param cause the reason for that, in a few words
+ * @param explanation the planner's sentences, which may include advice
+ */
+record LossRow(String name, Severity severity, String messages, String atRisk, String cause, String explanation) {
+
+    /** How much is at stake, the worst first. */
+    enum Severity {
+        /** Everything is lost. */
+        TOTAL_LOSS,
+        /** Some messages or acknowledgements may be lost. */
+        PARTIAL_LOSS,
+        /** Nothing is lost, but fewer failures are tolerated afterwards. */
+        LESS_REDUNDANT,
+        /** Nothing is lost if the unreachable servers rejoin with their data. */
+        UNAVAILABLE,
+        NONE
+    }
+
+    /** Returns one row for each stream: the worst first, and the largest first among equals. */
+    static List<LossRow> ofStreams(Plan plan) {
+        boolean siteRejoins = plan.scenario() instanceof Scenario.Bridge || plan.scenario() instanceof Scenario.Return;
+        Stream<LossRow> losses = plan.losses().stream()
+                .sorted(Comparator.comparingLong(LossRow::messagesAtStake).reversed())
+                .map(loss -> (siteRejoins ? ofTemporaryOutage(loss) : ofPermanentChange(loss))
+                        .withName(plan.displayName(loss.id())));
+        Stream<LossRow> effects = plan.messageEffects().stream()
+                .filter(effect -> effect.consumer() == null)
+                .map(effect -> ofEffect(effect, plan.displayName(effect.stream())));
+        return Stream.concat(losses, effects)
+                .sorted(Comparator.comparing(LossRow::severity))
+                .toList();
+    }
+
+    /** Returns one row for the consumers of each stream that share an outcome, the worst first. */
+    static List<LossRow> ofConsumers(Plan plan) {
+        Stream<LossRow> losses =
+                plan.consumers().stream().map(loss -> ofConsumerLoss(loss).withName(nameOf(loss, plan)));
+        Stream<LossRow> effects = plan.messageEffects().stream()
+                .filter(effect -> effect.consumer() != null)
+                .map(effect ->
+                        ofEffect(effect, "consumer " + effect.consumer() + " of " + plan.displayName(effect.stream())));
+        return Stream.concat(losses, effects)
+                .sorted(Comparator.comparing(LossRow::severity))
+                .toList();
+    }
+
+    private static LossRow ofEffect(MessageEffect effect, String name) {
+        MessageEffectText text = MessageEffectText.of(effect);
+        return new LossRow(
+                name,
+                Severity.PARTIAL_LOSS,
+                "",
+                effect.summarize(),
+                text.cause(),
+                text.explanation() + " " + effect.remedy());
+    }
+
+    boolean losesData() {
+        return severity == Severity.TOTAL_LOSS || severity == Severity.PARTIAL_LOSS;
+    }
+
+    private static long messagesAtStake(LossEntry loss) {
+        if (loss.deleted() != null) {
+            return loss.deleted().messages();
+        }
+        return loss.backup() == null ? loss.messages() : loss.backup().messages();
+    }
+
+    private static LossRow ofTemporaryOutage(LossEntry loss) {
+        return loss.impact().keepsAllMessages()
+                ? ofPermanentChange(loss)
+                : row(loss, Severity.UNAVAILABLE, "none if the site rejoins", "no quorum until then");
+    }
+
+    private static LossRow ofPermanentChange(LossEntry loss) {
+        Backup backup = loss.backup();
+        if (backup != null) {
+            return row(loss, Severity.PARTIAL_LOSS, messagesAfter(backup.lastSequence()), "restored from backup");
+        }
+        return switch (loss.impact()) {
+            case NONE_ALIVE, SINGLE_LOST -> row(loss, Severity.TOTAL_LOSS, "all messages", "no replica left");
+            case MINORITY_ALIVE, ONE_COPY_ALIVE ->
+                row(loss, Severity.PARTIAL_LOSS, messagesAfter(loss.lastSequence()), describeSurvivors(loss));
+            case MESSAGES_DELETED -> row(loss, Severity.PARTIAL_LOSS, describeDeletion(loss), "no longer retained");
+            case STREAM_DELETED -> row(loss, Severity.TOTAL_LOSS, describeDeletion(loss), "stream is deleted");
+            case FEWER_SITES -> row(loss, Severity.LESS_REDUNDANT, "fault tolerance", "replicas in fewer sites");
+            case FEWER_REPLICAS -> row(loss, Severity.LESS_REDUNDANT, "fault tolerance", "fewer replicas");
+            case MAJORITY_ALIVE -> row(loss, Severity.NONE, "none", "quorum intact");
+            case SINGLE_ALIVE -> row(loss, Severity.NONE, "none", "its only replica is up");
+        };
+    }
+
+    private static LossRow row(LossEntry loss, Severity severity, String atRisk, String cause) {
+        return new LossRow(loss.id().path(), severity, describeMessages(loss), atRisk, cause, loss.reason());
+    }
+
+    private static String describeMessages(LossEntry loss) {
+        if (loss.backup() != null) {
+            return Messages.formatNumber(loss.backup().messages());
+        }
+        return loss.impact().hasNoSurvivor() ? "unknown" : Messages.formatNumber(loss.messages());
+    }
+
+    private static String messagesAfter(long sequence) {
+        return "messages after sequence " + sequence;
+    }
+
+    private static String describeSurvivors(LossEntry loss) {
+        return Messages.formatCount(loss.survivors().size(), "replica") + " left";
+    }
+
+    private static String describeDeletion(LossEntry loss) {
+        LossEntry.Deletion deleted = loss.deleted();
+        if (deleted == null) {
+            return "stored messages";
+        }
+        return (deleted.upperBound() ? "up to " : "") + Messages.formatCount(deleted.messages(), "message");
+    }
+
+    private static LossRow ofConsumerLoss(ConsumerLoss loss) {
+        return switch (loss.outcome()) {
+            case LOST -> row(loss, Severity.TOTAL_LOSS, "position", "reset to the deliver policy");
+            case DELETED -> row(loss, Severity.TOTAL_LOSS, "position", "consumer is deleted");
+            case GOES_BACK -> row(loss, Severity.PARTIAL_LOSS, "acks since the backup", "restored from backup");
+            case KEPT -> row(loss, Severity.PARTIAL_LOSS, "recent acks", "quorum lost");
+            case MAY_SKIP ->
+                row(loss, Severity.PARTIAL_LOSS, "unconsumed messages", "new replica of an interest stream");
+            case WAITS -> row(loss, Severity.UNAVAILABLE, "none if its servers rejoin", "no delivery until then");
+        };
+    }
+
+    private static LossRow row(ConsumerLoss loss, Severity severity, String atRisk, String cause) {
+        return new LossRow(loss.stream(), severity, "", atRisk, cause, loss.reason());
+    }
+
+    private static String nameOf(ConsumerLoss loss, Plan plan) {
+        return (loss.consumers().size() == 1 ? "consumer " : "consumers ") + String.join(", ", loss.consumers())
+                + " of " + plan.displayName(new StreamId(loss.account(), loss.stream()));
+    }
+
+    private LossRow withName(String newName) {
+        return new LossRow(newName, severity, messages, atRisk, cause, explanation);
+    }
+}

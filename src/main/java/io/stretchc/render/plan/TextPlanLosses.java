@@ -1,0 +1,82 @@
+package io.stretchc.render.plan;
+
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.render.Screen;
+import io.stretchc.render.TextTable;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Renders the data at risk of a plan as text: a table of streams and a table of consumers, each followed by the
+ * explanations of the rows that need attention.
+ *
+ * @param maxRows the number of rows of each table
+ */
+public record TextPlanLosses(Plan plan, Screen screen, int maxRows) {
+    private static final String INDENT = "  ";
+
+    public String render() {
+        List<LossRow> streams = LossRow.ofStreams(plan);
+        List<LossRow> consumers = LossRow.ofConsumers(plan);
+        var parts = new ArrayList<String>();
+        if (!streams.isEmpty()) {
+            parts.add(renderStreams(streams));
+        }
+        if (!consumers.isEmpty()) {
+            parts.add(renderConsumers(consumers));
+        }
+        if (parts.isEmpty()) {
+            parts.add(paragraph(INDENT, PlanDescriptions.describeEmptyLossReport(plan)));
+        }
+        return "Data at risk\n" + String.join("\n", parts);
+    }
+
+    private String renderStreams(List<LossRow> rows) {
+        TextTable table = screen.newTable().addRow("STREAM", "MESSAGES", "AT RISK", "CAUSE");
+        shown(rows)
+                .forEach(row -> table.addRow(
+                        Messages.escapeControls(row.name()), row.messages(), highlightRisk(row), row.cause()));
+        return table.render(INDENT) + renderOmitted(rows, "stream") + renderExplanations(rows);
+    }
+
+    private String renderConsumers(List<LossRow> rows) {
+        TextTable table = screen.newTable().addRow("CONSUMER", "AT RISK", "CAUSE");
+        shown(rows).forEach(row -> table.addRow(Messages.escapeControls(row.name()), highlightRisk(row), row.cause()));
+        return table.render(INDENT) + renderOmitted(rows, "row") + renderExplanations(rows);
+    }
+
+    /** Colours each word by itself, because the cell may be wrapped between words. */
+    private String highlightRisk(LossRow row) {
+        if (!row.losesData()) {
+            return row.atRisk();
+        }
+        return Stream.of(row.atRisk().split(" ", -1))
+                .map(word -> screen.highlight(Screen.Colour.RED, word))
+                .collect(Collectors.joining(" "));
+    }
+
+    private String renderOmitted(List<LossRow> rows, String noun) {
+        return rows.size() <= maxRows
+                ? ""
+                : paragraph(INDENT, PlanDescriptions.describeOmitted(rows.size() - maxRows, noun));
+    }
+
+    private String renderExplanations(List<LossRow> rows) {
+        String explanations = shown(rows).stream()
+                .filter(row -> row.severity() != LossRow.Severity.NONE)
+                .map(row -> paragraph(INDENT + INDENT, row.name() + ": " + row.explanation()))
+                .collect(Collectors.joining());
+        return explanations.isEmpty() ? "" : "\n" + explanations;
+    }
+
+    private List<LossRow> shown(List<LossRow> rows) {
+        return rows.subList(0, Math.min(rows.size(), maxRows));
+    }
+
+    private String paragraph(String hangingIndent, String text) {
+        return screen.wrapParagraph(INDENT, hangingIndent, Messages.escapeControls(text));
+    }
+}
