@@ -21,9 +21,10 @@
   <properties>
     <!-- src/dist/release.sh sets it to the version of the tag. -->
     <revision>0.1.0-SNAPSHOT</revision>
-    <!-- What -Pall adds: unit tests of many more cases, and integration tests on further releases. -->
+    <!-- What -Pall adds: unit tests of many more cases, and integration tests that are long or need root. -->
     <tests.excluded>exhaustive</tests.excluded>
-    <its.excluded>long</its.excluded>
+    <its.excluded>long | root</its.excluded>
+    <its.included/>
     <its.forks>2</its.forks>
     <!-- A test's JVM lives for a minute: it compiles quickly instead of well, and needs no collector of many threads. -->
     <tests.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</tests.jvm>
@@ -417,9 +418,12 @@
           <trimStackTrace>false</trimStackTrace>
           <!-- they wait for elections more than they work; each has ports of its own, or FixedPorts -->
           <forkCount>${its.forks}</forkCount>
-          <!-- an election may last longer than a test waits on a busy machine; what passes only now is reported as a flake -->
-          <rerunFailingTestsCount>1</rerunFailingTestsCount>
           <argLine>${tests.jvm}</argLine>
+          <systemPropertyVariables>
+            <!-- A test that fails keeps its directory with the logs of the servers, and prints its path. -->
+            <junit.jupiter.tempdir.cleanup.mode.default>ON_SUCCESS</junit.jupiter.tempdir.cleanup.mode.default>
+          </systemPropertyVariables>
+          <groups>${its.included}</groups>
           <!-- mvn -B verify -Pall runs these as well -->
           <excludedGroups>${its.excluded}</excludedGroups>
         </configuration>
@@ -438,7 +442,7 @@
 
   <profiles>
     <profile>
-      <!-- Adds the tests that are tagged exhaustive or long, and measures coverage. -->
+      <!-- Adds the tests that are tagged exhaustive, long or root, and measures coverage. -->
       <id>all</id>
       <properties>
         <tests.excluded></tests.excluded>
@@ -486,6 +490,14 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- Of the integration tests, only the main paths on hosts with systemd and on Kubernetes. They need root. -->
+      <id>drivers</id>
+      <properties>
+        <its.included>root</its.included>
+        <its.excluded>long</its.excluded>
+      </properties>
     </profile>
     <profile>
       <!-- What is broken in planner and prover, and which test notices: the command stands in src/docs/architecture.md -->

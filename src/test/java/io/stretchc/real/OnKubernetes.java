@@ -10,12 +10,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Gives each test of the Kubernetes driver a new Kubernetes, and removes it afterwards. */
 @Timeout(value = 25, unit = TimeUnit.MINUTES)
 @SuppressWarnings("NullAway.Init") // a test boots the cluster before it uses these fields
+@Tag("root")
 abstract class OnKubernetes {
     @TempDir
     private Path home = Path.of("");

@@ -9,9 +9,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Gives each test of the ssh driver new hosts, and removes them afterwards. */
+@Tag("root")
 abstract class OnSystemdHosts {
     @TempDir
     private Path home = Path.of("");

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Partitions two sites with network namespaces, observes both sides, and heals the partition. */
+@Tag("root")
 final class PartitionIT {
     private static final String STRETCH = "topologies/stretch.yaml";
 

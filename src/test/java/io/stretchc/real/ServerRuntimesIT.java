@@ -39,6 +39,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -160,6 +161,7 @@ final class ServerRuntimesIT {
     }
 
     @Nested
+    @Tag("root")
     final class Ssh extends ServerRuntimeContract {
         /** Takes the file that has the number of calls until a fault and its kind, and the real program. */
         private static final String FAILING_SSH = """
@@ -317,6 +319,7 @@ final class ServerRuntimesIT {
     }
 
     @Nested
+    @Tag("root")
     final class Kubernetes extends ServerRuntimeContract {
         private static final String NAMESPACE = "default";
 
