@@ -348,7 +348,7 @@ class ImportMeaningTest {
 
     @Test
     void manualStatesEveryLimit() throws IOException {
-        String manual = Files.readString(Path.of("src/docs/import.md"));
+        String manual = Files.readString(Path.of("src/docs/reference/limits.md"));
 
         assertThat(InputLimit.values()).allMatch(limit -> manual.contains(Messages.formatNumber(limit.maximum())));
     }
