@@ -1,6 +1,12 @@
 package io.stretchc.release;
 
-/** Raft majorities. */
+import java.util.Collection;
+import java.util.function.Predicate;
+
+/**
+ * The majority rule of Raft. Callers decide which members can vote, such as those that are reachable or current. A
+ * group without members needs one vote, so it never has a quorum.
+ */
 public final class Quorum {
     private Quorum() {}
 
@@ -9,8 +15,23 @@ public final class Quorum {
         return members / 2 + 1;
     }
 
+    /** Returns how many of these votes a group of this size can lose; negative if they are too few already. */
+    public static int margin(long votes, int members) {
+        return Math.toIntExact(votes - of(members));
+    }
+
+    /** Returns whether these votes are enough for a group of this size. */
+    public static boolean isReached(long votes, int members) {
+        return margin(votes, members) >= 0;
+    }
+
+    /** Returns whether enough of the members of a group can vote. */
+    public static <T> boolean isReachedAmong(Collection<T> members, Predicate<? super T> canVote) {
+        return isReached(members.stream().filter(canVote).count(), members.size());
+    }
+
     /** Returns how many members can fail without the loss of quorum. */
     public static int faultTolerance(int members) {
-        return members - of(members);
+        return margin(members, members);
     }
 }

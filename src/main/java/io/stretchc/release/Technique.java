@@ -80,7 +80,7 @@ public enum Technique {
      */
     private static int arbitersNeeded(int members, int alive) {
         int arbiters = 0;
-        while (alive + arbiters < Quorum.of(members + arbiters)) {
+        while (!Quorum.isReached(alive + arbiters, members + arbiters)) {
             arbiters++;
         }
         return arbiters;

@@ -47,8 +47,9 @@ public record FaultTolerance(OptionalInt streams, SortedMap<SiteName, Boolean> s
                     stream.live().leader() != null);
         }
 
-        long margin(Set<ServerName> lost) {
-            return healthyPeers.stream().filter(s -> !lost.contains(s)).count() - Quorum.of(size);
+        int margin(Set<ServerName> lost) {
+            return Quorum.margin(
+                    healthyPeers.stream().filter(s -> !lost.contains(s)).count(), size);
         }
     }
 
@@ -85,6 +86,6 @@ public record FaultTolerance(OptionalInt streams, SortedMap<SiteName, Boolean> s
             sites.put(site.sites().get(0), groups.stream().allMatch(g -> g.margin(lost) >= 0));
         }
         return new FaultTolerance(
-                streams.stream().mapToInt(g -> (int) g.margin(Set.of())).min(), sites);
+                streams.stream().mapToInt(g -> g.margin(Set.of())).min(), sites);
     }
 }

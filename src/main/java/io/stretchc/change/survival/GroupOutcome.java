@@ -34,7 +34,7 @@ public enum GroupOutcome {
     }
 
     static GroupOutcome of(int size, int survivors, boolean directReads) {
-        if (size == 0 || survivors >= Quorum.of(size)) { // a group without peers has nothing to lose
+        if (size == 0 || Quorum.isReached(survivors, size)) { // a group without peers has nothing to lose
             return SURVIVES;
         }
         if (survivors == 0) {

@@ -104,8 +104,8 @@ public final class SimulatedLoss {
 
     private static ConsumerState.@Nullable Live consumerStateAfterLoss(ConsumerState before, Set<ServerName> lost) {
         ConsumerState.Live live = before.live();
-        boolean hasQuorum = survivors(before.members(), lost).size()
-                >= Quorum.of(before.members().size());
+        boolean hasQuorum = Quorum.isReached(
+                survivors(before.members(), lost).size(), before.members().size());
         return live == null || lost.contains(live.leader()) || !hasQuorum ? null : live;
     }
 
@@ -113,7 +113,7 @@ public final class SimulatedLoss {
     private static @Nullable ServerName leaderAfterLoss(
             List<Member> members, int size, @Nullable ServerName before, Set<ServerName> lost) {
         List<ServerName> alive = survivors(members, lost);
-        if (before == null || alive.size() < Quorum.of(size)) {
+        if (before == null || !Quorum.isReached(alive.size(), size)) {
             return null;
         }
         return alive.contains(before) ? before : alive.get(0);

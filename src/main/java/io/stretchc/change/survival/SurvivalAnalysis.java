@@ -96,7 +96,7 @@ public final class SurvivalAnalysis {
 
     private static BreakingPoint breakingPoint(List<RaftGroup> groups, List<LossCase> sites) {
         RaftGroup group = groups.get(0);
-        int servers = group.size() - Quorum.of(group.size()) + 1;
+        int servers = Quorum.faultTolerance(group.size()) + 1;
         for (int size = 1; size <= sites.size(); size++) {
             if (Combinations.count(sites.size(), size) > MAX_SITE_COMBINATIONS) {
                 return new BreakingPoint(

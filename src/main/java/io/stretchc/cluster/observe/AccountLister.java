@@ -5,6 +5,7 @@ import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.snapshot.MetaGroup;
 import io.stretchc.platform.system.Threads;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.release.Quorum;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -48,7 +49,7 @@ final class AccountLister {
      */
     AccountLister(SortedMap<String, ClusterQuery> accounts, Timeouts timeouts, MetaGroup meta, int respondingServers) {
         boolean hasMetaLeader = !meta.live().claims().isEmpty();
-        this.lacksQuorum = !hasMetaLeader && respondingServers < meta.majority();
+        this.lacksQuorum = !hasMetaLeader && !Quorum.isReached(respondingServers, meta.size());
         this.accounts = accounts;
         this.requestTimeout = hasMetaLeader ? timeouts.request() : Timeouts.min(timeouts.request(), SHORT_TIMEOUT);
         this.batchTimeout = timeouts.perServer();

@@ -68,7 +68,7 @@ public final class UnsettledGroups {
     private boolean isEmpty() {
         if (snapshot.meta().live().leader() == null) {
             return snapshot.meta().size() == 0
-                    || respondingPeers.size() < snapshot.meta().majority();
+                    || !Quorum.isReached(respondingPeers.size(), snapshot.meta().size());
         }
         return snapshot.streams().stream()
                 .noneMatch(stream ->
@@ -109,10 +109,7 @@ public final class UnsettledGroups {
     }
 
     private boolean hasRespondingQuorum(List<Member> members) {
-        long responding = members.stream()
-                .filter(member -> respondingPeers.contains(member.peer()))
-                .count();
-        return responding >= Quorum.of(Math.max(1, members.size()));
+        return Quorum.isReachedAmong(members, member -> respondingPeers.contains(member.peer()));
     }
 
     private boolean isUnsettled(ConsumerState consumer) {

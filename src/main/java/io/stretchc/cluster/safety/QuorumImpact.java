@@ -38,6 +38,11 @@ public record QuorumImpact(
         return Quorum.of(size);
     }
 
+    /** Returns whether the group has a leader and a quorum of reachable peers before the servers stop. */
+    public boolean hasLeaderAndQuorum() {
+        return hasLeader && Quorum.isReached(reachablePeers, size);
+    }
+
     public Outcome outcome() {
         if (size == 1) {
             return Outcome.SINGLE_REPLICA;
@@ -45,6 +50,6 @@ public record QuorumImpact(
         if (!hasLeader) {
             return Outcome.NO_LEADER;
         }
-        return remainingCurrentPeers < quorum() ? Outcome.LOSES_QUORUM : Outcome.KEEPS_QUORUM;
+        return Quorum.isReached(remainingCurrentPeers, size) ? Outcome.KEEPS_QUORUM : Outcome.LOSES_QUORUM;
     }
 }

@@ -104,8 +104,7 @@ public final class RestartSafety {
      */
     private boolean mustWaitFor(ConsumerState consumer) {
         QuorumImpact impact = impactOn(consumer);
-        boolean hasQuorumNow = impact.hasLeader() && impact.reachablePeers() >= impact.quorum();
-        if (!impact.losesPeer() || !hasQuorumNow) {
+        if (!impact.losesPeer() || !impact.hasLeaderAndQuorum()) {
             return false;
         }
         long peersThatCanCatchUp = consumer.members().stream()

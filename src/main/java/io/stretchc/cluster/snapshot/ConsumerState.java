@@ -60,7 +60,7 @@ public record ConsumerState(
 
     /** Returns whether too few of its members are alive to elect a leader. */
     public boolean hasLostQuorum(Predicate<Member> isAlive) {
-        return members.stream().filter(isAlive).count() < Quorum.of(Math.max(1, members.size()));
+        return !Quorum.isReachedAmong(members, isAlive);
     }
 
     /**

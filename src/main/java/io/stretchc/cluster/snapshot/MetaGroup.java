@@ -3,6 +3,7 @@ package io.stretchc.cluster.snapshot;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.Stored;
+import io.stretchc.release.Quorum;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -72,6 +73,6 @@ public record MetaGroup(
 
     /** Returns the natural quorum, which ignores an active rescue. */
     public int majority() {
-        return size / 2 + 1;
+        return Quorum.of(size);
     }
 }

@@ -14,6 +14,7 @@ import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.language.topology.Topology;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.release.Quorum;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -72,7 +73,7 @@ final class PlacementRules implements Rule {
             }
             int surviving = stream.replicas() - candidates.maxReplicasIn(site.name());
             boolean odd = stream.replicas() % 2 == 1; // An even number of replicas is reported as PL110.
-            if (odd && surviving > 0 && surviving <= stream.replicas() / 2) {
+            if (odd && surviving > 0 && !Quorum.isReached(surviving, stream.replicas())) {
                 withoutQuorum.add(Messages.quote(stream.qualifiedName()) + " (" + surviving + "/" + stream.replicas()
                         + " replicas left)");
             }

@@ -170,7 +170,7 @@ final class QuorumRules implements Rule {
         int lost = coverage.lost().size();
         int needed = Quorum.of(coverage.members());
         Path path = Path.ROOT.child("sites").at(index).child("name");
-        if (lost == 0 || coverage.survivors() >= needed) {
+        if (lost == 0 || Quorum.isReached(coverage.survivors(), coverage.members())) {
             return;
         }
         if (coverage.survivors() == 0) {

@@ -32,7 +32,7 @@ final class RouteRules implements Rule {
             ClusterModel cluster, int addresses, int expectedPeers, Diagnostics diagnostics) {
         int voters = cluster.voters().size();
         int votesNeeded = votesForFirstLeader(cluster, expectedPeers);
-        if (voters > 2 && 2 * votesNeeded <= voters) {
+        if (voters > 2 && !Quorum.isReached(votesNeeded, voters)) {
             String seeds = cluster.routes().size() + " seed routes"
                     + (addresses == 0 ? "" : " and " + addresses + " gateway addresses");
             int quorum = Quorum.of(voters);

@@ -50,7 +50,7 @@ public record StandbyCoverage(
 
     /** Returns whether the quorum is lost, while voters survive from which it can be restored. */
     public boolean needsQuorumRecovery() {
-        return survivors() > 0 && survivors() < Quorum.of(members);
+        return survivors() > 0 && !Quorum.isReached(survivors(), members);
     }
 
     /** Returns how many standby servers a technique needs to restore the quorum. */

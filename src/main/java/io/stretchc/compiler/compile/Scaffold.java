@@ -114,7 +114,7 @@ public record Scaffold(String cluster, List<String> sites, int serversPerSite, S
         int survivors = (sites.size() - 1) * serversPerSite;
         int members = sites.size() * serversPerSite;
         ServerVersion parsedVersion = ServerVersion.parse(version).orElse(null);
-        if (parsedVersion == null || sites.size() < 2 || survivors >= Quorum.of(members)) {
+        if (parsedVersion == null || sites.size() < 2 || Quorum.isReached(survivors, members)) {
             return List.of();
         }
         Technique technique = Technique.bestOn(parsedVersion);

@@ -47,10 +47,7 @@ public enum UnavailabilityCause {
         }
         List<ServerName> running =
                 snapshot.servers().stream().map(ServerState::name).toList();
-        long runningMembers = state.members().stream()
-                .filter(member -> member.isAnyOf(running))
-                .count();
-        if (runningMembers < Quorum.of(Math.max(1, state.members().size()))
+        if (!Quorum.isReachedAmong(state.members(), member -> member.isAnyOf(running))
                 || isLastPeerWithoutQuorum(state, snapshot)) {
             return Optional.of(stream.tenant().managed() ? NO_QUORUM : NO_QUORUM_WITHOUT_CREDENTIALS);
         }

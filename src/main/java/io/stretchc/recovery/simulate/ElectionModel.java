@@ -53,8 +53,8 @@ record ElectionModel(
         if (peersWithLog == 0) {
             return false;
         }
-        int quorum = rescuedPeers > 0 ? Math.min(lowestQuorum, Quorum.of(size)) : Quorum.of(size);
-        return countVotes() >= quorum;
+        int votes = countVotes();
+        return Quorum.isReached(votes, size) || (rescuedPeers > 0 && votes >= lowestQuorum);
     }
 
     private int countVotes() {

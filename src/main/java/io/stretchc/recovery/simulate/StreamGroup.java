@@ -64,7 +64,7 @@ public record StreamGroup(
     }
 
     int quorum() {
-        return Quorum.of(Math.max(1, peers.size()));
+        return Quorum.of(peers.size());
     }
 
     /**
@@ -72,15 +72,14 @@ public record StreamGroup(
      * elected an empty leader while the one with the data was down (2.10.27, 2.11.17, 2.12.15, 2.14.5).
      */
     public boolean canElectLeader(Set<ServerName> voters) {
-        return peers.keySet().stream().filter(voters::contains).count() >= quorum();
+        return Quorum.isReachedAmong(peers.keySet(), voters::contains);
     }
 
     /** Returns whether these servers can elect a leader that has none of the messages. */
     boolean canElectEmptyLeader(Set<ServerName> voters) {
-        return peers.entrySet().stream()
-                        .filter(c -> voters.contains(c.getKey()) && c.getValue().isEmpty())
-                        .count()
-                >= quorum();
+        return Quorum.isReachedAmong(
+                peers.entrySet(),
+                peer -> voters.contains(peer.getKey()) && peer.getValue().isEmpty());
     }
 
     /** Returns the stream after any election. The fullest reachable peer wins, because a shorter log gets no votes. */
