@@ -84,29 +84,13 @@ final class StreamComparison {
             StreamSpec oldSpec = old.get(id);
             StreamState state = states.get(id);
             RaftGroup to = Objects.requireNonNull(newGroups.get(id));
-            boolean isNew = before == null ? state == null : oldSpec == null;
-            if (isNew) {
+            if (oldSpec != null) {
+                changes.add(changeOfDeclaration(oldSpec, stream, Objects.requireNonNull(oldGroups.get(id)), to, state));
+            } else if (before == null && state != null) {
+                changes.add(changeFromObserved(state, stream, to));
+            } else {
                 changes.add(addedOrRemoved(id, Kind.NEW, new Replicas(0, stream.replicas()), define(stream, to))
                         .withConsumers(ConsumerDifference.ofNewStream(stream)));
-            } else if (oldSpec == null) {
-                List<SettingChange> settings = liveDifferences(Objects.requireNonNull(state), stream);
-                changes.add(observedChange(state, stream.replicas(), null, to.servers(), settings)
-                        .withConsumers(ConsumerDifference.findAll(state, stream, List.of())));
-            } else {
-                RaftGroup from = Objects.requireNonNull(oldGroups.get(id));
-                List<SettingChange> settings = settingChanges(oldSpec, stream, state);
-                changes.add(
-                        state == null || state.members().isEmpty()
-                                ? declaredChange(oldSpec, stream, from, to, settings)
-                                        .withConsumers(ConsumerDifference.between(oldSpec, stream))
-                                : observedChange(
-                                                state,
-                                                stream.replicas(),
-                                                withRemovedServers(from.servers()),
-                                                to.servers(),
-                                                settings)
-                                        .withConsumers(ConsumerDifference.findAll(
-                                                state, stream, ConsumerEdit.droppedSettings(oldSpec, stream))));
             }
         });
         Set<StreamId> absent = absentStreams(after);
@@ -120,6 +104,41 @@ final class StreamComparison {
         states.keySet().removeIf(id -> old.containsKey(id) || newSpecs.containsKey(id) || absent.contains(id));
         changesOfUndeclared(states.values()).forEach(changes::add);
         return changes;
+    }
+
+    /** Compares an observed stream with its declaration. Without a declared placement, it keeps its own. */
+    private StreamChange changeFromObserved(StreamState state, StreamSpec stream, RaftGroup to) {
+        List<String> runningTags = state.config().placementTags();
+        List<String> declaredTags = after.source().placementTags(stream);
+        List<SettingChange> settings = settingChanges(
+                StreamEdit.changes(state.config().json(), stream, List.of()),
+                runningTags,
+                declaredTags.isEmpty() ? runningTags : declaredTags);
+        return observedChange(state, stream.replicas(), null, to.servers(), settings)
+                .withConsumers(ConsumerDifference.findAll(state, stream, List.of()));
+    }
+
+    /** Compares two declarations of a stream. What was observed of it counts, as it does in a plan. */
+    private StreamChange changeOfDeclaration(
+            StreamSpec oldSpec, StreamSpec stream, RaftGroup from, RaftGroup to, @Nullable StreamState state) {
+        ResolvedTopology old = Objects.requireNonNull(before);
+        List<StreamSettingChange> edits = state == null || !state.config().isKnown()
+                ? StreamEdit.between(oldSpec, stream)
+                : StreamEdit.changes(state.config().json(), stream, StreamEdit.droppedSettings(oldSpec, stream));
+        var settings = new ArrayList<>(settingChanges(
+                edits, old.source().placementTags(oldSpec), after.source().placementTags(stream)));
+        String site = preferredSite(old, oldSpec);
+        String newSite = preferredSite(after, stream);
+        if (!site.equals(newSite)) {
+            settings.add(SettingChange.ofValue("preferred_site", site, newSite));
+        }
+        if (state == null || state.members().isEmpty()) {
+            return declaredChange(oldSpec, stream, from, to, settings)
+                    .withConsumers(ConsumerDifference.between(oldSpec, stream));
+        }
+        return observedChange(state, stream.replicas(), withRemovedServers(from.servers()), to.servers(), settings)
+                .withConsumers(
+                        ConsumerDifference.findAll(state, stream, ConsumerEdit.droppedSettings(oldSpec, stream)));
     }
 
     /** Without a snapshot, a stream that is newly declared absent may exist, whether it was declared before or not. */
@@ -277,37 +296,14 @@ final class StreamComparison {
         return from.isEmpty() || to.isEmpty() || to.stream().anyMatch(from::contains) ? null : new Move(from, to);
     }
 
-    /** Returns the differences from an observed stream. Without a declared placement, it keeps its own. */
-    private List<SettingChange> liveDifferences(StreamState state, StreamSpec stream) {
-        var changes = new ArrayList<>(details(StreamEdit.changes(state.config().json(), stream, List.of())));
-        List<String> tags = after.source().placementTags(stream);
-        if (!tags.isEmpty()) {
-            changes.addAll(placementChanges(state.config().placementTags(), tags));
-        }
-        changes.sort(Comparator.comparing(SettingChange::name));
-        return changes;
-    }
-
-    /** Returns the changes between two declarations. The values of an observed stream count, as they do in a plan. */
-    private List<SettingChange> settingChanges(StreamSpec oldSpec, StreamSpec stream, @Nullable StreamState state) {
-        ResolvedTopology old = Objects.requireNonNull(before);
-        List<StreamSettingChange> edits = state == null || !state.config().isKnown()
-                ? StreamEdit.between(oldSpec, stream)
-                : StreamEdit.changes(state.config().json(), stream, StreamEdit.droppedSettings(oldSpec, stream));
-        var changes = new ArrayList<>(details(edits));
-        changes.addAll(placementChanges(
-                old.source().placementTags(oldSpec), after.source().placementTags(stream)));
-        changes.sort(Comparator.comparing(SettingChange::name));
-        String site = preferredSite(old, oldSpec);
-        String newSite = preferredSite(after, stream);
-        if (!site.equals(newSite)) {
-            changes.add(SettingChange.ofValue("preferred_site", site, newSite));
-        }
-        return changes;
-    }
-
-    private static List<SettingChange> details(List<StreamSettingChange> changes) {
-        return changes.stream().flatMap(change -> change.details().stream()).toList();
+    /** Returns the changed settings of a stream, with those of its placement, ordered by name. */
+    private static List<SettingChange> settingChanges(
+            List<StreamSettingChange> edits, List<String> oldTags, List<String> tags) {
+        return Stream.concat(
+                        edits.stream().flatMap(edit -> edit.details().stream()),
+                        placementChanges(oldTags, tags).stream())
+                .sorted(Comparator.comparing(SettingChange::name))
+                .toList();
     }
 
     private static List<SettingChange> placementChanges(List<String> before, List<String> after) {
