@@ -3,11 +3,7 @@ package io.stretchc.change.diff;
 import io.stretchc.change.diff.ServerChange.ClassifiedChange;
 import io.stretchc.compiler.compile.ConfText;
 import io.stretchc.compiler.compile.ConfigCompiler;
-import io.stretchc.compiler.compile.SettingChange;
-import io.stretchc.compiler.compile.SettingChanges;
-import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.conf.ConfBlock.Location;
-import io.stretchc.compiler.conf.ConfBlock.UnresolvedVariable;
 import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.conf.ConfNormalizer;
 import io.stretchc.compiler.conf.ConfReader;
@@ -27,8 +23,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,9 +30,6 @@ import org.jspecify.annotations.Nullable;
  * the secrets are known here, so the compiled configurations are read with them, and every value is compared.
  */
 public final class ImportComparison {
-    private static final Pattern URL_CREDENTIALS = Pattern.compile("(?<=//)[^/]*@");
-    private static final String NOT_SHOWN = "(not shown)";
-
     private final ConfigCompiler compiler;
     private final ReloadTable reloads;
     private final SecretFiles secrets;
@@ -57,53 +48,19 @@ public final class ImportComparison {
         ClusterModel cluster = topology.backbone();
         String accounts = compiler.accounts(cluster).text();
         Map<ServerName, String> texts = compiler.texts(cluster, server -> true);
-        ConfComparison.RouteMatch routes =
-                areConnected(imported, cluster) ? ConfComparison.RouteMatch.SUBSET : ConfComparison.RouteMatch.COMPLETE;
+        RouteLists.Match routes = areConnected(imported, cluster) ? RouteLists.Match.SUBSET : RouteLists.Match.COMPLETE;
         var changes = new ArrayList<ServerChange>();
         for (ServerConf server : imported) {
             ServerModel model = cluster.server(new ServerName(server.name())).orElseThrow();
             var reader = new ConfReader(path -> findFile(path, accounts), environmentOf(server));
-            ConfBlock compiled = ConfNormalizer.normalize(
-                    reader.read(model.configPath(), Objects.requireNonNull(texts.get(model.name()))));
-            var classifier = new ReloadClassifier(reloads, cluster.version(), cluster, server.settings(), compiled);
-            List<ClassifiedChange> settings = classifier.classifyAll(compare(server, model, compiled, routes));
+            String text = Objects.requireNonNull(texts.get(model.name()));
+            var compiled =
+                    new CompiledServer(cluster, model, ConfNormalizer.normalize(reader.read(model.configPath(), text)));
+            ReloadClassifier classifier = compiled.classifierFor(server, cluster.version(), reloads);
+            List<ClassifiedChange> settings = classifier.classifyAll(compiled.changesWithSecretsFrom(server, routes));
             changes.add(ServerChange.ofSettings(model.name(), cluster.name(), settings, List.of()));
         }
         return changes;
-    }
-
-    private static List<SettingChange> compare(
-            ServerConf server, ServerModel model, ConfBlock compiled, ConfComparison.RouteMatch routes) {
-        ConfBlock before = ConfComparison.withIncludeCollapsed(server.settings(), compiled);
-        Object name = before.get("server_name");
-        if (name == null || name instanceof UnresolvedVariable) { // The reader reports an unknown name.
-            before = before.with("server_name", server.name());
-        }
-        ConfBlock after = withoutRouteCredentials(compiled);
-        var changes = new ArrayList<>(
-                SettingChanges.between(ConfComparison.withEquivalentRoutes(before, model, after, routes), after));
-        Set<String> compiledCredentials = routeCredentials(compiled);
-        if (!compiledCredentials.isEmpty() && !compiledCredentials.containsAll(routeCredentials(before))) {
-            changes.add(new SettingChange(
-                    "cluster.routes.password", "cluster.routes", SettingChange.How.CHANGED, NOT_SHOWN, NOT_SHOWN));
-        }
-        return changes;
-    }
-
-    private static ConfBlock withoutRouteCredentials(ConfBlock conf) {
-        ConfBlock cluster = conf.block("cluster");
-        List<String> routes = cluster.list("routes").stream()
-                .map(url -> URL_CREDENTIALS.matcher(url.toString()).replaceFirst(""))
-                .toList();
-        return routes.isEmpty() ? conf : conf.with("cluster", cluster.with("routes", routes));
-    }
-
-    /** Returns the credentials in the route URLs, with the empty string for a URL that has none. */
-    private static Set<String> routeCredentials(ConfBlock conf) {
-        return conf.block("cluster").list("routes").stream()
-                .map(url -> URL_CREDENTIALS.matcher(url.toString()))
-                .map(credentials -> credentials.find() ? credentials.group() : "")
-                .collect(Collectors.toSet());
     }
 
     /** Servers learn routes from each other only if the routes that they list connect them all. */

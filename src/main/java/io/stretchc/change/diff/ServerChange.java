@@ -2,12 +2,15 @@ package io.stretchc.change.diff;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.compiler.compile.SettingChange;
+import io.stretchc.compiler.compile.SettingChanges;
+import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.release.ReloadTable;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -84,10 +87,28 @@ public record ServerChange(
             this(change, verdict, ReloadGap.NONE);
         }
 
-        static ClassifiedChange versionChange(ServerVersion before, ServerVersion after) {
-            return new ClassifiedChange(
+        /** Returns the change of the binary; empty if the versions are equal, or if either is unknown. */
+        static Optional<ClassifiedChange> ofVersions(@Nullable ServerVersion before, @Nullable ServerVersion after) {
+            if (before == null || after == null || before.equals(after)) {
+                return Optional.empty();
+            }
+            return Optional.of(new ClassifiedChange(
                     SettingChange.changed("server_version", before.toString(), after.toString()),
-                    new ReloadTable.Verdict(/* isReloadable= */ false, "a new binary needs a restart"));
+                    new ReloadTable.Verdict(/* isReloadable= */ false, "a new binary needs a restart")));
+        }
+
+        /**
+         * Returns a change for each environment variable that a configuration newly uses, which running servers may lack.
+         * The variables of a configuration with an include are defined in the included file.
+         */
+        static List<ClassifiedChange> ofNewVariables(ConfBlock after, Set<String> known) {
+            var restart = new ReloadTable.Verdict(
+                    /* isReloadable= */ false, "environment variables are only read at startup");
+            return SettingChanges.environmentVariables(after).stream()
+                    .filter(v -> !known.contains(v) && !after.containsKey("include"))
+                    .map(v -> new ClassifiedChange(
+                            new SettingChange("environment", "environment", SettingChange.How.ADDED, "", v), restart))
+                    .toList();
         }
 
         /** Returns the change of a pod that was created before its StatefulSet changed. */

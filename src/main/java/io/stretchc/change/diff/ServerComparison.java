@@ -5,7 +5,6 @@ import io.stretchc.change.diff.ServerChange.Effect;
 import io.stretchc.change.diff.ServerChange.Former;
 import io.stretchc.compiler.compile.ConfigCompiler;
 import io.stretchc.compiler.compile.SettingChange;
-import io.stretchc.compiler.compile.SettingChange.How;
 import io.stretchc.compiler.compile.SettingChanges;
 import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.conf.ConfNormalizer;
@@ -82,24 +81,10 @@ final class ServerComparison {
         classifier = new ReloadClassifier(
                 reloads, before.version(), after, ConfNormalizer.normalize(old), ConfNormalizer.normalize(now));
         this.accountChanges = new ArrayList<>(classifier.classifyAll(differences.apply(old, now)));
-        accountChanges.addAll(newVariables(now, SettingChanges.environmentVariables(old)));
+        accountChanges.addAll(ClassifiedChange.ofNewVariables(now, SettingChanges.environmentVariables(old)));
         permissionChanges = PermissionComparison.between(old, now);
         accountVariables = SettingChanges.environmentVariables(old);
         accountVariables.addAll(SettingChanges.environmentVariables(now));
-    }
-
-    /**
-     * Returns a change for each environment variable that a configuration newly uses, which running servers may lack.
-     * The variables of a configuration with an include are defined in the included file.
-     */
-    static List<ClassifiedChange> newVariables(ConfBlock now, Set<String> known) {
-        var restart =
-                new ReloadTable.Verdict(/* isReloadable= */ false, "environment variables are only read at startup");
-        return SettingChanges.environmentVariables(now).stream()
-                .filter(v -> !known.contains(v) && !now.containsKey("include"))
-                .map(v -> new ClassifiedChange(
-                        new SettingChange("environment", "environment", How.ADDED, "", v), restart))
-                .toList();
     }
 
     /** Returns the changes of the servers of the new topology, followed by the removed servers. */
@@ -163,20 +148,17 @@ final class ServerComparison {
 
     private ServerChange compareServer(ServerName name, String oldText, String text) {
         var settings = new ArrayList<ClassifiedChange>();
-        ServerVersion version = before.version();
-        if (version != null && after.version() != null && !version.equals(after.version())) {
-            settings.add(ClassifiedChange.versionChange(version, after.version()));
-        }
+        ClassifiedChange.ofVersions(before.version(), after.version()).ifPresent(settings::add);
         if (!oldText.equals(text)) {
             boolean movesAccounts = hasOwnAccounts(before, name) != hasOwnAccounts(after, name);
             ConfBlock old = SettingChanges.read(oldText, movesAccounts ? oldAccounts : "");
             ConfBlock now = SettingChanges.read(text, movesAccounts ? newAccounts : "");
-            settings.addAll(compareSettings(
-                    ConfComparison.withRouteAddresses(old, before), ConfComparison.withRouteAddresses(now, after)));
+            settings.addAll(
+                    compareSettings(RouteLists.withAddresses(old, before), RouteLists.withAddresses(now, after)));
             EncryptionChanges.between(old, now).ifPresent(settings::add);
             SortedSet<String> knownVariables = SettingChanges.environmentVariables(old);
             knownVariables.addAll(accountVariables);
-            settings.addAll(newVariables(now, knownVariables));
+            settings.addAll(ClassifiedChange.ofNewVariables(now, knownVariables));
         }
         return ServerChange.ofSettings(name, after.name(), settings, accountChanges);
     }

@@ -74,11 +74,12 @@ final class SnapshotComparison {
                 continue;
             }
             String text = Objects.requireNonNull(texts.get(server.name()));
-            ConfBlock compiled = ConfComparison.parseCompiled(reader, cluster, server, text);
-            List<ClassifiedChange> settings =
-                    LiveMatch.matchesWithClaimLimit(after, state, text, accounts, comparison.environment())
-                            ? findVersionChange(state).stream().toList()
-                            : compareSettings(server, state, compiled, text, accounts);
+            CompiledServer compiled = CompiledServer.parse(reader, cluster, server, text);
+            var settings = new ArrayList<ClassifiedChange>();
+            if (!isConfirmedByDigest(state, text, accounts)) {
+                settings.addAll(compareSettings(state, compiled, text, accounts));
+            }
+            findVersionChange(state).ifPresent(settings::add);
             changes.add(ServerChange.ofSettings(server.name(), cluster.name(), settings, List.of()));
         }
         variableWarnings.addAll(ConfComparison.variableWarnings(reader));
@@ -114,9 +115,7 @@ final class SnapshotComparison {
     }
 
     private Optional<ClassifiedChange> findVersionChange(ServerState state) {
-        return declaredVersion == null || declaredVersion.equals(state.version())
-                ? Optional.empty()
-                : Optional.of(ClassifiedChange.versionChange(state.version(), declaredVersion));
+        return ClassifiedChange.ofVersions(state.version(), declaredVersion);
     }
 
     private List<ServerChange> withUndeclaredMembers(List<ServerChange> changes) {
@@ -131,36 +130,41 @@ final class SnapshotComparison {
         return all;
     }
 
+    /** Returns whether a server reports a digest that the compiled configuration has in some deployment. */
+    private boolean isConfirmedByDigest(ServerState state, String text, String accounts) {
+        String runningDigest = state.live().configDigest();
+        return runningDigest != null
+                && (LiveMatch.matchesWithClaimLimit(after, state, text, accounts, comparison.environment())
+                        || runningDigest.equals(digest(text, accounts))
+                        || isDigestOfChart(state.name(), runningDigest));
+    }
+
+    /** Returns the changes of the reported settings or, if there are none, what else explains a different digest. */
     private List<ClassifiedChange> compareSettings(
-            ServerModel server, ServerState state, ConfBlock compiled, String text, String accounts) {
-        var settings = new ArrayList<ClassifiedChange>();
+            ServerState state, CompiledServer compiled, String text, String accounts) {
+        ServerConf reported = reportedConfiguration(state, compiled.settings());
+        ReloadClassifier classifier = compiled.classifierFor(reported, state.version(), comparison.reloads());
+        var settings = new ArrayList<>(classifier.classifyAll(compiled.changesFrom(reported, RouteLists.Match.SUBSET)));
         String runningDigest = state.live().configDigest();
         String digest = digest(text, accounts);
-        if (runningDigest == null || !(runningDigest.equals(digest) || isDigestOfChart(server, runningDigest))) {
-            ServerConf reported = reportedConfiguration(state, compiled);
-            settings.addAll(new ReloadClassifier(
-                            comparison.reloads(), state.version(), after.backbone(), reported.settings(), compiled)
-                    .classifyAll(ConfComparison.settingChanges(server, reported, compiled)));
-            List<String> routes = missingRoutes(reported, compiled);
-            if (runningDigest == null || digest == null || !settings.isEmpty()) {
-                partiallyCompared.add(server.name());
-            } else if (runningDigest.equals(digest(withoutRoutes(routes, text), accounts))) {
-                SettingChange change = SettingChange.changed("cluster.routes", "", String.join(", ", routes));
-                settings.add(ClassifiedChange.classify(change, comparison.reloads(), state.version()));
-            } else {
-                settings.add(new ClassifiedChange(
-                        SettingChange.changed(DIGEST, runningDigest, digest),
-                        new ReloadTable.Verdict(
-                                /* isReloadable= */ false, "only the digest differs, so the setting is unknown")));
-                EncryptionChanges.unverified(compiled).ifPresent(settings::add);
-            }
+        List<String> routes = missingRoutes(reported, compiled.settings());
+        if (runningDigest == null || digest == null || !settings.isEmpty()) {
+            partiallyCompared.add(state.name());
+        } else if (runningDigest.equals(digest(withoutRoutes(routes, text), accounts))) {
+            SettingChange change = SettingChange.changed("cluster.routes", "", String.join(", ", routes));
+            settings.add(ClassifiedChange.classify(change, comparison.reloads(), state.version()));
+        } else {
+            settings.add(new ClassifiedChange(
+                    SettingChange.changed(DIGEST, runningDigest, digest),
+                    new ReloadTable.Verdict(
+                            /* isReloadable= */ false, "only the digest differs, so the setting is unknown")));
+            EncryptionChanges.unverified(compiled.settings()).ifPresent(settings::add);
         }
-        findVersionChange(state).ifPresent(settings::add);
         return settings;
     }
 
     /** Rendering the chart takes seconds with thousands of accounts, so it waits until a digest needs explaining. */
-    private boolean isDigestOfChart(ServerModel server, String runningDigest) {
+    private boolean isDigestOfChart(ServerName server, String runningDigest) {
         if (after.source().lifecycle().kind() == Lifecycle.Kind.SSH) {
             return false;
         }
@@ -171,7 +175,7 @@ final class SnapshotComparison {
                     .toList();
             podDigests = PodDigests.of(cluster.without(standIns), comparison.compiler(), comparison.environment());
         }
-        return runningDigest.equals(podDigests.get(server.name()));
+        return runningDigest.equals(podDigests.get(server));
     }
 
     private @Nullable String digest(String text, String accounts) {
