@@ -3,6 +3,7 @@ package io.stretchc.importer;
 import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.conf.ConfBlock.UnresolvedVariable;
 import io.stretchc.compiler.conf.ConfNormalizer;
+import io.stretchc.compiler.conf.UrlCredentials;
 import io.stretchc.language.topology.AccountName;
 import io.stretchc.platform.template.PackagedText;
 import java.util.List;
@@ -137,6 +138,6 @@ public final class ComparableSettings {
         if (item instanceof ConfBlock block) {
             return reduceBlock(block, new ConfBlock(), listName);
         }
-        return item instanceof String url ? url.replaceFirst("//[^/@]*@", "//") : item;
+        return item instanceof String url ? UrlCredentials.removeFrom(url) : item;
     }
 }

@@ -186,6 +186,22 @@ class ImportMeaningTest {
         assertReported(importAll(path("in")), "cluster.routes");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", "authorization { user: r, password: \"at@hidden\" }"})
+    void routePasswordWithAnAtSignIsNoPartOfTheAddress(String authorization) throws IOException {
+        String routes = "routes: [\"nats://r:at@hidden@n1:6222\", \"nats://r:at@hidden@n2:6222\"]";
+        for (String name : List.of("n1", "n2")) {
+            write(
+                    name + ".conf",
+                    "server_name: %s\ncluster { name: C, port: 6222, %s\n%s }".formatted(name, routes, authorization));
+        }
+
+        Invocation result = importAll(path("in"));
+
+        assertEquivalent(result);
+        assertThat(result.err()).doesNotContain("hidden");
+    }
+
     @Test
     void serverThatCannotBeParsedIsNotLeftOutSilently() throws IOException {
         write("n1.conf", "server_name: n1");

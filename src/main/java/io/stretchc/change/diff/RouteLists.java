@@ -2,17 +2,16 @@ package io.stretchc.change.diff;
 
 import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.conf.ConfBlock.UnresolvedVariable;
+import io.stretchc.compiler.conf.UrlCredentials;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ServerModel;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Decides when two configurations list the same routes. */
 final class RouteLists {
-    private static final Pattern URL_CREDENTIALS = Pattern.compile("(?<=//)[^/]*@");
 
     /** How many of the compiled routes a configuration must list to count as equal. */
     enum Match {
@@ -48,9 +47,7 @@ final class RouteLists {
                 || !(cluster.getOrDefault("routes", List.of()) instanceof List<?> urls)) {
             return running;
         }
-        List<String> subset = urls.stream()
-                .map(u -> u.toString().replaceFirst("//[^/@]*@", "//"))
-                .toList();
+        List<String> subset = withoutCredentials(urls);
         String ownRoute = "nats://" + server.routeAddress();
         boolean same =
                 containsAllExcept(subset, all, ownRoute) && (allowsSubset || containsAllExcept(all, subset, ownRoute));
@@ -74,17 +71,20 @@ final class RouteLists {
 
     static ConfBlock withoutCredentials(ConfBlock conf) {
         ConfBlock cluster = conf.block("cluster");
-        List<String> routes = cluster.list("routes").stream()
-                .map(url -> URL_CREDENTIALS.matcher(url.toString()).replaceFirst(""))
-                .toList();
+        List<String> routes = withoutCredentials(cluster.list("routes"));
         return routes.isEmpty() ? conf : conf.with("cluster", cluster.with("routes", routes));
+    }
+
+    private static List<String> withoutCredentials(List<?> urls) {
+        return urls.stream()
+                .map(url -> UrlCredentials.removeFrom(url.toString()))
+                .toList();
     }
 
     /** Returns the credentials in the route URLs, with the empty string for a URL that has none. */
     private static Set<String> credentialsIn(ConfBlock conf) {
         return conf.block("cluster").list("routes").stream()
-                .map(url -> URL_CREDENTIALS.matcher(url.toString()))
-                .map(credentials -> credentials.find() ? credentials.group() : "")
+                .map(url -> UrlCredentials.of(url.toString()))
                 .collect(Collectors.toSet());
     }
 }

@@ -38,7 +38,7 @@ final class AuthorizationNormalizer {
         if (!cluster.containsKey(AUTHORIZATION)
                 && urls.stream().anyMatch(url -> url.toString().contains("@"))) {
             List<?> withoutCredentials = urls.stream()
-                    .map(url -> url.toString().replaceFirst("//[^/@]*@", "//"))
+                    .map(url -> UrlCredentials.removeFrom(url.toString()))
                     .sorted()
                     .toList();
             cluster.put("routes", withoutCredentials, cluster.location("routes"));
