@@ -130,7 +130,8 @@ public final class ConfComparison {
                     changes.add(ServerChange.membershipChange(server.name(), cluster.name(), Effect.NEW));
                     continue;
                 }
-                ServerChange change = compareServer(conf, CompiledServer.parse(reader, cluster, server, text), routes);
+                ServerChange change =
+                        compareServer(conf, TargetConfiguration.parse(reader, cluster, server, text), routes);
                 changes.add(includeRequirements ? withRequirements(change, conf, text, accounts) : change);
             }
             variableWarnings.addAll(variableWarnings(reader));
@@ -157,7 +158,7 @@ public final class ConfComparison {
                 .toList();
     }
 
-    private ServerChange compareServer(ServerConf running, CompiledServer compiled, RouteLists.Match routes) {
+    private ServerChange compareServer(ServerConf running, TargetConfiguration compiled, RouteLists.Match routes) {
         ClusterModel cluster = compiled.cluster();
         ReloadClassifier classifier = compiled.classifierFor(running, cluster.version(), reloads);
         var settings = new ArrayList<>(classifier.classifyAll(compiled.changesFrom(running, routes)));
@@ -170,7 +171,7 @@ public final class ConfComparison {
     /** Returns the names of the settings that a server reports and that differ from a configuration. */
     public static List<String> namesOfReportedDifferences(ServerConf server, ConfBlock configuration) {
         ConfBlock reported = VariableMask.apply(server.settings(), configuration);
-        return CompiledServer.compareReported(reported, configuration).stream()
+        return TargetConfiguration.compareReported(reported, configuration).stream()
                 .map(SettingChange::name)
                 .toList();
     }

@@ -54,8 +54,8 @@ public final class ImportComparison {
             ServerModel model = cluster.server(new ServerName(server.name())).orElseThrow();
             var reader = new ConfReader(path -> findFile(path, accounts), environmentOf(server));
             String text = Objects.requireNonNull(texts.get(model.name()));
-            var compiled =
-                    new CompiledServer(cluster, model, ConfNormalizer.normalize(reader.read(model.configPath(), text)));
+            var compiled = new TargetConfiguration(
+                    cluster, model, ConfNormalizer.normalize(reader.read(model.configPath(), text)));
             ReloadClassifier classifier = compiled.classifierFor(server, cluster.version(), reloads);
             List<ClassifiedChange> settings = classifier.classifyAll(compiled.changesWithSecretsFrom(server, routes));
             changes.add(ServerChange.ofSettings(model.name(), cluster.name(), settings, List.of()));

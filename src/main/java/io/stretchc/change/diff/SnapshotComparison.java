@@ -74,7 +74,7 @@ final class SnapshotComparison {
                 continue;
             }
             String text = Objects.requireNonNull(texts.get(server.name()));
-            CompiledServer compiled = CompiledServer.parse(reader, cluster, server, text);
+            TargetConfiguration compiled = TargetConfiguration.parse(reader, cluster, server, text);
             var settings = new ArrayList<ClassifiedChange>();
             if (!isConfirmedByDigest(state, text, accounts)) {
                 settings.addAll(compareSettings(state, compiled, text, accounts));
@@ -141,7 +141,7 @@ final class SnapshotComparison {
 
     /** Returns the changes of the reported settings or, if there are none, what else explains a different digest. */
     private List<ClassifiedChange> compareSettings(
-            ServerState state, CompiledServer compiled, String text, String accounts) {
+            ServerState state, TargetConfiguration compiled, String text, String accounts) {
         ServerConf reported = reportedConfiguration(state, compiled.settings());
         ReloadClassifier classifier = compiled.classifierFor(reported, state.version(), comparison.reloads());
         var settings = new ArrayList<>(classifier.classifyAll(compiled.changesFrom(reported, RouteLists.Match.SUBSET)));

@@ -26,14 +26,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param settings its settings, normalized by {@link ConfNormalizer}
  */
-record CompiledServer(ClusterModel cluster, ServerModel server, ConfBlock settings) {
+record TargetConfiguration(ClusterModel cluster, ServerModel server, ConfBlock settings) {
     private static final String NOT_SHOWN = "(not shown)";
 
     /** Parses the text of a compiled configuration. */
-    static CompiledServer parse(ConfReader reader, ClusterModel cluster, ServerModel server, String text) {
+    static TargetConfiguration parse(ConfReader reader, ClusterModel cluster, ServerModel server, String text) {
         try {
             ConfBlock settings = reader.read(cluster.directory() + "/" + server.configPath(), text);
-            return new CompiledServer(
+            return new TargetConfiguration(
                     cluster, server, RouteLists.withAddresses(ConfNormalizer.normalize(settings), cluster));
         } catch (ConfException e) {
             throw new IllegalStateException("a compiled configuration cannot be read", e);
