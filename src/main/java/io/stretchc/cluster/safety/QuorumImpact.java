@@ -38,7 +38,10 @@ public record QuorumImpact(
         return Quorum.of(size);
     }
 
-    /** Returns whether the group has a leader and a quorum of reachable peers before the servers stop. */
+    /**
+     * Returns whether the group has a leader and a quorum of reachable peers before the servers stop. A leader that has
+     * lost its followers still claims to lead for some seconds.
+     */
     public boolean hasLeaderAndQuorum() {
         return hasLeader && Quorum.isReached(reachablePeers, size);
     }
