@@ -236,7 +236,7 @@ final class ApplySession {
                             return Call.Reply.transientFailure(
                                     "The process was suspended before the request was sent.");
                         }
-                        return call.making().make();
+                        return call.make();
                     } catch (QueryFault e) {
                         throw new CompletionException(e);
                     } finally {

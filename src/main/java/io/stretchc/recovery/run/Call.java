@@ -5,12 +5,23 @@ import java.time.Duration;
 
 /**
  * A request to the cluster or the driver that performs a step or a repair. Creating a call has no effect; {@link
- * #making} makes it, and may be invoked again.
+ * #make} makes it, and may be invoked again.
  *
  * @param detail the description for the journal
  * @param retryInterval how long to wait for the effect of a successful call before it is repeated
+ * @param operation what {@link #make} does
  */
-public record Call(String detail, Duration retryInterval, Making making) {
+public record Call(String detail, Duration retryInterval, Making operation) {
+    /** Makes the call, and waits for its reply. */
+    public Reply make() throws QueryFault {
+        return operation.make();
+    }
+
+    /** Returns the same call with another interval. */
+    Call withRetryInterval(Duration interval) {
+        return new Call(detail, interval, operation);
+    }
+
     /** Makes the call, on another thread than the engine's. */
     public interface Making {
         Reply make() throws QueryFault;
@@ -83,6 +94,12 @@ public record Call(String detail, Duration retryInterval, Making making) {
         public static Call.Reply fatal(String text) {
             return permanentFailure(text);
         }
+    }
+
+    /** @deprecated Use {@link #make}. */
+    @Deprecated
+    public Making making() {
+        return operation;
     }
 
     /** @deprecated Use {@link #retryInterval}. */

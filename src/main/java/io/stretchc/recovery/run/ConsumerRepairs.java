@@ -106,7 +106,7 @@ final class ConsumerRepairs {
             } catch (RecorderFault e) {
                 return Reply.permanentFailure(String.valueOf(e.getMessage()));
             }
-            return scaling.making().make();
+            return scaling.make();
         });
     }
 

@@ -86,7 +86,7 @@ final class IncompleteReplicaRepair implements RepairRule {
                 .map(comparison -> comparison.dueMove)
                 .flatMap(move -> session.actionCalls(snapshot).moveReplica(move))
                 // The next call concerns another stream, so it need not wait for the effect of this one.
-                .map(call -> new Request(step, new Call(call.detail(), Duration.ZERO, call.making())));
+                .map(call -> new Request(step, call.withRetryInterval(Duration.ZERO)));
     }
 
     @Override

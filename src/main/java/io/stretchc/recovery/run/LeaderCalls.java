@@ -116,7 +116,7 @@ record LeaderCalls(
         return Optional.of(new Call(
                 "move the leaders of " + streams + " off " + Messages.quote(server), ELECTION_TIME, () -> {
                     for (StreamState stream : ledStreams) {
-                        Reply reply = transferLeaderOff(stream, server).making().make();
+                        Reply reply = transferLeaderOff(stream, server).make();
                         if (!reply.mayHaveSucceeded()) {
                             return Reply.transientFailure(reply.text());
                         }

@@ -133,7 +133,7 @@ final class PlanRepairs {
         }
         return step.action()
                 .accept(session.actionCalls(snapshot))
-                .map(call -> new RepairRule.Request(step, new Call(call.detail(), interval, call.making())));
+                .map(call -> new RepairRule.Request(step, call.withRetryInterval(interval)));
     }
 
     /** Removes a server again. A removed server that keeps running rejoins after 53 to 301 s (2.15.1). */

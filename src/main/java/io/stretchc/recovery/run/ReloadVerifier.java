@@ -48,8 +48,8 @@ final class ReloadVerifier {
         serverName = action.is(CONFIGURES_SERVER) ? action.server() : null;
     }
 
-    /** Records the server's configuration in this snapshot, and returns whether it is known to be the old one. */
-    boolean observeAndCheckForOldConfiguration(ClusterSnapshot snapshot) {
+    /** Records the server's configuration in this snapshot. It must get every snapshot of the step. */
+    void observe(ClusterSnapshot snapshot) {
         ServerState server =
                 serverName == null ? null : snapshot.server(serverName).orElse(null);
         if (serverName != null && server != null && server.live().configLoadTime() != null) {
@@ -62,6 +62,10 @@ final class ReloadVerifier {
             }
             first = first == null ? last : first;
         }
+    }
+
+    /** Returns whether the configuration that was observed last is known to be the old one. */
+    boolean runsOldConfiguration() {
         return first != null && last != null && last.isSameAs(first) && last.difference.isPresent();
     }
 

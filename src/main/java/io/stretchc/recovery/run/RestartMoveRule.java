@@ -64,7 +64,7 @@ final class RestartMoveRule implements RepairRule {
         return stream.in(snapshot)
                 .map(state -> MovingStream.of(state, step, snapshot))
                 .flatMap(move -> findCancellation(move).or(() -> findRepetition(move)))
-                .map(call -> new Request(step, new Call(call.detail(), EFFECT_TIME, call.making())));
+                .map(call -> new Request(step, call.withRetryInterval(EFFECT_TIME)));
     }
 
     @Override

@@ -184,7 +184,8 @@ final class StepExecution {
     /** Does what the class comment lists, in the states WAITING, CALLING and AWAITING_RESULT. */
     private void pursueResult(ClusterSnapshot snapshot, @Nullable ClusterSnapshot previous)
             throws ApplyFailure, RecorderFault {
-        if (isResultObserved(snapshot)) {
+        reloadVerifier.observe(snapshot);
+        if (!needsCallOrReply() && isResultObserved(snapshot)) {
             handleObservedResult();
             return;
         }
@@ -229,19 +230,23 @@ final class StepExecution {
         sinceSuccessorSearch.restart();
     }
 
-    private boolean isResultObserved(ClusterSnapshot snapshot) {
-        boolean runsOldConfiguration =
-                reloadVerifier.observeAndCheckForOldConfiguration(snapshot); // must see every snapshot
-        boolean needsCall = step.action().is(NEVER_SKIPPED) && state != ExecutionState.AWAITING_RESULT;
-        boolean lacksReply = step.action().is(Trait.NEEDS_SUCCESSFUL_REPLY) && !calls.hasSucceeded();
-        boolean awaitsDriver = state == ExecutionState.CALLING
+    /** Returns whether the step cannot end yet, whatever a snapshot shows. */
+    private boolean needsCallOrReply() {
+        Action action = step.action();
+        boolean needsCall = action.is(NEVER_SKIPPED) && state != ExecutionState.AWAITING_RESULT;
+        boolean lacksReply = action.is(Trait.NEEDS_SUCCESSFUL_REPLY) && !calls.hasSucceeded();
+        return needsCall || lacksReply || mayStillBeRolledBack();
+    }
+
+    private boolean mayStillBeRolledBack() {
+        return state == ExecutionState.CALLING
                 && step.action().is(Trait.NEEDS_DRIVER)
                 && session.setup.driver().mayRollBack();
+    }
+
+    private boolean isResultObserved(ClusterSnapshot snapshot) {
         return conditions.hasPostconditions()
-                && !needsCall
-                && !lacksReply
-                && !awaitsDriver
-                && !runsOldConfiguration
+                && !reloadVerifier.runsOldConfiguration()
                 && conditions.postconditionsHold(snapshot)
                 && !repairs.hasUnfinishedRepair(snapshot);
     }

@@ -190,7 +190,7 @@ final class StepRepairs {
         private Optional<Request> restartRequest(ClusterSnapshot snapshot) {
             Call call = session.actionCalls(snapshot).driverCalls().restart(restart);
             // A driver's call is normally the last of its step, but another restart may follow this one.
-            return Optional.of(request(new Call(call.detail(), policy().delay(), call.making())));
+            return Optional.of(request(call.withRetryInterval(policy().delay())));
         }
     }
 

@@ -207,8 +207,8 @@ final class StepWatchdog {
 
     /** A server that has loaded its old file again does not get the new settings by waiting. */
     private Optional<String> findIneffectiveReload(ClusterSnapshot snapshot) {
-        boolean isUnfinished =
-                reloadVerifier.observeAndCheckForOldConfiguration(snapshot) || !conditions.postconditionsHold(snapshot);
+        reloadVerifier.observe(snapshot);
+        boolean isUnfinished = reloadVerifier.runsOldConfiguration() || !conditions.postconditionsHold(snapshot);
         return isUnfinished ? reloadVerifier.describeIneffectiveReload() : Optional.empty();
     }
 

@@ -55,7 +55,7 @@ class ConsumerRepairsTest {
     void secretsReachTheServerButNotTheJournal() throws QueryFault {
         var account = new ScriptedAccount();
 
-        assertThat(startRun(account).rescale(FOO, CONSUMERS).making().make().mayHaveSucceeded())
+        assertThat(startRun(account).rescale(FOO, CONSUMERS).make().mayHaveSucceeded())
                 .isTrue();
 
         assertThat(account.requests).hasSize(2).allMatch(request -> request.contains("t0k3n"));
@@ -71,7 +71,7 @@ class ConsumerRepairsTest {
                         number -> new ConsumerState("watcher" + number, /* durable= */ false, 1, "{}", List.of(), null))
                 .toList();
 
-        startRun(account).recreate(FOO, watchers).making().make();
+        startRun(account).recreate(FOO, watchers).make();
 
         assertThat(account.requests).hasSameSizeAs(watchers);
         assertThat(account.totalTimeout).isLessThan(StepWatchdog.REPLICATION_STALL_TIMEOUT);
@@ -81,7 +81,7 @@ class ConsumerRepairsTest {
     void theNextRunScalesBackAConsumerWhoseRescaleWasInterrupted() throws QueryFault {
         var account = new ScriptedAccount("{}", ScriptedAccount.ERROR);
         ConsumerRepairs first = startRun(account);
-        first.rescale(FOO, CONSUMERS).making().make();
+        first.rescale(FOO, CONSUMERS).make();
         assertThat(first.isPending(FOO)).isTrue();
         ClusterSnapshot healthy = World.healthy().snapshot();
         StreamState foo = FOO.in(healthy).orElseThrow();
@@ -91,7 +91,7 @@ class ConsumerRepairsTest {
                 healthy.servers(), healthy.meta(), List.of(foo.with(foo.members(), List.of(consumer), foo.live())));
 
         ConsumerRepairs next = startRun(account);
-        next.finishRescale(FOO, seen).orElseThrow().making().make();
+        next.finishRescale(FOO, seen).orElseThrow().make();
 
         assertThat(account.requests).last().asString().contains("\"num_replicas\":3", "t0k3n");
         assertThat(next.isPending(FOO)).isFalse();
@@ -101,11 +101,11 @@ class ConsumerRepairsTest {
     void aConsumerThatIsScaledTwiceGetsItsOriginalReplicasBack() throws QueryFault {
         var account = new ScriptedAccount();
         ConsumerRepairs repairs = startRun(account);
-        repairs.scaleTemporarily(FOO, CONSUMERS, 4).making().make();
+        repairs.scaleTemporarily(FOO, CONSUMERS, 4).make();
         var scaled =
                 new ConsumerState("billing", true, 4, CONSUMERS.get(0).json().replace(":3}", ":4}"), List.of(), null);
 
-        repairs.rescale(FOO, List.of(scaled)).making().make();
+        repairs.rescale(FOO, List.of(scaled)).make();
 
         assertThat(account.requests).last().asString().contains("\"num_replicas\":3");
         assertThat(repairs.isPending(FOO)).isFalse();
@@ -114,12 +114,11 @@ class ConsumerRepairsTest {
     @Test
     void theNextRunCreatesADeletedConsumerWithoutThePlaceholder() throws QueryFault {
         var account = new ScriptedAccount("{}", ScriptedAccount.ERROR);
-        startRun(account).recreate(FOO, CONSUMERS).making().make();
+        startRun(account).recreate(FOO, CONSUMERS).make();
 
         Call.Reply reply = startRun(account)
                 .finishRecreation(FOO, World.healthy().snapshot(), Set.of())
                 .orElseThrow()
-                .making()
                 .make();
 
         assertThat(account.requests)
@@ -137,14 +136,12 @@ class ConsumerRepairsTest {
                 "billing", true, 1, "{\"durable_name\":\"billing\",\"num_replicas\":1}", List.of(), null);
         startRun(new ScriptedAccount("{}", ScriptedAccount.ERROR))
                 .recreate(FOO, List.of(single))
-                .making()
                 .make();
         var account = new ScriptedAccount();
 
         startRun(account)
                 .finishRecreation(FOO, World.healthy().killed("us_2").snapshot(), Set.of(new ServerName("us_2")))
                 .orElseThrow()
-                .making()
                 .make();
 
         assertThat(account.requests)
@@ -162,7 +159,6 @@ class ConsumerRepairsTest {
 
         Call.Reply reply = new ConsumerRepairs(account, full, CLOCK, new Progress())
                 .recreate(FOO, CONSUMERS)
-                .making()
                 .make();
 
         assertThat(reply.mayHaveSucceeded()).isFalse();

@@ -21,7 +21,6 @@ class StreamUpdaterTest {
         return new StreamUpdater(new JetStreamApi(account), World.healthy().snapshot())
                 .edit(action, World.TOPOLOGY.source().streams().get(0))
                 .orElseThrow()
-                .making()
                 .make();
     }
 
@@ -73,7 +72,6 @@ class StreamUpdaterTest {
         new StreamUpdater(new JetStreamApi(account), world.snapshot())
                 .update(FOO, "replicas 1", config -> StreamRequest.withReplicas(config, 1, true))
                 .orElseThrow()
-                .making()
                 .make();
 
         assertThat(account.requests)
