@@ -62,7 +62,8 @@ final class ApplyCluster implements Cluster, AutoCloseable {
     /** Whether snapshots need the servers' configurations, which take one more request to each server. */
     private final boolean needsConfigurations;
 
-    private final Scenario scenario;
+    private final boolean needsRunningCluster;
+    private final boolean changesOnlyHosts;
     private final ApplyLock lock;
     private Hosts.@Nullable Lock hostLock;
     private @Nullable LiveAccounts accounts;
@@ -80,7 +81,8 @@ final class ApplyCluster implements Cluster, AutoCloseable {
         needsConfigurations = plan.steps().stream()
                 .anyMatch(s -> s.action().is(CONFIGURES_SERVER)
                         || s.after().stream().anyMatch(Condition::needsConfigurations));
-        this.scenario = plan.scenario();
+        this.needsRunningCluster = plan.needsRunningCluster();
+        this.changesOnlyHosts = plan.changesOnlyHosts();
         this.backups = backups;
         this.connection = connection;
         this.console = console;
@@ -99,9 +101,7 @@ final class ApplyCluster implements Cluster, AutoCloseable {
     ClusterSnapshot lookWithAccounts() throws QueryFault {
         UnsettledGroups.Observation observation =
                 topology.backbone().access().operator() == null ? this::look : () -> look(Observer::withAccounts);
-        return scenario.isPlannedFromHosts()
-                ? observation.take()
-                : UnsettledGroups.observeAndConfirm(this::pause, observation);
+        return needsRunningCluster ? UnsettledGroups.observeAndConfirm(this::pause, observation) : observation.take();
     }
 
     /** Takes a snapshot as {@code plan} does, with the streams and consumers that only the meta leader knows. */
@@ -120,13 +120,13 @@ final class ApplyCluster implements Cluster, AutoCloseable {
     }
 
     private ClusterSnapshot look(UnaryOperator<Observer> scope) throws QueryFault {
-        if (scenario instanceof Scenario.UpdateHosts) {
+        if (changesOnlyHosts) {
             return ClusterSnapshot.ofStoppedCluster(topology.backbone()); // It must work on a split cluster too.
         }
         try {
             return observe(scope);
         } catch (QueryFault e) {
-            if (scenario.isPlannedFromHosts() && lastMembers.isEmpty() && e.reason() == QueryFault.Reason.UNREACHABLE) {
+            if (!needsRunningCluster && lastMembers.isEmpty() && e.reason() == QueryFault.Reason.UNREACHABLE) {
                 disconnect();
                 return ClusterSnapshot.ofStoppedCluster(topology.backbone());
             }

@@ -1,5 +1,6 @@
 package io.stretchc.application.apply;
 
+import io.stretchc.recovery.run.PlanGoal;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LiveHosts;
 import io.stretchc.application.session.LiveTopology;
@@ -37,7 +38,7 @@ final class ApplyHosts implements AutoCloseable {
         if (LiveHosts.areUsedBy(declared)) {
             LiveHosts hosts = LiveHosts.inspect(console, declared.topology(), file.toString());
             hosts.hosts()
-                    .addHosts(plan.scenario().former().stream()
+                    .addHosts(PlanGoal.of(plan).leavingServers().stream()
                             .map(Scenario.Former::host)
                             .toList());
             topology = declared.withHosts(hosts);
@@ -71,8 +72,9 @@ final class ApplyHosts implements AutoCloseable {
 
     /** Refuses to start servers if the hosts have changed in a way that forbids it. */
     void checkStartIsSafe() throws ApplyFailure {
-        if (plan.scenario() instanceof Scenario.Start start) {
-            Optional<Refusal> obstacle = requireHosts().diagnose().findObstacle(start);
+        Optional<Scenario.Start> start = PlanGoal.of(plan).startRequest();
+        if (start.isPresent()) {
+            Optional<Refusal> obstacle = requireHosts().diagnose().findObstacle(start.get());
             if (obstacle.isPresent()) {
                 throw ApplyFailure.refused(
                         Reason.PLAN_NO_LONGER_POSSIBLE,

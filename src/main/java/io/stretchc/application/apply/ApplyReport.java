@@ -3,6 +3,7 @@ package io.stretchc.application.apply;
 import static io.stretchc.recovery.steps.Trait.NEVER_SKIPPED;
 import static io.stretchc.recovery.steps.Trait.WAITS;
 
+import io.stretchc.recovery.run.PlanGoal;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.cluster.host.HostInventory;
@@ -108,9 +109,10 @@ record ApplyReport(Console console, ApplyOptions options, Plan plan) {
     void printUnfencedServers(LiveTopology topology, Path topologyFile) {
         Optional<HostInventory> inventory =
                 topology.hosts().map(hosts -> hosts.hosts().inventory());
+        PlanGoal goal = PlanGoal.of(plan);
         List<ServerName> unfenced = topology.topology().backbone().servers().stream()
-                .filter(server -> plan.scenario().recovers()
-                        && Objects.equals(server.site(), plan.scenario().lost()))
+                .filter(server -> goal.isPermanentFailover()
+                        && Objects.equals(server.site(), goal.failureScope()))
                 .filter(server -> inventory
                         .filter(hosts -> hosts.isInState(ServerLocation.of(server), InstalledServer.State.FENCED))
                         .isEmpty())
@@ -158,7 +160,7 @@ record ApplyReport(Console console, ApplyOptions options, Plan plan) {
 
     /** Prints the command that follows a finished plan: {@code ok-to-stop} for drained servers, else {@code status}. */
     void printNextCommand(Path topologyFile) {
-        List<ServerName> drained = plan.scenario().relieved();
+        List<ServerName> drained = PlanGoal.of(plan).drainedServers();
         String command = drained.isEmpty()
                 ? "status"
                 : "ok-to-stop "

@@ -1,5 +1,6 @@
 package io.stretchc.application.apply;
 
+import io.stretchc.recovery.run.PlanGoal;
 import io.stretchc.application.apply.StalePlanCheck.Decision;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
@@ -144,7 +145,7 @@ public final class ApplyRun {
         SortedSet<String> accounts = requiredAccounts(progress);
         cluster.connectAccounts(accounts);
         LostServerCheck lostServers = probeLostServers(topology);
-        if (plan.scenario().isPlannedFromHosts() && takesLock()) {
+        if (!plan.needsRunningCluster() && takesLock()) {
             cluster.alsoCheck(hosts.lock());
         }
         hosts.checkStartIsSafe();
@@ -177,15 +178,14 @@ public final class ApplyRun {
 
         try {
             Optional<LocalCluster> changedLab = topology.localCluster()
-                    .filter(lab -> plan.scenario().changesTopology() || !hasAllServers(lab, topology));
+                    .filter(lab -> PlanGoal.of(plan).changesTopology() || !hasAllServers(lab, topology));
             if (changedLab.isPresent()) {
                 changedLab.get().beginChange(console, topology, source.file());
             }
             ExitCode code = runEngine(replanner, decision, journal, driver, consent);
             if (code == ExitCode.OK || code == ExitCode.DIFFERENT) {
                 if (changedLab.isPresent()
-                        && plan.scenario().changesTopology()
-                        && !plan.scenario().partial()) {
+                        && PlanGoal.of(plan).changesEntireTopology()) {
                     changedLab.get().completeChange(console, topology, source.file());
                 }
                 new StoreBackupCompletion(console, options, approved, driver).run();
@@ -244,7 +244,7 @@ public final class ApplyRun {
         var splitBrain = new SplitBrainPreflight(
                 topology, options.connection().findCredentials(console, topology.topology()), console.clock());
         ClusterSnapshot snapshot = takesLock() ? cluster.look() : cluster.lookWithAccounts();
-        if (plan.scenario().isPlannedFromHosts() && snapshot.servers().isEmpty()) {
+        if (!plan.needsRunningCluster() && snapshot.servers().isEmpty()) {
             return snapshot;
         }
         if (takesLock()) {
@@ -267,7 +267,7 @@ public final class ApplyRun {
             PlanTopology source, LiveReplanner replanner, Progress progress, ClusterSnapshot snapshot)
             throws ApplyFailure, QueryFault {
         LiveTopology topology = replanner.topology();
-        if (plan.scenario().isPlannedFromHosts()) {
+        if (!PlanGoal.of(plan).canBePlannedAgain()) {
             return new Decision.Apply(); // It was checked against the hosts, and each of its steps is safe to repeat.
         }
         boolean resumesFromJournal = mayHaveChangedCluster(progress);
@@ -400,12 +400,10 @@ public final class ApplyRun {
         Progress progress = journal.progress;
         boolean isResumed = progress.runs() > 0;
         Instant now = console.clock().now();
-        Scenario scenario = plan.scenario();
-        int steps = plan.steps().size();
         try {
             if (progress.opened().isEmpty()) {
                 journal.write(
-                        new Entry.Opened(now, planId, plan.cluster(), scenario.word(), scenario.subject(), steps));
+                        PlanGoal.of(plan).journalHeader(planId, now));
             }
             journal.write(new Entry.Run(now, run, user));
             if (progress.approved().isEmpty()) {
@@ -487,7 +485,7 @@ public final class ApplyRun {
                     Reason.CREDENTIALS_MISSING,
                     "the plan changes streams in accounts without credentials\n\nNo changes were made.\n\n%s%s",
                     missing.stream().map(Messages::toOneLine).collect(Collectors.joining("\n")),
-                    plan.scenario().changesTopology()
+                    PlanGoal.of(plan).changesTopology()
                             ? ""
                             : "\nOr create the plan again on this machine. It then leaves these accounts to their owners.");
         }

@@ -2,6 +2,7 @@ package io.stretchc.application.apply;
 
 import static io.stretchc.recovery.steps.Trait.NEEDS_DRIVER;
 
+import io.stretchc.recovery.run.PlanGoal;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.PlanFile;
@@ -101,7 +102,7 @@ record DriverFactory(
 
     /** Refuses to deploy compiled configurations that are older than the topology file. */
     void checkCompiledFilesAreCurrent(String file) throws ApplyFailure {
-        if (!plan.scenario().changesTopology()
+        if (!PlanGoal.of(plan).changesTopology()
                 || topology.localCluster().isPresent()
                 || topology.hosts().isPresent()
                 || plan.steps().stream().anyMatch(s -> progress.isDone(s.id()))) {
@@ -141,7 +142,7 @@ record DriverFactory(
         ClusterModel declared = backbone.withStandInsAsServers(backbone.standbys(Role.STAND_IN).stream()
                 .filter(this::isConfigured)
                 .toList());
-        List<Scenario.Former> leaving = plan.scenario().former();
+        List<Scenario.Former> leaving = PlanGoal.of(plan).leavingServers();
         ClusterModel cluster = declared.withStandbys(Stream.concat(
                         declared.standbys().stream(),
                         leaving.stream()

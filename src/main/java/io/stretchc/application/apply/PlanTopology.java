@@ -1,5 +1,6 @@
 package io.stretchc.application.apply;
 
+import io.stretchc.recovery.run.PlanGoal;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LiveHosts;
 import io.stretchc.application.session.LiveTopology;
@@ -69,7 +70,7 @@ final class PlanTopology {
                     console.say("The topology has changed since the plan was created. Resuming with the saved copy "
                             + file + ".");
                 }
-                return withStandbys(topology).withFailureScope(plan.scenario().site());
+                return withStandbys(topology).withFailureScope(PlanGoal.of(plan).failureScope());
             }
         }
         if (last != null && !last.topology().backbone().name().equals(plan.cluster())) {

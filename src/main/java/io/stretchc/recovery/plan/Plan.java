@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan;
 
+import io.stretchc.recovery.steps.Trait;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
@@ -232,6 +233,33 @@ public record Plan(
     /** Returns whether the plan has no steps. */
     public boolean isEmpty() {
         return steps.isEmpty();
+    }
+
+    /** Returns whether the plan fails over, temporarily or permanently: it verifies the cluster without a site. */
+    public boolean isFailover() {
+        return actions()
+                .anyMatch(action ->
+                        action.completionEvidence() == Action.CompletionEvidence.INVARIANTS && action.site() != null);
+    }
+
+    /**
+     * Returns whether some servers must run before the first step. A plan that starts the cluster has no preflight
+     * check, or only one that a site is down.
+     */
+    public boolean needsRunningCluster() {
+        return isFailover()
+                || actions()
+                        .anyMatch(action -> action.is(Trait.CHECKS_REACHABILITY)
+                                && action.lostSites().isEmpty());
+    }
+
+    /** Returns whether no step sends a request to the cluster or observes it. */
+    public boolean changesOnlyHosts() {
+        return actions().allMatch(Action::changesOnlyHosts);
+    }
+
+    private Stream<Action> actions() {
+        return steps.stream().map(Step::action);
     }
 
     /** Returns the ids of the accounts in which the plan uses only the system account. */

@@ -192,20 +192,11 @@ final class ApplySession {
 
     /** Returns the servers that the plan gives up. A name under which a stand-in runs, or is to run, is not among them. */
     Set<ServerName> permanentlyLostServers() {
-        Scenario scenario = plan().scenario();
-        if (!scenario.assumesPermanentLoss()) {
-            return Set.of();
-        }
         var running = new TreeSet<>(requiredServers());
         plan().steps()
                 .forEach(
                         step -> Stream.ofNullable(step.action().startedServer()).forEach(running::add));
-        return setup.topology()
-                .backbone()
-                .all()
-                .filter(server -> scenario.servers().contains(server.name())
-                        || (server.role() == Role.SERVER && Objects.equals(server.site(), scenario.site())))
-                .map(ServerModel::name)
+        return PlanGoal.of(plan()).findServersDeclaredLost(setup.topology().backbone()).stream()
                 .filter(name -> !running.contains(name))
                 .collect(Collectors.toSet());
     }

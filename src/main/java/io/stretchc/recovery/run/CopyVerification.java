@@ -76,8 +76,7 @@ final class CopyVerification {
 
     CopyVerification(Engine.Setup approved) {
         this.approved = approved;
-        Scenario scenario = approved.plan().scenario();
-        if (!(scenario instanceof Scenario.Recover || scenario instanceof Scenario.Bridge)) {
+        if (!approved.plan().isFailover()) {
             approved.plan().steps().forEach(step -> addChanges(step.action()));
         }
     }

@@ -39,7 +39,7 @@ final class NewGroups {
 
     NewGroups(Plan plan, Clock clock) {
         this.clock = clock;
-        this.keepsAllStreams = plan.scenario().lost() != null;
+        this.keepsAllStreams = plan.isFailover();
         for (Step step : plan.steps()) {
             StreamId stream = step.action().stream();
             if (stream != null) {

@@ -80,7 +80,7 @@ public final class ReplanningEngine {
         this.current = SuccessorJournal.findCurrentPlan(setup.plan(), progress);
         ApprovalLimits limits = setup.plan().limits();
         this.successorsLeft =
-                limits == null || setup.plan().scenario().isPlannedFromHosts() ? 0 : limits.maxSuccessors();
+                limits != null && PlanGoal.of(setup.plan()).canBePlannedAgain() ? limits.maxSuccessors() : 0;
     }
 
     /** Returns the plan that is in effect: the approved one, or its latest successor. */

@@ -44,7 +44,7 @@ final class UnplannedLosses {
      * @return one sentence for each account whose streams could not be listed
      */
     List<String> check(Step removal, ClusterSnapshot snapshot) throws ApplyFailure, QueryFault, RecorderFault {
-        if (checked || !plan.scenario().recovers()) {
+        if (checked || !plan.isFailover()) {
             return List.of();
         }
         Cluster.LostStreams withoutReplica = session.setup.cluster().findLostStreams();
@@ -118,7 +118,7 @@ final class UnplannedLosses {
      * (2.10.27, 2.15.4). Only now can they be moved, which needs the credentials of their account.
      */
     List<StreamId> findUnderReplicatedRecreations(ClusterSnapshot snapshot) {
-        if (!plan.scenario().recovers()) {
+        if (!PlanGoal.of(plan).isPermanentFailover()) {
             return List.of();
         }
         return plan.losses().stream()
@@ -136,7 +136,7 @@ final class UnplannedLosses {
      * unless their site returned with its stores. This includes unlisted streams whose peers are all stand-ins now.
      */
     List<String> describeEmptyRecreations(ClusterSnapshot snapshot) {
-        if (plan.scenario().keepStores()) {
+        if (PlanGoal.of(plan).keepsStores()) {
             return List.of();
         }
         var withoutReplica = new HashSet<StreamId>();

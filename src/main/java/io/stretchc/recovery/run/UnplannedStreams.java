@@ -65,7 +65,7 @@ final class UnplannedStreams {
 
     private List<ServerName> findLeavingServers(Action action) {
         if (action.completionEvidence() == Action.CompletionEvidence.INVARIANTS) {
-            return plan.scenario().relieved();
+            return PlanGoal.of(plan).drainedServers();
         }
         Peer removed = action.removedMetaPeer();
         return Stream.ofNullable(removed == null ? action.stoppedServer() : removed.name())

@@ -40,6 +40,7 @@ final class WriteAvailability {
     /** The streams that had a replica at the start. One that has none later was deleted by its application. */
     private final Set<StreamId> heldAtStart;
 
+    private final boolean isFailover;
     private final boolean hadMetaLeader;
     private boolean isAnnounced;
 
@@ -73,6 +74,7 @@ final class WriteAvailability {
         this.progress = progress;
         this.heldAtStart =
                 findStreams(first, (stream, group) -> !stream.live().replicas().isEmpty());
+        this.isFailover = plan.isFailover();
         this.hadMetaLeader = new MetaLeaderElected().holds(first);
         // A stream that lost all replicas is usually missing from the snapshot.
         plan.losses().stream()
@@ -84,7 +86,7 @@ final class WriteAvailability {
 
     /** Returns the recovery if this is the first snapshot that shows it; always empty unless the plan is a failover. */
     Optional<Recovery> detectRecovery(ClusterSnapshot snapshot) {
-        if (isAnnounced || plan.scenario().lost() == null || !new MetaLeaderElected().holds(snapshot)) {
+        if (isAnnounced || !isFailover || !new MetaLeaderElected().holds(snapshot)) {
             return Optional.empty();
         }
         Set<StreamId> withQuorum = findStreams(snapshot, WriteAvailability::hasLeaderAndQuorum);

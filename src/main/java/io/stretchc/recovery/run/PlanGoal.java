@@ -1,0 +1,98 @@
+package io.stretchc.recovery.run;
+
+import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.Role;
+import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.journal.Entry;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.Scenario;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the executor must know of a plan and cannot learn from its steps. A plan has steps only for what is left to do:
+ * the rest of a permanent failover may remove no server, and a drain may find a server already empty.
+ *
+ * <p>Every other decision is made from the steps and their traits. Besides this class, only the code that plans again
+ * or checks the end state reads the scenario; {@code ScenarioReadersTest} lists it.
+ */
+public final class PlanGoal {
+    private final Plan plan;
+    private final Scenario scenario;
+
+    private PlanGoal(Plan plan) {
+        this.plan = plan;
+        this.scenario = plan.scenario();
+    }
+
+    public static PlanGoal of(Plan plan) {
+        return new PlanGoal(plan);
+    }
+
+    /** Returns whether a snapshot is enough to create the plan again. One that came from the state of hosts is not. */
+    public boolean canBePlannedAgain() {
+        return !scenario.isPlannedFromHosts();
+    }
+
+    /** Returns the request to start stopped servers, which must still fit their hosts; empty for other plans. */
+    public Optional<Scenario.Start> startRequest() {
+        return scenario instanceof Scenario.Start start ? Optional.of(start) : Optional.empty();
+    }
+
+    /** Returns the site or the servers that fail or return together; null if the plan is about none. */
+    public @Nullable SiteName failureScope() {
+        return scenario.site();
+    }
+
+    /** Returns whether the plan fails over from its {@link #failureScope}, which will not return with its data. */
+    public boolean isPermanentFailover() {
+        return scenario.recovers();
+    }
+
+    /** Returns the servers that the operator has declared permanently lost. */
+    List<ServerName> findServersDeclaredLost(ClusterModel cluster) {
+        if (!scenario.assumesPermanentLoss()) {
+            return List.of();
+        }
+        return cluster.all()
+                .filter(server -> scenario.servers().contains(server.name())
+                        || (server.role() == Role.SERVER && Objects.equals(server.site(), scenario.site())))
+                .map(ServerModel::name)
+                .toList();
+    }
+
+    /** Returns whether servers return with their old stores, even if the plan need not start them. */
+    boolean keepsStores() {
+        return scenario.keepStores();
+    }
+
+    /** Returns the servers that can be stopped after the plan. */
+    public List<ServerName> drainedServers() {
+        return scenario.relieved();
+    }
+
+    /** Returns the servers that leave the cluster, as the previous topology declared them. */
+    public List<Scenario.Former> leavingServers() {
+        return scenario.former();
+    }
+
+    /** Returns whether the cluster, or a part of it, gets another topology than the one that it runs. */
+    public boolean changesTopology() {
+        return scenario.changesTopology();
+    }
+
+    /** Returns whether all servers and streams get another topology. */
+    public boolean changesEntireTopology() {
+        return scenario.changesTopology() && !scenario.partial();
+    }
+
+    /** Returns the first entry of the plan's journal. */
+    public Entry.Opened journalHeader(String planId, Instant now) {
+        return new Entry.Opened(now, planId, plan.cluster(), scenario.word(), scenario.subject(), plan.steps().size());
+    }
+}
