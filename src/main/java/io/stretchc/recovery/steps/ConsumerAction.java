@@ -1,5 +1,6 @@
 package io.stretchc.recovery.steps;
 
+import io.stretchc.cluster.snapshot.StreamState;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.stretchc.compiler.compile.StreamEdit;
@@ -45,6 +46,14 @@ public sealed interface ConsumerAction extends StreamAction {
     /** Returns the words for the consumer in a title. */
     default String subject() {
         return "consumer " + consumer() + " of " + stream().title();
+    }
+
+    @Override
+    default List<String> describeConflicts(StreamState current) {
+        return current.consumer(consumer())
+                .filter(state -> !state.isListedOnly())
+                .map(state -> describeConflicts(state.json()))
+                .orElse(List.of());
     }
 
     /** Describes each setting whose value in the consumer's configuration is neither the old nor the new one. */

@@ -24,13 +24,14 @@ public record DeleteStream(
     }
 
     /** Describes other subjects than the planned ones: the stream was replaced, or now has another use. */
-    Optional<String> describeConflict(StreamState current) {
+    @Override
+    public List<String> describeConflicts(StreamState current) {
         List<String> actual = current.config().subjects().stream().sorted().toList();
         return subjects.isEmpty()
                         || actual.equals(subjects)
                         || current.config().json().isEmpty()
-                ? Optional.empty()
-                : Optional.of(Messages.format(
+                ? List.of()
+                : List.of(Messages.format(
                         "stream `%s` has the subjects %s, but the plan deletes one with %s",
                         stream.path(), actual, subjects));
     }

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.steps;
 
+import io.stretchc.cluster.snapshot.StreamState;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.stretchc.language.topology.ServerName;
@@ -39,6 +40,11 @@ public record MoveConsumerLeaders(
     public Object equivalenceKey() {
         return List.of(MoveConsumerLeaders.class, preferredServers);
     }
+
+@Override
+public List<String> describeConflicts(StreamState current) {
+return List.of();
+}
 
     @Override
     public Phase phase() {

@@ -6,6 +6,7 @@ import static io.stretchc.recovery.steps.Trait.ONLY_REBALANCES;
 import static io.stretchc.recovery.steps.Trait.PREVENTS_REJOIN;
 import static io.stretchc.recovery.steps.Trait.USES_SYSTEM_ACCOUNT;
 
+import io.stretchc.cluster.snapshot.StreamState;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -80,4 +81,9 @@ public record MoveReplica(
     public Object equivalenceKey() {
         return List.of(MoveReplica.class, sources, remaining, tags);
     }
+
+@Override
+public List<String> describeConflicts(StreamState current) {
+return List.of();
+}
 }

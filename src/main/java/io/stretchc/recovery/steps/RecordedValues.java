@@ -56,14 +56,8 @@ public final class RecordedValues {
     public static List<String> describeConflicts(StreamState stream, List<Step> steps, ClusterSnapshot snapshot) {
         var conflicts = new ArrayList<String>();
         for (Step step : steps) {
-            if (step.action() instanceof EditStream edit) {
-                conflicts.addAll(edit.describeConflicts(stream.config().json()));
-            } else if (step.action() instanceof DeleteStream deletion) {
-                deletion.describeConflict(stream).ifPresent(conflicts::add);
-            } else if (step.action() instanceof ConsumerAction action) {
-                stream.consumer(action.consumer())
-                        .filter(consumer -> !consumer.isListedOnly())
-                        .ifPresent(consumer -> conflicts.addAll(action.describeConflicts(consumer.json())));
+            if (step.action() instanceof StreamAction action) {
+conflicts.addAll(action.describeConflicts(stream));
             }
         }
         String path = StreamId.of(stream).path();

@@ -12,6 +12,7 @@ import static io.stretchc.recovery.steps.Trait.PREVENTS_REJOIN;
 import static io.stretchc.recovery.steps.Trait.RECREATES_STREAM;
 import static io.stretchc.recovery.steps.Trait.WAITS;
 
+import io.stretchc.cluster.snapshot.StreamState;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.stretchc.compiler.compile.StreamEditOptions;
@@ -50,6 +51,12 @@ public sealed interface StreamAction extends Action
     /** Returns the kind of the action together with its components other than the stream. */
     @Override
     Object equivalenceKey();
+
+    /**
+     * Describes each value that the action records and that somebody has changed in the stream since. Placement and
+     * replicas are not among them: the conditions of the step record those.
+     */
+    List<String> describeConflicts(StreamState current);
 
     @Override
     default Phase phase() {
@@ -90,6 +97,11 @@ public sealed interface StreamAction extends Action
         public Object equivalenceKey() {
             return List.of(MoveStream.class, tags);
         }
+
+@Override
+public List<String> describeConflicts(StreamState current) {
+return List.of();
+}
     }
 
     /**
@@ -129,6 +141,11 @@ public sealed interface StreamAction extends Action
         public Object equivalenceKey() {
             return List.of(ScaleStream.class, replicas);
         }
+
+@Override
+public List<String> describeConflicts(StreamState current) {
+return List.of();
+}
     }
 
     /** Creates a stream that the topology declares and the cluster does not have ({@code STREAM.CREATE}). */
@@ -167,6 +184,11 @@ public sealed interface StreamAction extends Action
         public Object equivalenceKey() {
             return List.of(CreateStream.class, replicas, tags);
         }
+
+@Override
+public List<String> describeConflicts(StreamState current) {
+return List.of();
+}
     }
 
     /**
@@ -235,6 +257,11 @@ public sealed interface StreamAction extends Action
         public Object equivalenceKey() {
             return List.of(EditStream.class, settings, settingChanges);
         }
+
+@Override
+public List<String> describeConflicts(StreamState current) {
+return describeConflicts(current.config().json());
+}
 
         /** Describes the recorded old values as a sentence without a full stop. Returns empty if none are recorded. */
         public Optional<String> describeOldValues() {
@@ -307,6 +334,11 @@ public sealed interface StreamAction extends Action
             return List.of(AwaitStream.class, awaitedReplicas, unavailableReplicas);
         }
 
+@Override
+public List<String> describeConflicts(StreamState current) {
+return List.of();
+}
+
         @Override
         public String hint() {
             return " A consumer whose only replica was on a lost server can block the stream (2.10.27). Its"
@@ -347,6 +379,11 @@ public sealed interface StreamAction extends Action
         public Object equivalenceKey() {
             return List.of(RecreateStream.class, tags);
         }
+
+@Override
+public List<String> describeConflicts(StreamState current) {
+return List.of();
+}
 
         @Override
         public Phase phase() {
@@ -401,6 +438,11 @@ public sealed interface StreamAction extends Action
             return List.of(RestoreStream.class, replicas, tags, backup.lastSequence());
         }
 
+@Override
+public List<String> describeConflicts(StreamState current) {
+return List.of();
+}
+
         @Override
         public Phase phase() {
             return Phase.RESTORE;
@@ -435,6 +477,11 @@ public sealed interface StreamAction extends Action
         public Object equivalenceKey() {
             return List.of(MoveStreamLeader.class, preferredLeaders);
         }
+
+@Override
+public List<String> describeConflicts(StreamState current) {
+return List.of();
+}
 
         @Override
         public Phase phase() {
@@ -486,6 +533,11 @@ public sealed interface StreamAction extends Action
             return List.of(RemoveStreamPeer.class, removedStreamPeer());
         }
 
+@Override
+public List<String> describeConflicts(StreamState current) {
+return List.of();
+}
+
         @Override
         public Peer removedStreamPeer() {
             return new Peer(peerId, server);
@@ -532,6 +584,11 @@ public sealed interface StreamAction extends Action
         public Object equivalenceKey() {
             return List.of(ResumeSourcing.class, sourcingStreamNames.size());
         }
+
+@Override
+public List<String> describeConflicts(StreamState current) {
+return List.of();
+}
 
         @Override
         public List<StreamId> sourcingStreams() {
