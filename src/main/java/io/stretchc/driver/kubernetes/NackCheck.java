@@ -23,11 +23,7 @@ record NackCheck(Kubectl kubectl) {
 
     /** Returns whether an action deletes its stream or sends its configuration. Moving a replica does neither. */
     static boolean conflictsWithResource(Action action) {
-        return action.stream() != null
-                && (removesStream(action)
-                        || action.destinationTags().isPresent()
-                        || action.configuredReplicas().isPresent()
-                        || !action.settingChanges().isEmpty());
+        return removesStream(action) || action.is(Trait.CONFIGURES_STREAM);
     }
 
     private static boolean removesStream(Action action) {

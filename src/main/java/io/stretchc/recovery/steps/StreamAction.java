@@ -1,6 +1,7 @@
 package io.stretchc.recovery.steps;
 
 import static io.stretchc.recovery.steps.Trait.CHANGES_REPLICAS;
+import static io.stretchc.recovery.steps.Trait.CONFIGURES_STREAM;
 import static io.stretchc.recovery.steps.Trait.CREATES_STREAM;
 import static io.stretchc.recovery.steps.Trait.DISTURBS_LEADERS;
 import static io.stretchc.recovery.steps.Trait.KEEPS_LEADER;
@@ -85,7 +86,7 @@ public sealed interface StreamAction extends Action
 
         @Override
         public Set<Trait> traits() {
-            return EnumSet.of(CHANGES_REPLICAS, PREVENTS_REJOIN, DISTURBS_LEADERS, OVERRIDES_WITHOUT_STREAM_QUORUM);
+            return EnumSet.of(CONFIGURES_STREAM, CHANGES_REPLICAS, PREVENTS_REJOIN, DISTURBS_LEADERS, OVERRIDES_WITHOUT_STREAM_QUORUM);
         }
 
         @Override
@@ -129,7 +130,7 @@ return List.of();
         @Override
         public Set<Trait> traits() {
             return EnumSet.of(
-                    CHANGES_REPLICAS, KEEPS_LEADER, PREVENTS_REJOIN, DISTURBS_LEADERS, OVERRIDES_WITHOUT_STREAM_QUORUM);
+                    CONFIGURES_STREAM, CHANGES_REPLICAS, KEEPS_LEADER, PREVENTS_REJOIN, DISTURBS_LEADERS, OVERRIDES_WITHOUT_STREAM_QUORUM);
         }
 
         @Override
@@ -172,7 +173,7 @@ return List.of();
 
         @Override
         public Set<Trait> traits() {
-            return EnumSet.of(CREATES_STREAM);
+            return EnumSet.of(CONFIGURES_STREAM, CREATES_STREAM);
         }
 
         @Override
@@ -234,7 +235,7 @@ return List.of();
 
         @Override
         public Set<Trait> traits() {
-            return EnumSet.of(NEVER_SKIPPED, Trait.NEEDS_SUCCESSFUL_REPLY);
+            return EnumSet.of(CONFIGURES_STREAM, NEVER_SKIPPED, Trait.NEEDS_SUCCESSFUL_REPLY);
         }
 
         @Override
@@ -367,7 +368,7 @@ return List.of();
         @Override
         public Set<Trait> traits() {
             return EnumSet.of(
-                    PREVENTS_REJOIN, DISTURBS_LEADERS, RECREATES_STREAM, CREATES_STREAM, OVERRIDES_UNREACHABLE);
+                    CONFIGURES_STREAM, PREVENTS_REJOIN, DISTURBS_LEADERS, RECREATES_STREAM, CREATES_STREAM, OVERRIDES_UNREACHABLE);
         }
 
         @Override
@@ -424,7 +425,7 @@ return List.of();
         @Override
         public Set<Trait> traits() {
             return EnumSet.of(
-                    PREVENTS_REJOIN, DISTURBS_LEADERS, RECREATES_STREAM, CREATES_STREAM, OVERRIDES_UNREACHABLE);
+                    CONFIGURES_STREAM, PREVENTS_REJOIN, DISTURBS_LEADERS, RECREATES_STREAM, CREATES_STREAM, OVERRIDES_UNREACHABLE);
         }
 
         @Override

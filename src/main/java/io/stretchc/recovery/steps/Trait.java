@@ -43,6 +43,8 @@ public enum Trait {
     /** The action deletes its stream permanently. */
     DELETES_STREAM,
 
+    /** The action sends a configuration of its stream. Moving a replica or a leader does not. */
+    CONFIGURES_STREAM,
     /** The stream gets other replicas, which must catch up before the next change. */
     CHANGES_REPLICAS,
     /** The action changes its stream through the system account, and needs no credentials for the stream's own. */

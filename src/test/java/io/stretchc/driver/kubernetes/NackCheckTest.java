@@ -3,6 +3,7 @@ package io.stretchc.driver.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.stretchc.recovery.steps.StreamAction;
 import io.stretchc.driver.HostException;
 import io.stretchc.language.topology.KubernetesSettings.Target;
 import io.stretchc.platform.process.ProcessResult;
@@ -31,6 +32,13 @@ class NackCheckTest {
         NackCheck check = checkWithStreams("A wrapper prints this.\n" + STREAMS);
 
         assertThatThrownBy(() -> check.findConflict(DELETION)).isInstanceOf(HostException.class);
+    }
+
+    @Test
+    void anEditConflictsWithAResourceEvenIfItRecordsNoValues() {
+        var edit = new StreamAction.EditStream(new StreamId("APP", "ORDERS"), List.of("max_age"));
+
+        assertThat(NackCheck.conflictsWithResource(edit)).isTrue();
     }
 
     private static NackCheck checkWithStreams(String streams) {
