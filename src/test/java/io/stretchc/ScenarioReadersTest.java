@@ -21,12 +21,11 @@ class ScenarioReadersTest {
     @Test
     void onlyTheClassesThatNeedTheGoalReadTheScenario() {
         List<String> readers = new ClassFileImporter()
-                .withImportOption(new ImportOption.DoNotIncludeTests())
-                .importPackages(EXECUTOR_PACKAGES)
-                .stream()
-                .filter(type -> type.getAccessesFromSelf().stream().anyMatch(ScenarioReadersTest::readsScenario))
-                .map(JavaClass::getSimpleName)
-                .toList();
+                .withImportOption(new ImportOption.DoNotIncludeTests()).importPackages(EXECUTOR_PACKAGES).stream()
+                        .filter(type ->
+                                type.getAccessesFromSelf().stream().anyMatch(ScenarioReadersTest::readsScenario))
+                        .map(JavaClass::getSimpleName)
+                        .toList();
 
         assertThat(readers)
                 .as("decide from the steps of the plan, or ask PlanGoal for what they cannot show")

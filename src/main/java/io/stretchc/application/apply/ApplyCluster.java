@@ -28,7 +28,6 @@ import io.stretchc.nats.JnatsQuery;
 import io.stretchc.nats.JnatsTransfer;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Plan;
-import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.flow.StreamContents;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Call;

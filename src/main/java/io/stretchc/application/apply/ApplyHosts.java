@@ -1,6 +1,5 @@
 package io.stretchc.application.apply;
 
-import io.stretchc.recovery.run.PlanGoal;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LiveHosts;
 import io.stretchc.application.session.LiveTopology;
@@ -16,6 +15,7 @@ import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.hosts.HostWording;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
+import io.stretchc.recovery.run.PlanGoal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

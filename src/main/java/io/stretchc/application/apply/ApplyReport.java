@@ -3,7 +3,6 @@ package io.stretchc.application.apply;
 import static io.stretchc.recovery.steps.Trait.NEVER_SKIPPED;
 import static io.stretchc.recovery.steps.Trait.WAITS;
 
-import io.stretchc.recovery.run.PlanGoal;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.cluster.host.HostInventory;
@@ -18,6 +17,7 @@ import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.journal.StepState;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.run.PlanGoal;
 import io.stretchc.recovery.run.StepLabels;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.Step;
@@ -111,8 +111,7 @@ record ApplyReport(Console console, ApplyOptions options, Plan plan) {
                 topology.hosts().map(hosts -> hosts.hosts().inventory());
         PlanGoal goal = PlanGoal.of(plan);
         List<ServerName> unfenced = topology.topology().backbone().servers().stream()
-                .filter(server -> goal.isPermanentFailover()
-                        && Objects.equals(server.site(), goal.failureScope()))
+                .filter(server -> goal.isPermanentFailover() && Objects.equals(server.site(), goal.failureScope()))
                 .filter(server -> inventory
                         .filter(hosts -> hosts.isInState(ServerLocation.of(server), InstalledServer.State.FENCED))
                         .isEmpty())

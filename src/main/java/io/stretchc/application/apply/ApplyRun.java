@@ -1,6 +1,5 @@
 package io.stretchc.application.apply;
 
-import io.stretchc.recovery.run.PlanGoal;
 import io.stretchc.application.apply.StalePlanCheck.Decision;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
@@ -27,7 +26,6 @@ import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
-import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.flow.MessageForecast;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
@@ -36,6 +34,7 @@ import io.stretchc.recovery.run.Driver;
 import io.stretchc.recovery.run.Engine;
 import io.stretchc.recovery.run.MessageEffectCheck;
 import io.stretchc.recovery.run.ObservedProgress;
+import io.stretchc.recovery.run.PlanGoal;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.run.ReplanningEngine;
 import io.stretchc.recovery.run.StreamSettingConflicts;
@@ -184,8 +183,7 @@ public final class ApplyRun {
             }
             ExitCode code = runEngine(replanner, decision, journal, driver, consent);
             if (code == ExitCode.OK || code == ExitCode.DIFFERENT) {
-                if (changedLab.isPresent()
-                        && PlanGoal.of(plan).changesEntireTopology()) {
+                if (changedLab.isPresent() && PlanGoal.of(plan).changesEntireTopology()) {
                     changedLab.get().completeChange(console, topology, source.file());
                 }
                 new StoreBackupCompletion(console, options, approved, driver).run();
@@ -402,8 +400,7 @@ public final class ApplyRun {
         Instant now = console.clock().now();
         try {
             if (progress.opened().isEmpty()) {
-                journal.write(
-                        PlanGoal.of(plan).journalHeader(planId, now));
+                journal.write(PlanGoal.of(plan).journalHeader(planId, now));
             }
             journal.write(new Entry.Run(now, run, user));
             if (progress.approved().isEmpty()) {

@@ -2,7 +2,6 @@ package io.stretchc.application.apply;
 
 import static io.stretchc.recovery.steps.Trait.NEEDS_DRIVER;
 
-import io.stretchc.recovery.run.PlanGoal;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.PlanFile;
@@ -30,6 +29,7 @@ import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.run.Driver;
+import io.stretchc.recovery.run.PlanGoal;
 import io.stretchc.recovery.run.StepLabels;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.Trait;

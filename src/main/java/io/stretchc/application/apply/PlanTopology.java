@@ -1,6 +1,5 @@
 package io.stretchc.application.apply;
 
-import io.stretchc.recovery.run.PlanGoal;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LiveHosts;
 import io.stretchc.application.session.LiveTopology;
@@ -11,6 +10,7 @@ import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
+import io.stretchc.recovery.run.PlanGoal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

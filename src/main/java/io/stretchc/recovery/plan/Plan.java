@@ -1,6 +1,5 @@
 package io.stretchc.recovery.plan;
 
-import io.stretchc.recovery.steps.Trait;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
@@ -12,6 +11,7 @@ import io.stretchc.recovery.steps.Risk;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
 import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.recovery.steps.Trait;
 import io.stretchc.release.KnownVersions;
 import java.util.List;
 import java.util.Optional;

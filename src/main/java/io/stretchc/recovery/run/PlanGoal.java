@@ -93,6 +93,12 @@ public final class PlanGoal {
 
     /** Returns the first entry of the plan's journal. */
     public Entry.Opened journalHeader(String planId, Instant now) {
-        return new Entry.Opened(now, planId, plan.cluster(), scenario.word(), scenario.subject(), plan.steps().size());
+        return new Entry.Opened(
+                now,
+                planId,
+                plan.cluster(),
+                scenario.word(),
+                scenario.subject(),
+                plan.steps().size());
     }
 }

@@ -7,7 +7,6 @@ import io.stretchc.platform.json.Stored;
 import io.stretchc.platform.text.Messages;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /**

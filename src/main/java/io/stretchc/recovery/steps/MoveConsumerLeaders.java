@@ -1,8 +1,8 @@
 package io.stretchc.recovery.steps;
 
-import io.stretchc.cluster.snapshot.StreamState;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
 import java.util.EnumSet;
 import java.util.List;
@@ -41,10 +41,10 @@ public record MoveConsumerLeaders(
         return List.of(MoveConsumerLeaders.class, preferredServers);
     }
 
-@Override
-public List<String> describeConflicts(StreamState current) {
-return List.of();
-}
+    @Override
+    public List<String> describeConflicts(StreamState current) {
+        return List.of();
+    }
 
     @Override
     public Phase phase() {

@@ -6,11 +6,11 @@ import static io.stretchc.recovery.steps.Trait.ONLY_REBALANCES;
 import static io.stretchc.recovery.steps.Trait.PREVENTS_REJOIN;
 import static io.stretchc.recovery.steps.Trait.USES_SYSTEM_ACCOUNT;
 
-import io.stretchc.cluster.snapshot.StreamState;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.Stored;
 import java.util.Collections;
@@ -82,8 +82,8 @@ public record MoveReplica(
         return List.of(MoveReplica.class, sources, remaining, tags);
     }
 
-@Override
-public List<String> describeConflicts(StreamState current) {
-return List.of();
-}
+    @Override
+    public List<String> describeConflicts(StreamState current) {
+        return List.of();
+    }
 }

@@ -57,7 +57,7 @@ public final class RecordedValues {
         var conflicts = new ArrayList<String>();
         for (Step step : steps) {
             if (step.action() instanceof StreamAction action) {
-conflicts.addAll(action.describeConflicts(stream));
+                conflicts.addAll(action.describeConflicts(stream));
             }
         }
         String path = StreamId.of(stream).path();

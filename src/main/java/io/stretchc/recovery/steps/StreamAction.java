@@ -13,9 +13,9 @@ import static io.stretchc.recovery.steps.Trait.PREVENTS_REJOIN;
 import static io.stretchc.recovery.steps.Trait.RECREATES_STREAM;
 import static io.stretchc.recovery.steps.Trait.WAITS;
 
-import io.stretchc.cluster.snapshot.StreamState;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.compile.StreamEditOptions;
 import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.language.topology.ServerName;
@@ -86,7 +86,12 @@ public sealed interface StreamAction extends Action
 
         @Override
         public Set<Trait> traits() {
-            return EnumSet.of(CONFIGURES_STREAM, CHANGES_REPLICAS, PREVENTS_REJOIN, DISTURBS_LEADERS, OVERRIDES_WITHOUT_STREAM_QUORUM);
+            return EnumSet.of(
+                    CONFIGURES_STREAM,
+                    CHANGES_REPLICAS,
+                    PREVENTS_REJOIN,
+                    DISTURBS_LEADERS,
+                    OVERRIDES_WITHOUT_STREAM_QUORUM);
         }
 
         @Override
@@ -99,10 +104,10 @@ public sealed interface StreamAction extends Action
             return List.of(MoveStream.class, tags);
         }
 
-@Override
-public List<String> describeConflicts(StreamState current) {
-return List.of();
-}
+        @Override
+        public List<String> describeConflicts(StreamState current) {
+            return List.of();
+        }
     }
 
     /**
@@ -130,7 +135,12 @@ return List.of();
         @Override
         public Set<Trait> traits() {
             return EnumSet.of(
-                    CONFIGURES_STREAM, CHANGES_REPLICAS, KEEPS_LEADER, PREVENTS_REJOIN, DISTURBS_LEADERS, OVERRIDES_WITHOUT_STREAM_QUORUM);
+                    CONFIGURES_STREAM,
+                    CHANGES_REPLICAS,
+                    KEEPS_LEADER,
+                    PREVENTS_REJOIN,
+                    DISTURBS_LEADERS,
+                    OVERRIDES_WITHOUT_STREAM_QUORUM);
         }
 
         @Override
@@ -143,10 +153,10 @@ return List.of();
             return List.of(ScaleStream.class, replicas);
         }
 
-@Override
-public List<String> describeConflicts(StreamState current) {
-return List.of();
-}
+        @Override
+        public List<String> describeConflicts(StreamState current) {
+            return List.of();
+        }
     }
 
     /** Creates a stream that the topology declares and the cluster does not have ({@code STREAM.CREATE}). */
@@ -186,10 +196,10 @@ return List.of();
             return List.of(CreateStream.class, replicas, tags);
         }
 
-@Override
-public List<String> describeConflicts(StreamState current) {
-return List.of();
-}
+        @Override
+        public List<String> describeConflicts(StreamState current) {
+            return List.of();
+        }
     }
 
     /**
@@ -259,10 +269,10 @@ return List.of();
             return List.of(EditStream.class, settings, settingChanges);
         }
 
-@Override
-public List<String> describeConflicts(StreamState current) {
-return describeConflicts(current.config().json());
-}
+        @Override
+        public List<String> describeConflicts(StreamState current) {
+            return describeConflicts(current.config().json());
+        }
 
         /** Describes the recorded old values as a sentence without a full stop. Returns empty if none are recorded. */
         public Optional<String> describeOldValues() {
@@ -335,10 +345,10 @@ return describeConflicts(current.config().json());
             return List.of(AwaitStream.class, awaitedReplicas, unavailableReplicas);
         }
 
-@Override
-public List<String> describeConflicts(StreamState current) {
-return List.of();
-}
+        @Override
+        public List<String> describeConflicts(StreamState current) {
+            return List.of();
+        }
 
         @Override
         public String hint() {
@@ -368,7 +378,12 @@ return List.of();
         @Override
         public Set<Trait> traits() {
             return EnumSet.of(
-                    CONFIGURES_STREAM, PREVENTS_REJOIN, DISTURBS_LEADERS, RECREATES_STREAM, CREATES_STREAM, OVERRIDES_UNREACHABLE);
+                    CONFIGURES_STREAM,
+                    PREVENTS_REJOIN,
+                    DISTURBS_LEADERS,
+                    RECREATES_STREAM,
+                    CREATES_STREAM,
+                    OVERRIDES_UNREACHABLE);
         }
 
         @Override
@@ -381,10 +396,10 @@ return List.of();
             return List.of(RecreateStream.class, tags);
         }
 
-@Override
-public List<String> describeConflicts(StreamState current) {
-return List.of();
-}
+        @Override
+        public List<String> describeConflicts(StreamState current) {
+            return List.of();
+        }
 
         @Override
         public Phase phase() {
@@ -425,7 +440,12 @@ return List.of();
         @Override
         public Set<Trait> traits() {
             return EnumSet.of(
-                    CONFIGURES_STREAM, PREVENTS_REJOIN, DISTURBS_LEADERS, RECREATES_STREAM, CREATES_STREAM, OVERRIDES_UNREACHABLE);
+                    CONFIGURES_STREAM,
+                    PREVENTS_REJOIN,
+                    DISTURBS_LEADERS,
+                    RECREATES_STREAM,
+                    CREATES_STREAM,
+                    OVERRIDES_UNREACHABLE);
         }
 
         @Override
@@ -439,10 +459,10 @@ return List.of();
             return List.of(RestoreStream.class, replicas, tags, backup.lastSequence());
         }
 
-@Override
-public List<String> describeConflicts(StreamState current) {
-return List.of();
-}
+        @Override
+        public List<String> describeConflicts(StreamState current) {
+            return List.of();
+        }
 
         @Override
         public Phase phase() {
@@ -479,10 +499,10 @@ return List.of();
             return List.of(MoveStreamLeader.class, preferredLeaders);
         }
 
-@Override
-public List<String> describeConflicts(StreamState current) {
-return List.of();
-}
+        @Override
+        public List<String> describeConflicts(StreamState current) {
+            return List.of();
+        }
 
         @Override
         public Phase phase() {
@@ -534,10 +554,10 @@ return List.of();
             return List.of(RemoveStreamPeer.class, removedStreamPeer());
         }
 
-@Override
-public List<String> describeConflicts(StreamState current) {
-return List.of();
-}
+        @Override
+        public List<String> describeConflicts(StreamState current) {
+            return List.of();
+        }
 
         @Override
         public Peer removedStreamPeer() {
@@ -586,10 +606,10 @@ return List.of();
             return List.of(ResumeSourcing.class, sourcingStreamNames.size());
         }
 
-@Override
-public List<String> describeConflicts(StreamState current) {
-return List.of();
-}
+        @Override
+        public List<String> describeConflicts(StreamState current) {
+            return List.of();
+        }
 
         @Override
         public List<StreamId> sourcingStreams() {

@@ -3,12 +3,12 @@ package io.stretchc.driver.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.stretchc.recovery.steps.StreamAction;
 import io.stretchc.driver.HostException;
 import io.stretchc.language.topology.KubernetesSettings.Target;
 import io.stretchc.platform.process.ProcessResult;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.DeleteStream;
+import io.stretchc.recovery.steps.StreamAction;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
