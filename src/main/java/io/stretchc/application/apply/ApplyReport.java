@@ -17,6 +17,7 @@ import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.journal.StepState;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.run.PlanGoal;
 import io.stretchc.recovery.run.StepLabels;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.Step;
@@ -108,9 +109,9 @@ record ApplyReport(Console console, ApplyOptions options, Plan plan) {
     void printUnfencedServers(LiveTopology topology, Path topologyFile) {
         Optional<HostInventory> inventory =
                 topology.hosts().map(hosts -> hosts.hosts().inventory());
+        PlanGoal goal = PlanGoal.of(plan);
         List<ServerName> unfenced = topology.topology().backbone().servers().stream()
-                .filter(server -> plan.scenario().recovers()
-                        && Objects.equals(server.site(), plan.scenario().lost()))
+                .filter(server -> goal.isPermanentFailover() && Objects.equals(server.site(), goal.failureScope()))
                 .filter(server -> inventory
                         .filter(hosts -> hosts.isInState(ServerLocation.of(server), InstalledServer.State.FENCED))
                         .isEmpty())
@@ -158,7 +159,7 @@ record ApplyReport(Console console, ApplyOptions options, Plan plan) {
 
     /** Prints the command that follows a finished plan: {@code ok-to-stop} for drained servers, else {@code status}. */
     void printNextCommand(Path topologyFile) {
-        List<ServerName> drained = plan.scenario().relieved();
+        List<ServerName> drained = PlanGoal.of(plan).drainedServers();
         String command = drained.isEmpty()
                 ? "status"
                 : "ok-to-stop "

@@ -10,6 +10,7 @@ import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
+import io.stretchc.recovery.run.PlanGoal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,7 +70,7 @@ final class PlanTopology {
                     console.say("The topology has changed since the plan was created. Resuming with the saved copy "
                             + file + ".");
                 }
-                return withStandbys(topology).withFailureScope(plan.scenario().site());
+                return withStandbys(topology).withFailureScope(PlanGoal.of(plan).failureScope());
             }
         }
         if (last != null && !last.topology().backbone().name().equals(plan.cluster())) {

@@ -5,14 +5,11 @@ import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
 
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.compiler.resolve.Role;
-import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.Plan;
-import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Condition;
@@ -26,7 +23,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -192,20 +188,11 @@ final class ApplySession {
 
     /** Returns the servers that the plan gives up. A name under which a stand-in runs, or is to run, is not among them. */
     Set<ServerName> permanentlyLostServers() {
-        Scenario scenario = plan().scenario();
-        if (!scenario.assumesPermanentLoss()) {
-            return Set.of();
-        }
         var running = new TreeSet<>(requiredServers());
         plan().steps()
                 .forEach(
                         step -> Stream.ofNullable(step.action().startedServer()).forEach(running::add));
-        return setup.topology()
-                .backbone()
-                .all()
-                .filter(server -> scenario.servers().contains(server.name())
-                        || (server.role() == Role.SERVER && Objects.equals(server.site(), scenario.site())))
-                .map(ServerModel::name)
+        return PlanGoal.of(plan()).findServersDeclaredLost(setup.topology().backbone()).stream()
                 .filter(name -> !running.contains(name))
                 .collect(Collectors.toSet());
     }
@@ -236,7 +223,7 @@ final class ApplySession {
                             return Call.Reply.transientFailure(
                                     "The process was suspended before the request was sent.");
                         }
-                        return call.making().make();
+                        return call.make();
                     } catch (QueryFault e) {
                         throw new CompletionException(e);
                     } finally {

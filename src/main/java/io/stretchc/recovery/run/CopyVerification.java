@@ -9,7 +9,6 @@ import io.stretchc.cluster.snapshot.OriginProgress;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.status.Invariant;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.Trait;
@@ -76,8 +75,7 @@ final class CopyVerification {
 
     CopyVerification(Engine.Setup approved) {
         this.approved = approved;
-        Scenario scenario = approved.plan().scenario();
-        if (!(scenario instanceof Scenario.Recover || scenario instanceof Scenario.Bridge)) {
+        if (!approved.plan().isFailover()) {
             approved.plan().steps().forEach(step -> addChanges(step.action()));
         }
     }

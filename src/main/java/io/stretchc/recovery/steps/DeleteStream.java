@@ -7,7 +7,6 @@ import io.stretchc.platform.json.Stored;
 import io.stretchc.platform.text.Messages;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -24,13 +23,14 @@ public record DeleteStream(
     }
 
     /** Describes other subjects than the planned ones: the stream was replaced, or now has another use. */
-    Optional<String> describeConflict(StreamState current) {
+    @Override
+    public List<String> describeConflicts(StreamState current) {
         List<String> actual = current.config().subjects().stream().sorted().toList();
         return subjects.isEmpty()
                         || actual.equals(subjects)
                         || current.config().json().isEmpty()
-                ? Optional.empty()
-                : Optional.of(Messages.format(
+                ? List.of()
+                : List.of(Messages.format(
                         "stream `%s` has the subjects %s, but the plan deletes one with %s",
                         stream.path(), actual, subjects));
     }

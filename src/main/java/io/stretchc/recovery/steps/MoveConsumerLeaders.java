@@ -2,6 +2,7 @@ package io.stretchc.recovery.steps;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
 import java.util.EnumSet;
 import java.util.List;
@@ -38,6 +39,11 @@ public record MoveConsumerLeaders(
     @Override
     public Object equivalenceKey() {
         return List.of(MoveConsumerLeaders.class, preferredServers);
+    }
+
+    @Override
+    public List<String> describeConflicts(StreamState current) {
+        return List.of();
     }
 
     @Override

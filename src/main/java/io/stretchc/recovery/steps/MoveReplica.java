@@ -10,6 +10,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.Stored;
 import java.util.Collections;
@@ -79,5 +80,10 @@ public record MoveReplica(
     @Override
     public Object equivalenceKey() {
         return List.of(MoveReplica.class, sources, remaining, tags);
+    }
+
+    @Override
+    public List<String> describeConflicts(StreamState current) {
+        return List.of();
     }
 }

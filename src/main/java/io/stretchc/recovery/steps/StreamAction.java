@@ -1,6 +1,7 @@
 package io.stretchc.recovery.steps;
 
 import static io.stretchc.recovery.steps.Trait.CHANGES_REPLICAS;
+import static io.stretchc.recovery.steps.Trait.CONFIGURES_STREAM;
 import static io.stretchc.recovery.steps.Trait.CREATES_STREAM;
 import static io.stretchc.recovery.steps.Trait.DISTURBS_LEADERS;
 import static io.stretchc.recovery.steps.Trait.KEEPS_LEADER;
@@ -14,6 +15,7 @@ import static io.stretchc.recovery.steps.Trait.WAITS;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.compile.StreamEditOptions;
 import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.language.topology.ServerName;
@@ -51,6 +53,12 @@ public sealed interface StreamAction extends Action
     @Override
     Object equivalenceKey();
 
+    /**
+     * Describes each value that the action records and that somebody has changed in the stream since. Placement and
+     * replicas are not among them: the conditions of the step record those.
+     */
+    List<String> describeConflicts(StreamState current);
+
     @Override
     default Phase phase() {
         return Phase.MOVE;
@@ -78,7 +86,12 @@ public sealed interface StreamAction extends Action
 
         @Override
         public Set<Trait> traits() {
-            return EnumSet.of(CHANGES_REPLICAS, PREVENTS_REJOIN, DISTURBS_LEADERS, OVERRIDES_WITHOUT_STREAM_QUORUM);
+            return EnumSet.of(
+                    CONFIGURES_STREAM,
+                    CHANGES_REPLICAS,
+                    PREVENTS_REJOIN,
+                    DISTURBS_LEADERS,
+                    OVERRIDES_WITHOUT_STREAM_QUORUM);
         }
 
         @Override
@@ -89,6 +102,11 @@ public sealed interface StreamAction extends Action
         @Override
         public Object equivalenceKey() {
             return List.of(MoveStream.class, tags);
+        }
+
+        @Override
+        public List<String> describeConflicts(StreamState current) {
+            return List.of();
         }
     }
 
@@ -117,7 +135,12 @@ public sealed interface StreamAction extends Action
         @Override
         public Set<Trait> traits() {
             return EnumSet.of(
-                    CHANGES_REPLICAS, KEEPS_LEADER, PREVENTS_REJOIN, DISTURBS_LEADERS, OVERRIDES_WITHOUT_STREAM_QUORUM);
+                    CONFIGURES_STREAM,
+                    CHANGES_REPLICAS,
+                    KEEPS_LEADER,
+                    PREVENTS_REJOIN,
+                    DISTURBS_LEADERS,
+                    OVERRIDES_WITHOUT_STREAM_QUORUM);
         }
 
         @Override
@@ -128,6 +151,11 @@ public sealed interface StreamAction extends Action
         @Override
         public Object equivalenceKey() {
             return List.of(ScaleStream.class, replicas);
+        }
+
+        @Override
+        public List<String> describeConflicts(StreamState current) {
+            return List.of();
         }
     }
 
@@ -155,7 +183,7 @@ public sealed interface StreamAction extends Action
 
         @Override
         public Set<Trait> traits() {
-            return EnumSet.of(CREATES_STREAM);
+            return EnumSet.of(CONFIGURES_STREAM, CREATES_STREAM);
         }
 
         @Override
@@ -166,6 +194,11 @@ public sealed interface StreamAction extends Action
         @Override
         public Object equivalenceKey() {
             return List.of(CreateStream.class, replicas, tags);
+        }
+
+        @Override
+        public List<String> describeConflicts(StreamState current) {
+            return List.of();
         }
     }
 
@@ -212,7 +245,7 @@ public sealed interface StreamAction extends Action
 
         @Override
         public Set<Trait> traits() {
-            return EnumSet.of(NEVER_SKIPPED, Trait.NEEDS_SUCCESSFUL_REPLY);
+            return EnumSet.of(CONFIGURES_STREAM, NEVER_SKIPPED, Trait.NEEDS_SUCCESSFUL_REPLY);
         }
 
         @Override
@@ -234,6 +267,11 @@ public sealed interface StreamAction extends Action
         @Override
         public Object equivalenceKey() {
             return List.of(EditStream.class, settings, settingChanges);
+        }
+
+        @Override
+        public List<String> describeConflicts(StreamState current) {
+            return describeConflicts(current.config().json());
         }
 
         /** Describes the recorded old values as a sentence without a full stop. Returns empty if none are recorded. */
@@ -308,6 +346,11 @@ public sealed interface StreamAction extends Action
         }
 
         @Override
+        public List<String> describeConflicts(StreamState current) {
+            return List.of();
+        }
+
+        @Override
         public String hint() {
             return " A consumer whose only replica was on a lost server can block the stream (2.10.27). Its"
                     + " position is already lost. Find consumers without a leader with `nats consumer ls "
@@ -335,7 +378,12 @@ public sealed interface StreamAction extends Action
         @Override
         public Set<Trait> traits() {
             return EnumSet.of(
-                    PREVENTS_REJOIN, DISTURBS_LEADERS, RECREATES_STREAM, CREATES_STREAM, OVERRIDES_UNREACHABLE);
+                    CONFIGURES_STREAM,
+                    PREVENTS_REJOIN,
+                    DISTURBS_LEADERS,
+                    RECREATES_STREAM,
+                    CREATES_STREAM,
+                    OVERRIDES_UNREACHABLE);
         }
 
         @Override
@@ -346,6 +394,11 @@ public sealed interface StreamAction extends Action
         @Override
         public Object equivalenceKey() {
             return List.of(RecreateStream.class, tags);
+        }
+
+        @Override
+        public List<String> describeConflicts(StreamState current) {
+            return List.of();
         }
 
         @Override
@@ -387,7 +440,12 @@ public sealed interface StreamAction extends Action
         @Override
         public Set<Trait> traits() {
             return EnumSet.of(
-                    PREVENTS_REJOIN, DISTURBS_LEADERS, RECREATES_STREAM, CREATES_STREAM, OVERRIDES_UNREACHABLE);
+                    CONFIGURES_STREAM,
+                    PREVENTS_REJOIN,
+                    DISTURBS_LEADERS,
+                    RECREATES_STREAM,
+                    CREATES_STREAM,
+                    OVERRIDES_UNREACHABLE);
         }
 
         @Override
@@ -399,6 +457,11 @@ public sealed interface StreamAction extends Action
         @Override
         public Object equivalenceKey() {
             return List.of(RestoreStream.class, replicas, tags, backup.lastSequence());
+        }
+
+        @Override
+        public List<String> describeConflicts(StreamState current) {
+            return List.of();
         }
 
         @Override
@@ -434,6 +497,11 @@ public sealed interface StreamAction extends Action
         @Override
         public Object equivalenceKey() {
             return List.of(MoveStreamLeader.class, preferredLeaders);
+        }
+
+        @Override
+        public List<String> describeConflicts(StreamState current) {
+            return List.of();
         }
 
         @Override
@@ -487,6 +555,11 @@ public sealed interface StreamAction extends Action
         }
 
         @Override
+        public List<String> describeConflicts(StreamState current) {
+            return List.of();
+        }
+
+        @Override
         public Peer removedStreamPeer() {
             return new Peer(peerId, server);
         }
@@ -531,6 +604,11 @@ public sealed interface StreamAction extends Action
         @Override
         public Object equivalenceKey() {
             return List.of(ResumeSourcing.class, sourcingStreamNames.size());
+        }
+
+        @Override
+        public List<String> describeConflicts(StreamState current) {
+            return List.of();
         }
 
         @Override

@@ -8,6 +8,7 @@ import io.stretchc.language.topology.KubernetesSettings.Target;
 import io.stretchc.platform.process.ProcessResult;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.DeleteStream;
+import io.stretchc.recovery.steps.StreamAction;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -31,6 +32,13 @@ class NackCheckTest {
         NackCheck check = checkWithStreams("A wrapper prints this.\n" + STREAMS);
 
         assertThatThrownBy(() -> check.findConflict(DELETION)).isInstanceOf(HostException.class);
+    }
+
+    @Test
+    void anEditConflictsWithAResourceEvenIfItRecordsNoValues() {
+        var edit = new StreamAction.EditStream(new StreamId("APP", "ORDERS"), List.of("max_age"));
+
+        assertThat(NackCheck.conflictsWithResource(edit)).isTrue();
     }
 
     private static NackCheck checkWithStreams(String streams) {
