@@ -8,8 +8,9 @@ import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.AccountSpec;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.recovery.plan.PlanWarning;
-import io.stretchc.recovery.plan.WarningKind;
+import io.stretchc.recovery.plan.warning.PlanWarning;
+import io.stretchc.recovery.plan.warning.ServerWarning;
+import io.stretchc.recovery.plan.warning.ServerWarning.ReloadMayBeInsufficient.UncheckedChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -60,21 +61,17 @@ final class InsufficientReloads {
      * @param reloaded the servers that only reload, and whose earlier configurations are unknown
      */
     Optional<PlanWarning> describeUnchecked(List<ServerName> reloaded) {
-        var changes = new ArrayList<String>();
+        var changes = new ArrayList<UncheckedChange>();
         if (leafNodes.mayExist() && reloaded.stream().anyMatch(leafNodes::mayBeOn)) {
-            changes.add("changes permissions, stream imports or mappings that connected leaf nodes use");
+            changes.add(UncheckedChange.LEAF_NODE_ACCESS);
         }
         if (mayLoseLastGlobalMapping && !reloaded.isEmpty()) {
-            changes.add("removes the last mapping of the global account");
+            changes.add(UncheckedChange.LAST_GLOBAL_MAPPING);
         }
         if (changes.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(
-                PlanWarning.of(WarningKind.RELOAD_MAY_BE_INSUFFICIENT, """
-                A reload may not be enough for %s, whose earlier [configuration is|configurations are] unknown. Not
-                checked: whether the topology also %s. To check that, pass what the servers run with `--from OLD`. To
-                restart them instead, run `stretchc plan --restart TOPOLOGY`.""", reloaded, String.join(", or ", changes)));
+        return Optional.of(new ServerWarning.ReloadMayBeInsufficient(reloaded, List.copyOf(changes)));
     }
 
     /** Returns a sentence for each reason that {@link #restartIfNeeded} has found. */

@@ -1,5 +1,7 @@
 package io.stretchc.recovery.plan;
 
+import io.stretchc.recovery.plan.warning.PlanWarning;
+import io.stretchc.recovery.plan.warning.StoredWarning;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -8,15 +10,15 @@ public sealed interface PlanResult extends Recommendation {
     /**
      * The planner created a plan. It has not been simulated unless it came from a {@code PlanVerifier}.
      *
-     * @param warnings the warnings of the plan with their kinds, in the same order
+     * @param warnings the warnings of the plan with their facts, in the same order
      */
     record Planned(Plan plan, List<PlanWarning> warnings) implements PlanResult {
-        /** Wraps a plan that was read from a file or built by hand, so that the kinds of its warnings are unknown. */
+        /** Wraps a plan that was read from a file or built by hand, so that its warnings have only their texts. */
         public Planned(Plan plan) {
             this(
                     plan,
                     plan.warnings().stream()
-                            .map(text -> new PlanWarning(WarningKind.UNCLASSIFIED, text))
+                            .<PlanWarning>map(StoredWarning::new)
                             .toList());
         }
 

@@ -1,6 +1,5 @@
 package io.stretchc.change.baseline;
 
-import static io.stretchc.recovery.plan.WarningKind.RELOAD_MAY_BE_INSUFFICIENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -18,6 +17,7 @@ import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.Warnings;
+import io.stretchc.recovery.plan.warning.ServerWarning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -141,11 +141,12 @@ class AccountRolloutTest {
     void withoutABaselineThePlanWarnsOfChangesThatLeafNodesMayMiss() {
         String visibleAndHidden = SOURCE + account("APP", MAPPING);
         from = From.NOTHING;
-        assertThat(Warnings.kinds(result(APP, visibleAndHidden))).doesNotContain(RELOAD_MAY_BE_INSUFFICIENT);
+        assertThat(Warnings.kinds(result(APP, visibleAndHidden)))
+                .doesNotContain(ServerWarning.ReloadMayBeInsufficient.class);
 
         leafNodes = List.of("unknown");
         assertReloads(APP, visibleAndHidden);
-        assertThat(Warnings.only(result(APP, visibleAndHidden), RELOAD_MAY_BE_INSUFFICIENT))
+        assertThat(Warnings.only(result(APP, visibleAndHidden), ServerWarning.ReloadMayBeInsufficient.class))
                 .contains("leaf nodes")
                 .doesNotContain("global account");
     }
@@ -155,9 +156,10 @@ class AccountRolloutTest {
         from = From.NOTHING;
         String mapped = account("$G", MAPPING);
 
-        assertThat(Warnings.only(result(mapped, account("$G", "") + APP), RELOAD_MAY_BE_INSUFFICIENT))
+        assertThat(Warnings.only(result(mapped, account("$G", "") + APP), ServerWarning.ReloadMayBeInsufficient.class))
                 .contains("global account");
-        assertThat(Warnings.kinds(result(mapped, mapped + APP))).doesNotContain(RELOAD_MAY_BE_INSUFFICIENT);
+        assertThat(Warnings.kinds(result(mapped, mapped + APP)))
+                .doesNotContain(ServerWarning.ReloadMayBeInsufficient.class);
     }
 
     @ParameterizedTest
@@ -166,7 +168,8 @@ class AccountRolloutTest {
         from = baseline;
         String global = account("$G", "");
 
-        assertThat(Warnings.kinds(result(global, global + APP))).doesNotContain(RELOAD_MAY_BE_INSUFFICIENT);
+        assertThat(Warnings.kinds(result(global, global + APP)))
+                .doesNotContain(ServerWarning.ReloadMayBeInsufficient.class);
     }
 
     private void assertRestarts(String before, String after) {

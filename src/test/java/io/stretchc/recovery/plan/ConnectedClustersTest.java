@@ -17,6 +17,7 @@ import io.stretchc.cluster.status.Verdict;
 import io.stretchc.cluster.status.World;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.plan.warning.ObservationWarning;
 import io.stretchc.recovery.run.PlannedEnd;
 import io.stretchc.recovery.simulate.Simulator;
 import java.util.ArrayList;
@@ -74,7 +75,8 @@ final class ConnectedClustersTest {
 
         PlanResult result = Planner.plan(input, lost);
 
-        assertThat(Warnings.only(result, WarningKind.CONNECTED_CLUSTER_UNSEEN)).contains("`apac_3`");
+        assertThat(Warnings.only(result, ObservationWarning.ConnectedClusterUnseen.class))
+                .contains("`apac_3`");
     }
 
     @Test

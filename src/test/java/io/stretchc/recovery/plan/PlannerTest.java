@@ -14,6 +14,13 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.LossEntry.Impact;
 import io.stretchc.recovery.plan.Refusal.Reason;
+import io.stretchc.recovery.plan.warning.AvailabilityWarning;
+import io.stretchc.recovery.plan.warning.ConsumerWarning;
+import io.stretchc.recovery.plan.warning.DataWarning;
+import io.stretchc.recovery.plan.warning.ObservationWarning;
+import io.stretchc.recovery.plan.warning.PlacementWarning;
+import io.stretchc.recovery.plan.warning.ServerWarning;
+import io.stretchc.recovery.plan.warning.VersionWarning;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.steps.ClusterAction.CopyStores;
 import io.stretchc.recovery.steps.ClusterAction.RescueQuorum;
@@ -118,7 +125,7 @@ class PlannerTest {
                         "await-APP-foo~2",
                         "lead-meta",
                         "verify");
-        assertThat(Warnings.kinds(recovery(version))).contains(WarningKind.STAND_INS_REVIVE_STREAMS_EMPTY);
+        assertThat(Warnings.kinds(recovery(version))).contains(DataWarning.StandInsReviveStreamsEmpty.class);
         GOLDEN.assertMatches(
                 "loss of a stream that stand-ins revive", loss(plan, "usr3").reason());
     }
@@ -185,17 +192,19 @@ class PlannerTest {
 
     @Test
     void failoverWarnsOnlyOfWhatNeedsAttention() {
-        Function<String, List<WarningKind>> warningsOn = version -> Warnings.kinds(LostSite.result(
+        Function<String, List<Class<?>>> warningsOn = version -> Warnings.kinds(LostSite.result(
                 LostSite.of(version).gap("account APP", "no meta leader"), LostSite.RICH, RECOVER, null));
 
         assertThat(warningsOn.apply("2.15.1"))
                 .containsExactly(
-                        WarningKind.STREAM_NOT_RECOVERED, WarningKind.STREAMS_UNLISTED, WarningKind.CONSUMERS_UNLISTED);
+                        DataWarning.StreamNotRecreated.class,
+                        ObservationWarning.StreamsUnlisted.class,
+                        ConsumerWarning.ConsumersUnlisted.class);
         assertThat(warningsOn.apply("2.12.15"))
                 .containsExactly(
-                        WarningKind.STAND_INS_REVIVE_STREAMS_EMPTY,
-                        WarningKind.FORMER_SERVERS_MUST_STAY_DOWN,
-                        WarningKind.CONSUMERS_UNLISTED);
+                        DataWarning.StandInsReviveStreamsEmpty.class,
+                        ServerWarning.LostServersMustStayDown.class,
+                        ConsumerWarning.ConsumersUnlisted.class);
     }
 
     @Test
@@ -222,7 +231,8 @@ class PlannerTest {
         World world = LostSite.of("2.10.27");
         world.stream("foo").messages.put("emea_1", 400_000_000L);
 
-        assertThat(Warnings.only(LostSite.result(world, LostSite.RICH, RECOVER, null), WarningKind.LARGE_TRANSFER))
+        assertThat(Warnings.only(
+                        LostSite.result(world, LostSite.RICH, RECOVER, null), PlacementWarning.LargeTransfer.class))
                 .contains("12 GB");
     }
 
@@ -297,7 +307,7 @@ class PlannerTest {
         assertThat(reasons(world, RECOVER)).containsExactly(Reason.MIXED_VERSIONS);
         PlanResult result = LostSite.result(near, LostSite.RICH, RECOVER, null);
         assertThat(LostSite.planned(result).version()).hasToString("2.10.27");
-        assertThat(Warnings.only(result, WarningKind.MIXED_VERSIONS)).contains("2.10.27", "2.11.17");
+        assertThat(Warnings.only(result, VersionWarning.MixedVersions.class)).contains("2.10.27", "2.11.17");
     }
 
     @ParameterizedTest
@@ -306,9 +316,9 @@ class PlannerTest {
         Plan plan = LostSite.recover(newer);
 
         assertThat(LostSite.ids(plan)).isEqualTo(LostSite.ids(LostSite.recover(known)));
-        assertThat(Warnings.only(recovery(newer), WarningKind.UNKNOWN_RUNNING_VERSION))
+        assertThat(Warnings.only(recovery(newer), VersionWarning.UnknownRunningVersion.class))
                 .containsSubsequence(newer, known);
-        assertThat(Warnings.kinds(recovery(known))).doesNotContain(WarningKind.UNKNOWN_RUNNING_VERSION);
+        assertThat(Warnings.kinds(recovery(known))).doesNotContain(VersionWarning.UnknownRunningVersion.class);
     }
 
     @Test
@@ -334,7 +344,7 @@ class PlannerTest {
 
         assertThat(LostSite.ids(plan)).containsExactly("census", "attest-us", "start-emea_4", "await-leader", "verify");
         assertThat(plan.pointOfNoReturn()).isNull();
-        assertThat(Warnings.kinds(result)).contains(WarningKind.NO_CHANGES_UNTIL_SITE_RETURNS);
+        assertThat(Warnings.kinds(result)).contains(ServerWarning.NoChangesUntilServersRejoin.class);
     }
 
     @Test
@@ -348,7 +358,7 @@ class PlannerTest {
         Plan plan = LostSite.planned(result);
 
         assertThat(LostSite.ids(plan)).containsExactly("census", "attest-us", "rescue", "await-leader", "verify");
-        assertThat(Warnings.kinds(result)).contains(WarningKind.RESCUE_EXPIRES);
+        assertThat(Warnings.kinds(result)).contains(AvailabilityWarning.RescueExpires.class);
     }
 
     @Test
@@ -437,7 +447,10 @@ class PlannerTest {
         PlanResult result = LostSite.result(world, LostSite.RICH, RECOVER, null);
         Plan plan = LostSite.planned(result);
 
-        assertThat(Warnings.only(result, WarningKind.STREAM_REVIVED_EMPTY)).contains("`APP/orders`");
+        assertThat(Warnings.ofKind(result, DataWarning.StreamNotRecreated.class))
+                .filteredOn(DataWarning.StreamNotRecreated::revivedByRemovals)
+                .extracting(warning -> warning.stream().path())
+                .containsExactly("APP/orders");
         GOLDEN.assertMatches(
                 "loss of a stream that removals revive", loss(plan, "orders").reason());
         GOLDEN.assertMatches(
@@ -553,7 +566,7 @@ class PlannerTest {
         Plan plan = LostSite.planned(result);
 
         assertThat(LostSite.ids(plan)).contains("start-emea_4", "remove-us_3").doesNotContain("remove-emea_9");
-        assertThat(Warnings.only(result, WarningKind.SERVERS_ASSUMED_NOT_JOINED))
+        assertThat(Warnings.only(result, ObservationWarning.ServersAssumedNotJoined.class))
                 .contains("`emea_9`");
 
         assertThat(LostSite.refused(LostSite.result(world, two, RECOVER, null)))

@@ -13,6 +13,7 @@ import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.plan.warning.AvailabilityWarning;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.steps.MetaCondition.ReportedOffline;
 import io.stretchc.recovery.steps.Step;
@@ -188,7 +189,7 @@ class ScaledStreamsTest {
                 .singleElement()
                 .asString()
                 .contains("--replicas=3 --metadata=stretchc.former_replicas=5 --metadata=stretchc.given_replicas=3");
-        assertThat(Warnings.texts(result, WarningKind.STREAM_SCALED_DOWN))
+        assertThat(Warnings.texts(result, AvailabilityWarning.StreamScaledDown.class))
                 .anySatisfy(text -> assertThat(text).containsSubsequence("`APP/five`", "5", "3"));
     }
 

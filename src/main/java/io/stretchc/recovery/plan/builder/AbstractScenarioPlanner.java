@@ -13,7 +13,6 @@ import io.stretchc.recovery.plan.OwnerTask;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.Strategy;
-import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.ServerSteps.Readiness;
 import io.stretchc.recovery.plan.builder.ServerSteps.Store;
 import io.stretchc.recovery.plan.context.AccountLimits;
@@ -21,6 +20,9 @@ import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.PlacementSearch;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
+import io.stretchc.recovery.plan.warning.AvailabilityWarning;
+import io.stretchc.recovery.plan.warning.DataWarning;
+import io.stretchc.recovery.plan.warning.PlanWarning;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.MetaCondition.MetaCurrent;
@@ -135,11 +137,9 @@ public abstract class AbstractScenarioPlanner {
                         stream -> stream.replicas() == 2 && limits.tryReserveScaling(stream, 3))
                 .toList();
         Set<StreamAssessment> scaled = Set.copyOf(twoReplicaStreams);
-        List<String> interrupted = context.streamPaths(stream -> stream.replicas() == 2 && !scaled.contains(stream));
+        List<StreamId> interrupted = context.streamIds(stream -> stream.replicas() == 2 && !scaled.contains(stream));
         if (!interrupted.isEmpty()) {
-            findings.warn(WarningKind.STREAM_INTERRUPTED, """
-                    %s [has|have] two replicas, and will reject writes for a few seconds while either server
-                    restarts. A temporary third replica needs the account's credentials, and limits that allow it.""", interrupted);
+            findings.warn(new AvailabilityWarning.RestartInterruptsTwoReplicas(interrupted));
         }
         for (StreamAssessment stream : twoReplicaStreams) {
             moves.scale(
@@ -384,18 +384,24 @@ public abstract class AbstractScenarioPlanner {
     }
 
     /** Warns that the plan leaves these streams alone because no reachable server has a replica. */
-    protected final void warnAboutStreamsWithoutSurvivor(List<String> streamPaths) {
-        if (!streamPaths.isEmpty()) {
-            findings.warn(WarningKind.STREAM_NOT_RECOVERED, """
-                This plan does not recover %s: no replica survives. Delete [it|them] if still listed, then
-                restore [it|them] from a backup.""", streamPaths);
+    protected final void warnAboutStreamsWithoutSurvivor(List<StreamId> streams) {
+        if (!streams.isEmpty()) {
+            findings.warn(new DataWarning.StreamsNotRecovered(List.copyOf(streams)));
         }
     }
 
     /** Joins the first few of many similar sentences, and counts the rest. */
-    protected static String summarize(List<String> sentences) {
-        String shown = sentences.stream().limit(MAX_SUMMARIZED_SENTENCES).collect(Collectors.joining(" "));
-        int omitted = sentences.size() - MAX_SUMMARIZED_SENTENCES;
+    protected static String summarize(List<? extends PlanWarning> warnings) {
+        String shown = warnings.stream()
+                .limit(MAX_SUMMARIZED_SENTENCES)
+                .map(PlanWarning::text)
+                .collect(Collectors.joining(" "));
+        int omitted = warnings.size() - MAX_SUMMARIZED_SENTENCES;
         return omitted > 0 ? shown + " Not shown: " + omitted + " more." : shown;
+    }
+
+    /** Returns a sentence followed by the texts of the warnings, for a result that has no plan to store them. */
+    protected static String appendWarnings(String sentence, List<PlanWarning> warnings) {
+        return warnings.stream().map(warning -> " " + warning.text()).collect(Collectors.joining("", sentence, ""));
     }
 }

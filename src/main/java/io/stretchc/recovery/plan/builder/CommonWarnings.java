@@ -4,9 +4,10 @@ import io.stretchc.cluster.snapshot.DisplayedGaps;
 import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerSpec;
-import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.PlanningContext;
+import io.stretchc.recovery.plan.warning.ObservationWarning;
+import io.stretchc.recovery.plan.warning.VersionWarning;
 import java.util.Collection;
 import java.util.List;
 
@@ -30,9 +31,8 @@ final class CommonWarnings {
             warnAboutOtherUnreachableServers(expectedToBeDown);
         }
         if (context.census().hasMixedVersions()) {
-            findings.warn(WarningKind.MIXED_VERSIONS, """
-                Servers run mixed versions (%s), which is untested. The plan assumes the oldest. If possible,
-                finish the upgrade first.""", context.census().versions());
+            findings.warn(new VersionWarning.MixedVersions(
+                    List.copyOf(context.census().versions())));
         }
         if (context.hasSite() && context.sharesMetaGroup()) {
             warnAboutServersOfConnectedClusters();
@@ -61,13 +61,8 @@ final class CommonWarnings {
         if (accounts.isEmpty()) {
             return;
         }
-        String unlisted = context.hasSite() && context.input().earlierSnapshot() == null
-                ? " Streams and consumers there that have no surviving replica cannot be listed. To name"
-                        + " them, pass a snapshot from before the loss with `--since`."
-                : "";
-        findings.warn(WarningKind.ACCOUNTS_WITHOUT_CREDENTIALS, """
-                No credentials were found for %s [account|accounts] (%s), so this plan changes streams there
-                only through the system account.%s""", accounts.size(), accounts, unlisted);
+        boolean needsEarlierSnapshot = context.hasSite() && context.input().earlierSnapshot() == null;
+        findings.warn(new ObservationWarning.AccountsWithoutCredentials(accounts, needsEarlierSnapshot));
     }
 
     private void warnAboutOtherUnreachableServers(Collection<ServerName> expectedToBeDown) {
@@ -75,23 +70,16 @@ final class CommonWarnings {
         List<ServerName> members =
                 unreachable.stream().filter(context::isMetaMember).toList();
         if (!members.isEmpty()) {
-            findings.warn(WarningKind.OTHER_MEMBERS_UNREACHABLE, """
-                %s [is|are] also unreachable, and this plan does not remove [it|them]. If possible, start
-                [it|them] first.""", members);
+            findings.warn(new ObservationWarning.OtherMembersUnreachable(members));
         }
         List<ServerName> notJoined = Lists.without(unreachable, members);
         if (notJoined.isEmpty()) {
             return;
         }
         if (context.snapshot().meta().members().isEmpty()) {
-            findings.warn(WarningKind.SERVERS_ASSUMED_NOT_JOINED, """
-                This plan assumes that %s never joined the cluster: without a meta leader, only the number of
-                peers is known. Check this before you approve. If a server did join, start it, or add it to
-                `--lost` if it is permanently lost.""", notJoined);
+            findings.warn(new ObservationWarning.ServersAssumedNotJoined(notJoined));
         } else {
-            findings.warn(WarningKind.SERVERS_NOT_JOINED, """
-                %s [is|are] not in the meta group: new, or removed by an earlier failover. This plan does not add
-                    [it|them]; `stretchc plan TOPOLOGY` does afterwards.""", notJoined);
+            findings.warn(new ObservationWarning.ServersNotJoined(notJoined));
         }
     }
 
@@ -102,9 +90,7 @@ final class CommonWarnings {
                 .toList();
         List<ServerName> foreign = Lists.without(context.declaredVotersInSite(), inTopologyFile);
         if (!foreign.isEmpty()) {
-            findings.warn(WarningKind.CONNECTED_CLUSTER_UNSEEN, """
-                %s [is|are] not in this topology. If [it belongs|they belong] to a connected cluster, use that
-                cluster's topology instead: this plan cannot see its streams or their data at risk.""", foreign);
+            findings.warn(new ObservationWarning.ConnectedClusterUnseen(foreign));
         }
     }
 
@@ -125,10 +111,6 @@ final class CommonWarnings {
         if (gaps.isEmpty()) {
             return;
         }
-        List<String> lines = DisplayedGaps.describe(context.snapshot(), gaps);
-        String others = lines.size() == 1 ? "" : "; and " + (lines.size() - 1) + " more";
-        findings.warn(WarningKind.OBSERVATION_GAPS, """
-                Part of the cluster could not be inspected, and is not covered by this plan (%s%s). Fix this,
-                then create a new plan.""", lines.get(0), others);
+        findings.warn(new ObservationWarning.ObservationGaps(DisplayedGaps.describe(context.snapshot(), gaps)));
     }
 }

@@ -10,10 +10,11 @@ import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.ConsumerLoss;
-import io.stretchc.recovery.plan.PlanWarning;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.context.PlanningContext;
+import io.stretchc.recovery.plan.context.StreamAssessment;
+import io.stretchc.recovery.plan.warning.ConsumerWarning;
+import io.stretchc.recovery.plan.warning.PlanWarning;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Peer;
 import io.stretchc.recovery.steps.ShellWord;
@@ -107,19 +108,16 @@ final class ConsumerLosses {
      * Warns of consumers that exist only on unreachable servers. They cannot be named if their account was not listed.
      */
     Optional<PlanWarning> describeUnlistedConsumers() {
-        List<String> streams = context.streams(stream -> stream.isDegraded() && !stream.hasNoSurvivor())
+        List<StreamId> streams = context.streams(stream -> stream.isDegraded() && !stream.hasNoSurvivor())
                 .filter(stream -> isLossPermanent || streamsWithNewPeers.contains(stream.id()))
                 .filter(stream ->
                         context.snapshot().gaps().stream().anyMatch(gap -> gap.isAboutAccount(stream.account())))
-                .map(stream -> stream.id().path())
+                .map(StreamAssessment::id)
                 .toList();
         if (streams.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(PlanWarning.of(WarningKind.CONSUMERS_UNLISTED, """
-                The consumers of %s cannot be listed. A consumer that has no surviving replica restarts from its
-                deliver policy, so it may redeliver or skip messages. If you made a backup with `stretchc backup`, its
-                file `stretchc.json` has the earlier position.""", streams));
+        return Optional.of(new ConsumerWarning.ConsumersUnlisted(streams));
     }
 
     /** Finds the healthy single-replica consumers that are at risk because the peers of their stream change. */

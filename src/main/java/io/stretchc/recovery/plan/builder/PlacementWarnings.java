@@ -1,17 +1,16 @@
 package io.stretchc.recovery.plan.builder;
 
-import io.stretchc.cluster.status.DeclaredStreamIndex;
 import io.stretchc.compiler.compile.OriginalPlacement;
-import io.stretchc.recovery.plan.PlanWarning;
-import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.context.PlacementSearch;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
-import io.stretchc.recovery.steps.ShellWord;
+import io.stretchc.recovery.plan.warning.PlacementWarning;
+import io.stretchc.recovery.plan.warning.PlanWarning;
+import io.stretchc.recovery.steps.StreamId;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** Warnings about streams that no plan can move back, because their home is neither declared nor recorded. */
 public final class PlacementWarnings {
@@ -27,11 +26,8 @@ public final class PlacementWarnings {
         if (affected.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(PlanWarning.of(
-                WarningKind.STREAM_HOME_UNKNOWN, """
-                %s may have been moved by an earlier failover or drain. [It is|They are] not in the topology and
-                the original placement is unknown, so this plan does not move [it|them] back. Declare [it|them]
-                in the topology, or run %s.""", paths(affected), spreadCommand(context, affected)));
+        List<StreamId> ids = affected.stream().map(StreamAssessment::id).toList();
+        return Optional.of(new PlacementWarning.HomeUnknown(ids, findSpreadingTags(context, affected)));
     }
 
     /**
@@ -46,34 +42,18 @@ public final class PlacementWarnings {
         if (canRecordHome || affected.isEmpty()) {
             return Optional.empty();
         }
-        String commands = affected.stream()
-                .map(stream -> moveBackCommand(context, stream))
-                .collect(Collectors.joining(", "));
-        return Optional.of(PlanWarning.of(WarningKind.MANUAL_FAILBACK_NEEDED, """
-                A failback will not move %s back, because [it is|they are] not in the topology. After the
-                failback, restore the placement manually: %s.""", paths(affected), commands));
+        var tagsToRestore = new LinkedHashMap<StreamId, List<String>>();
+        for (StreamAssessment stream : affected) {
+            tagsToRestore.put(
+                    stream.id(), stream.tags().isEmpty() ? findSpreadingTags(context, List.of(stream)) : stream.tags());
+        }
+        return Optional.of(new PlacementWarning.ManualFailbackNeeded(tagsToRestore));
     }
 
-    private static String moveBackCommand(PlanningContext context, StreamAssessment stream) {
-        return stream.tags().isEmpty()
-                ? spreadCommand(context, List.of(stream))
-                : editCommand(List.of(stream), stream.tags());
-    }
-
-    /** Returns a command that spreads streams over the sites, with a placeholder if no declared tags do that. */
-    private static String spreadCommand(PlanningContext context, List<StreamAssessment> streams) {
+    /** Returns the declared tags that spread these streams over the sites, or a placeholder if none do. */
+    private static List<String> findSpreadingTags(PlanningContext context, List<StreamAssessment> streams) {
         int replicas =
                 streams.stream().mapToInt(StreamAssessment::replicas).max().orElse(0);
-        return editCommand(
-                streams, context.declaredStreams().findSpreadingTags(replicas).orElse(List.of("TAG")));
-    }
-
-    private static String editCommand(List<StreamAssessment> streams, List<String> tags) {
-        String name = streams.size() == 1 ? ShellWord.quote(streams.get(0).name()) : "NAME";
-        return "`nats stream edit " + name + " " + DeclaredStreamIndex.toTagOptions(tags) + "`";
-    }
-
-    private static List<String> paths(List<StreamAssessment> streams) {
-        return streams.stream().map(StreamAssessment::path).toList();
+        return context.declaredStreams().findSpreadingTags(replicas).orElse(List.of("TAG"));
     }
 }

@@ -12,15 +12,12 @@ import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ConsumerSpec;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.StreamSpec;
-import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.ConsumerLoss;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanResult;
-import io.stretchc.recovery.plan.PlanWarning;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.Strategy;
-import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.MoveCapacity;
 import io.stretchc.recovery.plan.context.PlacementSearch;
@@ -29,10 +26,13 @@ import io.stretchc.recovery.plan.context.SiteSpread;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.plan.flow.MessageForecast;
 import io.stretchc.recovery.plan.flow.StreamContents;
+import io.stretchc.recovery.plan.warning.DataWarning;
+import io.stretchc.recovery.plan.warning.PlacementWarning;
+import io.stretchc.recovery.plan.warning.PlanWarning;
+import io.stretchc.recovery.plan.warning.ServerWarning;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Peer;
 import io.stretchc.recovery.steps.Risk;
-import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
 import io.stretchc.recovery.steps.StreamId;
@@ -319,9 +319,7 @@ final class PlanAssembler {
         var capacity = new MoveCapacity(context, PlacementSearch.amongSurvivors(context));
         return projected.placementChanges().stream()
                 .flatMap(move -> capacity.reserve(move.stream(), move.tags()).stream())
-                .map(shortage -> new PlanWarning(
-                        WarningKind.STORAGE_MAY_BE_INSUFFICIENT,
-                        shortage.problem() + " Free up storage first, or the move may fail."))
+                .<PlanWarning>map(shortage -> new PlacementWarning.StorageMayBeInsufficient(shortage.problem()))
                 .toList();
     }
 
@@ -334,16 +332,7 @@ final class PlanAssembler {
                     .findFirst();
             if (lostReplica.isPresent() && !projected.isMovedOrScaled(stream.id())) {
                 Replica replica = lostReplica.get();
-                warnings.add(PlanWarning.of(
-                        WarningKind.MEMORY_STREAM_LOST,
-                        """
-                Stream `%s` will lose %s [message|messages]: its only replica is in memory on `%s`, which this
-                plan restarts. To keep its messages, run `nats stream edit --replicas=3 %s`, then create a new
-                plan.""",
-                        stream.id(),
-                        replica.messages(),
-                        replica.server(),
-                        ShellWord.quote(stream.name())));
+                warnings.add(new DataWarning.MemoryStreamLost(stream.id(), replica.messages(), replica.server()));
             }
         }
         return warnings;
@@ -355,31 +344,19 @@ final class PlanAssembler {
         }
         return context.streams(stream -> stream.leader() != null && projected.isEverScaledToOne(stream))
                 .filter(stream -> CopyingStreams.hasSources(stream.state()))
-                .map(stream ->
-                        PlanWarning.of(WarningKind.SOURCED_MESSAGES_SKIPPED, """
-                Stream `%s` can permanently skip messages from its sources while nats-server %s scales it to one
-                replica. Pause the publishers of its sources during that step.""", stream.id(), context.version()))
+                .<PlanWarning>map(stream -> new DataWarning.SourcedMessagesSkipped(stream.id(), context.version()))
                 .toList();
     }
 
     /** Says where the standbys will run that the plan starts although the topology does not declare them. */
     private Optional<PlanWarning> describeDerivedStandbys() {
-        List<String> locations = context.cluster().standbys().stream()
+        List<ServerModel> standbys = context.cluster().standbys().stream()
                 .filter(standby -> standby.isDerived() && isStarted(standby))
-                .map(standby -> Messages.format(
-                        "%s `%s` at %s (route port %s)",
-                        standby.role().title(),
-                        standby.name(),
-                        standby.clientAddress(),
-                        standby.routeAddress().port()))
                 .toList();
-        if (locations.isEmpty()) {
+        if (standbys.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(PlanWarning.of(WarningKind.DERIVED_STANDBYS, """
-                This plan starts standby servers that are not in the topology: %s. `apply` generates their
-                configurations. Check that the ports are free and open, and that the hosts have the required
-                certificates and variables.""", String.join(", ", locations)));
+        return Optional.of(new ServerWarning.DerivedStandbys(standbys));
     }
 
     private boolean isStarted(ServerModel standby) {
@@ -400,7 +377,6 @@ final class PlanAssembler {
         if (gigabytes <= 0) {
             return Optional.empty();
         }
-        return Optional.of(PlanWarning.of(WarningKind.LARGE_TRANSFER, """
-                Moving streams transfers up to %s GB between servers. Check that the network has the capacity.""", gigabytes));
+        return Optional.of(new PlacementWarning.LargeTransfer(gigabytes));
     }
 }

@@ -2,14 +2,12 @@ package io.stretchc.recovery.plan.builder;
 
 import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
-import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.ConsumerLoss;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.OwnerTask;
-import io.stretchc.recovery.plan.PlanWarning;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
-import io.stretchc.recovery.plan.WarningKind;
+import io.stretchc.recovery.plan.warning.PlanWarning;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -44,18 +42,7 @@ public final class PlanFindings {
         return !refusals.isEmpty();
     }
 
-    /** Adds a warning from a template as in {@link Messages#format}. */
-    @FormatMethod
-    public void warn(WarningKind kind, @FormatString String template, @Nullable Object... values) {
-        addWarning(PlanWarning.of(kind, template, values));
-    }
-
-    /** Adds a warning whose text is already formatted. */
-    public void addWarning(WarningKind kind, String text) {
-        addWarning(new PlanWarning(kind, text));
-    }
-
-    public void addWarning(PlanWarning warning) {
+    public void warn(PlanWarning warning) {
         warnings.add(warning);
     }
 

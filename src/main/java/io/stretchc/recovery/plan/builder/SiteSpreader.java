@@ -1,14 +1,15 @@
 package io.stretchc.recovery.plan.builder;
 
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.MoveCapacity;
 import io.stretchc.recovery.plan.context.PlacementSearch;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.SiteSpread;
 import io.stretchc.recovery.plan.context.StreamAssessment;
+import io.stretchc.recovery.plan.warning.PlacementWarning;
 import io.stretchc.recovery.steps.MoveReplica;
+import io.stretchc.recovery.steps.StreamId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -36,7 +37,7 @@ public final class SiteSpreader {
     /** How many replicas the moves so far take off each server, so that the next move chooses another. */
     private final Map<ServerName, Integer> departures = new HashMap<>();
 
-    private final List<String> confinedStreams = new ArrayList<>();
+    private final List<StreamId> confinedStreams = new ArrayList<>();
 
     /** The hosts of one site that can take a replica, and the tags that select them. */
     private record Destination(List<ServerName> hosts, List<String> tags) {}
@@ -122,7 +123,7 @@ public final class SiteSpreader {
                 .filter(found -> found.hosts().stream().allMatch(host -> capacity.hasRoom(stream, host)))
                 .findFirst();
         if (destination.isEmpty()) {
-            confinedStreams.add(stream.path());
+            confinedStreams.add(stream.id());
             return;
         }
         List<ServerName> sources = servers.stream()
@@ -161,13 +162,8 @@ public final class SiteSpreader {
     /** Warns of the streams that could not be spread. */
     public void addWarning(PlanFindings findings) {
         if (!confinedStreams.isEmpty()) {
-            findings.warn(
-                    WarningKind.STREAM_STAYS_IN_ONE_SITE,
-                    """
-                    %s may stay in one site, and would be lost with it. The other site has too little storage, or no
-                    tag that tells its servers apart. Free up storage or give each site a `dc`, then run `stretchc plan
-                    --rebalance TOPOLOGY`.""",
-                    confinedStreams.stream().distinct().toList());
+            findings.warn(new PlacementWarning.StreamsMayStayInOneSite(
+                    confinedStreams.stream().distinct().toList()));
         }
     }
 }

@@ -2,9 +2,9 @@ package io.stretchc.recovery.plan.builder;
 
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.language.topology.ServerVersion;
-import io.stretchc.recovery.plan.PlanWarning;
-import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.context.PlanningContext;
+import io.stretchc.recovery.plan.warning.PlanWarning;
+import io.stretchc.recovery.plan.warning.VersionWarning;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.release.KnownVersions;
 import java.util.ArrayList;
@@ -20,22 +20,11 @@ final class UnknownVersions {
         var warnings = new ArrayList<PlanWarning>();
         for (ServerVersion running :
                 filterUnknown(context.snapshot().ownClusterServers().stream().map(ServerState::version))) {
-            warnings.add(
-                    PlanWarning.of(WarningKind.UNKNOWN_RUNNING_VERSION, """
-                Servers run nats-server %s, which is unknown to this version of stretchc.%s Elections, reloads
-                and stream moves may behave differently. Update stretchc, or test this plan in a lab first.""", running, describeAssumption(running)));
+            warnings.add(new VersionWarning.UnknownRunningVersion(running));
         }
         for (ServerVersion installed : filterUnknown(
                 steps.stream().flatMap(step -> Stream.ofNullable(step.action().installs())))) {
-            warnings.add(PlanWarning.of(
-                    WarningKind.UNKNOWN_TARGET_VERSION,
-                    """
-                This plan installs nats-server %s, which is unknown to this version of stretchc.%s Not checked:
-                whether it exists, accepts the configurations, reads the stores, and can run alongside %s.
-                Update stretchc, or read the release notes and test the upgrade in a lab first.""",
-                    installed,
-                    describeAssumption(installed),
-                    context.version()));
+            warnings.add(new VersionWarning.UnknownTargetVersion(installed, context.version()));
         }
         return warnings;
     }
@@ -45,11 +34,5 @@ final class UnknownVersions {
                 .distinct()
                 .sorted()
                 .toList();
-    }
-
-    private static String describeAssumption(ServerVersion version) {
-        return KnownVersions.findAssumedEquivalent(version)
-                .map(known -> " The plan assumes that it behaves like " + known + ".")
-                .orElse("");
     }
 }

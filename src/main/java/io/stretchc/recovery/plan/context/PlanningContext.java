@@ -600,8 +600,8 @@ public final class PlanningContext {
                 .toList();
     }
 
-    public List<String> streamPaths(Predicate<StreamAssessment> filter) {
-        return streams(filter).map(StreamAssessment::path).toList();
+    public List<StreamId> streamIds(Predicate<StreamAssessment> filter) {
+        return streams(filter).map(StreamAssessment::id).toList();
     }
 
     /** Returns whether a move of a stream with this many replicas may stall or reset its consumers. */

@@ -6,6 +6,7 @@ import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.steps.MetaCondition.QuorumWithout;
+import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.Quorum;
 import io.stretchc.release.ServerFact;
 import java.util.Collections;
@@ -175,8 +176,8 @@ public final class Readmission {
     }
 
     /** Returns the streams with one or two peers that are unavailable while a server restarts. */
-    public List<String> streamsInterruptedBy(ServerName server) {
-        return context.streamPaths(stream ->
+    public List<StreamId> streamsInterruptedBy(ServerName server) {
+        return context.streamIds(stream ->
                 stream.state().hasMember(server) && stream.state().members().size() <= 2);
     }
 

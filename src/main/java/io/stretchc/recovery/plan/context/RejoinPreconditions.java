@@ -7,6 +7,7 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.context.PlanPreconditions.Purpose;
+import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.Quorum;
 import java.util.ArrayList;
 import java.util.List;
@@ -114,7 +115,7 @@ final class RejoinPreconditions {
                 || readmission().needsAdmission()
                 || !readmission().stoppedMembers().isEmpty();
         List<ServerName> deadMembers = isRestore ? findDeadMembersOfSite() : List.of();
-        List<String> withoutQuorum = context.streamPaths(stream ->
+        List<StreamId> withoutQuorum = context.streamIds(stream ->
                 stream.hasOnlyMinorityLeft() && !isBackEmpty(stream) && context.hasCredentialsFor(stream.id()));
         if (!context.hasMetaLeader() || !startsServers || (deadMembers.isEmpty() && withoutQuorum.isEmpty())) {
             return List.of();
@@ -288,8 +289,8 @@ final class RejoinPreconditions {
     List<Refusal> checkNoNeededHolderStops() {
         var refusals = new ArrayList<Refusal>();
         for (ServerName server : readmission().serversToStop()) {
-            List<String> atRisk =
-                    context.streamPaths(stream -> stream.holders().contains(server) && stream.hasEmptyPeer(context));
+            List<StreamId> atRisk =
+                    context.streamIds(stream -> stream.holders().contains(server) && stream.hasEmptyPeer(context));
             if (!atRisk.isEmpty()) {
                 refusals.add(Refusal.of(Reason.HOLDER_STILL_NEEDED, """
                 Server `%s` cannot be stopped yet. It has messages of %s that another peer has not received.

@@ -142,7 +142,7 @@ final class StreamPreconditions {
 
     /** A plan waits for a move that can finish, but not for one that lacks a leader or a peer. */
     List<Refusal> checkNoneIsStuckOrPartlyReplicated() {
-        List<String> moving = context.streamPaths(stream -> stream.isMoving() && !stream.isMoveUnderWay(context));
+        List<StreamId> moving = context.streamIds(stream -> stream.isMoving() && !stream.isMoveUnderWay(context));
         List<StreamAssessment> underReplicated = context.streams(stream -> !stream.isMoving()
                         && stream.replicas() > 2
                         && stream.isDegraded()

@@ -6,7 +6,6 @@ import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.compiler.compile.StreamSettings;
-import io.stretchc.compiler.conf.ConfNormalizer;
 import io.stretchc.language.jetstream.DeclaredSettings;
 import io.stretchc.language.jetstream.WorkQueueFilters;
 import io.stretchc.language.topology.ConsumerSpec;
@@ -16,7 +15,6 @@ import io.stretchc.recovery.plan.ConsumerDifference;
 import io.stretchc.recovery.plan.ConsumerLoss;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.Refusal;
-import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.LossReport;
 import io.stretchc.recovery.plan.builder.PlanBuilder;
 import io.stretchc.recovery.plan.builder.PlanFindings;
@@ -24,6 +22,7 @@ import io.stretchc.recovery.plan.builder.StepDraft;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
+import io.stretchc.recovery.plan.warning.ConsumerWarning;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
@@ -237,27 +236,15 @@ final class ConsumerPlanner {
 
     private void warnOfUpdate(ConsumerDifference difference, Set<String> settings, PlanFindings findings) {
         if (skipsFollowers(difference)) {
-            findings.warn(WarningKind.CONSUMER_MAY_STALL, """
-                Consumer `%s` of stream `%s` can stall after its next leader election: on this version, a new filter keeps
-                its followers from noticing new messages. Restart the servers after this plan, with `plan --restart`.""", difference.name(), stream.id());
+            findings.warn(new ConsumerWarning.ConsumerMayStall(difference.name(), stream.id()));
         }
         if (settings.contains(DELIVER_SUBJECT)) {
-            findings.warn(WarningKind.SUBSCRIBERS_MUST_STOP, """
-        Stop the subscribers of consumer `%s` of stream `%s` before you apply this plan. nats-server rejects a new
-        `deliver_subject` while the old one has subscribers.""", difference.name(), stream.id());
+            findings.warn(new ConsumerWarning.SubscribersMustStop(difference.name(), stream.id()));
         }
         long threshold = difference.declared().settings().number(INACTIVE_THRESHOLD);
         if (settings.contains(INACTIVE_THRESHOLD) && threshold > 0) {
-            String messages = hasInterestRetention() ? " and the messages that only it needs" : "";
-            findings.warn(
-                    WarningKind.CONSUMER_MAY_EXPIRE,
-                    """
-        Consumer `%s` of stream `%s` will be deleted, with its position%s, once no client has used it for %s. Check
-        that its clients run.""",
-                    difference.name(),
-                    stream.id(),
-                    messages,
-                    ConfNormalizer.formatNanos(threshold));
+            findings.warn(new ConsumerWarning.ConsumerMayExpire(
+                    difference.name(), stream.id(), hasInterestRetention(), threshold));
         }
     }
 

@@ -18,7 +18,6 @@ import io.stretchc.recovery.plan.ObservedConfiguration;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
 import io.stretchc.recovery.plan.builder.CopyingStreams;
 import io.stretchc.recovery.plan.builder.LossReport;
@@ -33,6 +32,11 @@ import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.plan.context.SuggestedCommands;
 import io.stretchc.recovery.plan.context.TagLists;
+import io.stretchc.recovery.plan.warning.AvailabilityWarning;
+import io.stretchc.recovery.plan.warning.DataWarning;
+import io.stretchc.recovery.plan.warning.FollowUpWarning;
+import io.stretchc.recovery.plan.warning.PlanWarning;
+import io.stretchc.recovery.plan.warning.ServerWarning;
 import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.ConfigureServer;
 import io.stretchc.recovery.steps.ServerCondition.Running;
@@ -356,13 +360,12 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         addWarnings();
         LeaderScope leaders = change.partial() ? LeaderScope.INVOLVED_STREAMS : LeaderScope.ALL;
         String subject = change.partial() ? "The selected part of the cluster" : "The cluster";
-        List<String> deferred = describeDeferredChanges();
-        deferred.forEach(text -> findings.addWarning(WarningKind.CHANGE_DEFERRED, text));
+        List<PlanWarning> deferred = describeDeferredChanges();
+        deferred.forEach(findings::warn);
         String match = change.lostServers().isEmpty()
                 ? " matches the topology."
                 : " matches the topology as far as it can without " + describeLostServers() + ".";
-        return finishWithLeadersAndVerification(
-                leaders, describeStrategy(), String.join(" ", Lists.concat(List.of(subject + match), deferred)));
+        return finishWithLeadersAndVerification(leaders, describeStrategy(), appendWarnings(subject + match, deferred));
     }
 
     private void restartToJoin(ServerName server) {
@@ -376,13 +379,12 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         return ServerPhrase.of(context.input().topology(), change.lostServers()).text();
     }
 
-    private List<String> describeDeferredChanges() {
-        var sentences = new ArrayList<String>();
-        List<String> displaced =
-                context.streamPaths(stream -> change.changes(stream.id()) && targets.isDeferred(stream));
+    private List<PlanWarning> describeDeferredChanges() {
+        var warnings = new ArrayList<PlanWarning>();
+        List<StreamId> displaced =
+                context.streamIds(stream -> change.changes(stream.id()) && targets.isDeferred(stream));
         if (!displaced.isEmpty()) {
-            sentences.add(Messages.format(
-                    "%s [gets its|get their] declared placement and replicas only with the failback.", displaced));
+            warnings.add(new FollowUpWarning.PlacementAwaitsFailback(displaced));
         }
         List<StreamId> uncreated = context.missingStreams().stream()
                 .filter(spec -> targets.findTags(spec).isEmpty())
@@ -390,10 +392,9 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
                 .filter(change::changes)
                 .toList();
         if (!uncreated.isEmpty()) {
-            sentences.add(Messages.format(
-                    "%s cannot be created before the failback, because too few servers are left.", uncreated));
+            warnings.add(new FollowUpWarning.CreationAwaitsFailback(uncreated));
         }
-        return sentences;
+        return warnings;
     }
 
     private void deleteStream(StreamAssessment stream) {
@@ -405,8 +406,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
                 .map(StreamAssessment::id)
                 .toList();
         if (!copies.isEmpty()) {
-            findings.warn(WarningKind.ORIGIN_DELETED, """
-                    %s [copies|copy] from stream `%s`, which this plan deletes. Check that nothing is left to copy.""", copies, stream.id());
+            findings.warn(new DataWarning.OriginDeleted(copies, stream.id()));
         }
     }
 
@@ -444,10 +444,9 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
     }
 
     private void withoutThirdReplicas(Runnable addRestarts) {
-        List<String> interrupted = context.streamPaths(stream -> stream.replicas() == 2);
+        List<StreamId> interrupted = context.streamIds(stream -> stream.replicas() == 2);
         if (!interrupted.isEmpty()) {
-            findings.warn(WarningKind.STREAM_INTERRUPTED, """
-                    %s [has|have] two replicas, and will reject writes while the host of either reboots.""", interrupted);
+            findings.warn(new AvailabilityWarning.RebootInterruptsTwoReplicas(interrupted));
         }
         addRestarts.run();
     }
@@ -518,9 +517,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
                 .filter(stream -> !context.input().backups().containsKey(stream))
                 .toList();
         if (!empty.isEmpty()) {
-            findings.warn(WarningKind.STREAM_CREATED_EMPTY, """
-                %s will be created empty. To restore a deleted stream instead, create the plan with `--backups
-                DIR`: a backup cannot be restored over an existing stream.""", empty);
+            findings.warn(new DataWarning.StreamsCreatedEmpty(empty));
         }
     }
 
@@ -614,11 +611,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
                 .filter(change::changes)
                 .toList();
         if (!evacuated.isEmpty()) {
-            List<ServerName> arbiters = arbitersToRemove();
-            String arbiterRemark = arbiters.isEmpty() ? "" : Messages.format(", and %s [is|are] removed", arbiters);
-            findings.warn(WarningKind.EVACUATION_ENDS, """
-                This plan ends the drain of %s: streams and leaders move back%s. Do not apply it until the
-                maintenance is over.""", evacuated, arbiterRemark);
+            findings.warn(new ServerWarning.DrainEnds(evacuated, arbitersToRemove()));
         }
     }
 
@@ -627,19 +620,15 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
             leaveUnrecoveredStreamsToOwners();
         }
         if (!leavingMembers.isEmpty() && !joiningMembers.isEmpty()) {
-            findings.warn(
-                    WarningKind.SEPARATE_ADDRESSES_NEEDED, """
-                %s will start before %s [is|are] stopped. Check that they use different hosts or ports.""", ServerModel.names(joiningMembers), leavingMembers);
+            findings.warn(new ServerWarning.SeparateAddressesNeeded(ServerModel.names(joiningMembers), leavingMembers));
         }
         if (!leavingMembers.isEmpty()) {
-            findings.warn(WarningKind.FORMER_SERVERS_MUST_STAY_DOWN, """
-                Do not restart %s after this plan. A removed server has outdated data, and the meta group
-                rejects its name for at least five minutes.""", leavingMembers);
+            findings.warn(new ServerWarning.RemovedServersMustStayDown(leavingMembers));
         }
         warnAboutNewPasswords();
         if (change.settings().contains("cluster.routes")) {
-            RouteAuthorization.describeRouteChange(context.cluster())
-                    .ifPresent(text -> findings.addWarning(WarningKind.ROUTES_VARIABLE_CHANGES, text));
+            RouteAuthorization.findRoutesVariable(context.cluster())
+                    .ifPresent(variable -> findings.warn(new ServerWarning.RoutesVariableChanges(variable)));
         }
     }
 
@@ -652,9 +641,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
                 .map(UserSpec::id)
                 .toList();
         if (!users.isEmpty()) {
-            findings.warn(WarningKind.PASSWORDS_CHANGE, """
-                    %s [gets a new password|get new passwords], and a server that has restarted rejects the old one.
-                    Switch the clients during this plan. If they cannot switch that quickly, add a second user instead.""", users);
+            findings.warn(new ServerWarning.PasswordsChange(users));
         }
     }
 

@@ -13,10 +13,8 @@ import io.stretchc.compiler.compile.StreamUpdateRules;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.LossEntry;
-import io.stretchc.recovery.plan.PlanWarning;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
-import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.LossReport;
 import io.stretchc.recovery.plan.builder.PlanBuilder;
 import io.stretchc.recovery.plan.builder.PlanFindings;
@@ -24,6 +22,8 @@ import io.stretchc.recovery.plan.builder.StepDraft;
 import io.stretchc.recovery.plan.builder.StreamSteps;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
+import io.stretchc.recovery.plan.warning.DataWarning;
+import io.stretchc.recovery.plan.warning.PlanWarning;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.KnownVersions;
@@ -155,17 +155,13 @@ final class StreamEditPlanner {
             LossEntry loss = LossReport.forDeletion(stream, deleting, messages, bytes);
             findings.addLoss(loss);
             reason.add(loss.reason());
-            findings.warn(
-                    WarningKind.MESSAGES_DELETED,
-                    "Applying this plan deletes the messages of stream `%s` that its new settings do not retain. To"
-                            + " be able to restore them, run `stretchc backup` first.",
-                    stream.id());
+            findings.warn(new DataWarning.MessagesDeleted(stream.id()));
         }
         List<SettingChange> permanent =
                 details.stream().filter(StreamUpdateRules::isPermanent).toList();
         permanent.forEach(change -> reason.add(explainPermanentChange(change)));
         List<PlanWarning> disruptions = describeDisruptions();
-        disruptions.forEach(findings::addWarning);
+        disruptions.forEach(findings::warn);
 
         StepDraft step = steps.streams().edit(stream, changes);
         String undo = "restore the previous settings";
@@ -203,9 +199,7 @@ final class StreamEditPlanner {
         var warnings = new ArrayList<PlanWarning>();
         List<String> uncovered = findUncoveredSubjects();
         if (!uncovered.isEmpty()) {
-            warnings.add(PlanWarning.of(WarningKind.SUBJECTS_DROPPED, """
-                Stream `%s` will no longer store all messages on %s. Publishers get an error unless another
-                stream covers these subjects.""", stream.id(), uncovered));
+            warnings.add(new DataWarning.SubjectsDropped(stream.id(), uncovered));
         }
         return warnings;
     }

@@ -8,11 +8,9 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.PlanResult;
-import io.stretchc.recovery.plan.PlanWarning;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
 import io.stretchc.recovery.plan.builder.PlacementWarnings;
 import io.stretchc.recovery.plan.builder.StreamMoves.Goal;
@@ -20,6 +18,9 @@ import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.plan.context.TagLists;
+import io.stretchc.recovery.plan.warning.HomeObstacleWarning;
+import io.stretchc.recovery.plan.warning.PlacementWarning;
+import io.stretchc.recovery.plan.warning.PlanWarning;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -65,8 +66,8 @@ public final class HomePlanner extends AbstractScenarioPlanner {
     private final Map<StreamAssessment, Goal> goals = new LinkedHashMap<>();
     private final SortedSet<ServerName> serversKeepingTags = new TreeSet<>();
 
-    /** One sentence for each stream that cannot move home yet. */
-    private final List<String> obstacles = new ArrayList<>();
+    /** One for each stream that cannot move home yet. */
+    private final List<HomeObstacleWarning> obstacles = new ArrayList<>();
 
     private HomePlanner(
             PlanningContext context, Scenario scenario, Scope scope, List<StreamAssessment> selectedStreams) {
@@ -122,7 +123,7 @@ public final class HomePlanner extends AbstractScenarioPlanner {
                     .limit(MAX_REFUSALS)
                     .forEach(obstacle -> findings.addRefusal(new Refusal(
                             Reason.NOT_READY_TO_REJOIN,
-                            obstacle,
+                            obstacle.text(),
                             "Start the servers of its placement, then run this command again.")));
         }
     }
@@ -141,19 +142,14 @@ public final class HomePlanner extends AbstractScenarioPlanner {
                 ? candidates.size() < stream.replicas()
                 : Lists.without(candidates, stream.peers()).size() < peersToLeave.size();
         if (!stream.hasQuorum()) {
-            addObstacle(stream, "it has no quorum");
+            obstacles.add(new HomeObstacleWarning.NoQuorum(stream.id()));
         } else if (lacksServers) {
-            addObstacle(
-                    stream,
-                    Messages.format(
-                            "its placement %s has %s reachable [server|servers] for %s replicas",
-                            tags, candidates.size(), stream.replicas()));
+            obstacles.add(
+                    new HomeObstacleWarning.TooFewServers(stream.id(), tags, candidates.size(), stream.replicas()));
         } else if (placements.matchesUnavailableServer(tags)) {
-            addObstacle(
-                    stream,
-                    Messages.format("a replica could be assigned to an unreachable server of its placement %s", tags));
+            obstacles.add(new HomeObstacleWarning.UnreachableCandidate(stream.id(), tags));
         } else if (!changesPlacement && stream.isDegraded()) {
-            addObstacle(stream, "some of its replicas are unreachable");
+            obstacles.add(new HomeObstacleWarning.UnreachableReplicas(stream.id()));
         } else {
             String cause = changesPlacement
                     ? "The stream returns to its preferred placement"
@@ -175,11 +171,6 @@ public final class HomePlanner extends AbstractScenarioPlanner {
                         .anyMatch(fallback -> Tag.areEquivalent(fallback.tags(), stream.tags()));
     }
 
-    private void addObstacle(StreamAssessment stream, String cause) {
-        obstacles.add(
-                Messages.format("Stream `%s` cannot return to its preferred placement yet: %s.", stream.id(), cause));
-    }
-
     /**
      * A server keeps its temporary tags while a stream that stays depends on them. That can block the move of another
      * stream, which then stays too and may pin further servers, so this repeats until nothing changes.
@@ -190,11 +181,8 @@ public final class HomePlanner extends AbstractScenarioPlanner {
         while (blocked.isPresent()) {
             StreamAssessment stream = blocked.get();
             goals.remove(stream);
-            addObstacle(
-                    stream,
-                    Messages.format(
-                            "a replica could be assigned to a server that still has temporary tags (%s)",
-                            serversKeepingTags));
+            obstacles.add(
+                    new HomeObstacleWarning.CandidateWithTemporaryTags(stream.id(), List.copyOf(serversKeepingTags)));
             keepTagsFor(stream);
             blocked = findBlockedStream();
         }
@@ -248,15 +236,11 @@ public final class HomePlanner extends AbstractScenarioPlanner {
             unknownHomes = PlacementWarnings.describeUnknownHomes(context, placements, selectedStreams);
         }
 
-        obstacles.forEach(obstacle -> findings.addWarning(WarningKind.STREAM_CANNOT_MOVE_HOME, obstacle));
-        unknownHomes.ifPresent(findings::addWarning);
+        obstacles.forEach(findings::warn);
+        unknownHomes.ifPresent(findings::warn);
         for (ServerName server : serversKeepingTags) {
             findings.warn(
-                    WarningKind.TEMPORARY_TAGS,
-                    "`%s` keeps the temporary tags %s, because streams still need them. Run `stretchc plan"
-                            + " TOPOLOGY` again when all servers are up.",
-                    server,
-                    temporaryTags.get(server));
+                    new PlacementWarning.TemporaryTagsKept(server, temporaryTags.getOrDefault(server, List.of())));
         }
         String strategy = "The meta group and every stream that moves have a quorum, so no data is at risk.";
         LeaderScope leaders = scope == Scope.EVERYTHING ? LeaderScope.ALL : LeaderScope.INVOLVED_STREAMS;

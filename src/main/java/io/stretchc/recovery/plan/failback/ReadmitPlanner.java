@@ -6,13 +6,15 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.ServerSteps.Readiness;
 import io.stretchc.recovery.plan.builder.ServerSteps.Store;
 import io.stretchc.recovery.plan.builder.StepDraft;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.Readmission;
+import io.stretchc.recovery.plan.warning.AvailabilityWarning;
+import io.stretchc.recovery.plan.warning.DataWarning;
+import io.stretchc.recovery.plan.warning.ServerWarning;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.MetaCondition.MetaCurrent;
 import io.stretchc.recovery.steps.MetaCondition.MetaLeaderAmong;
@@ -220,21 +222,17 @@ public final class ReadmitPlanner extends StreamFailbackPlanner {
     @Override
     protected void addScenarioWarnings() {
         if (readmission.needsAdmission() && !readmission.healthyMembers().isEmpty()) {
-            findings.warn(WarningKind.ALREADY_MEMBER, """
-                %s [is already a running peer|are already running peers] of the meta group, and will not be
-                changed.""", readmission.healthyMembers());
+            findings.warn(new ServerWarning.AlreadyMembers(readmission.healthyMembers()));
         }
         if (!readmission.keepsStores()) {
             warnAboutEmptiedStores();
         } else if (readmission.needsAdmission()) {
-            findings.warn(WarningKind.OLD_STORES_KEPT, """
-                Servers that keep their stores vote with the state from before their removal. After a failover,
-                omit `--keep-stores`: empty stores are safer.""");
+            findings.warn(new DataWarning.OldStoresKept());
         }
         ServerName follower = readmission.followerToRestart();
         if (follower != null && !readmission.streamsInterruptedBy(follower).isEmpty()) {
-            findings.warn(WarningKind.STREAM_INTERRUPTED, """
-                While `%s` restarts, %s will be unavailable for a few seconds.""", follower, readmission.streamsInterruptedBy(follower));
+            findings.warn(new AvailabilityWarning.RestartInterruptsStreams(
+                    follower, readmission.streamsInterruptedBy(follower)));
         }
     }
 
@@ -246,9 +244,7 @@ public final class ReadmitPlanner extends StreamFailbackPlanner {
         }
         warnAboutOldStores(emptied);
         if (!streamsWithoutSurvivor().isEmpty()) {
-            findings.warn(WarningKind.STREAM_REVIVED_EMPTY, """
-                %s may lose [its|their] last replica, and come back EMPTY and accept writes: no reachable server
-                has one. Back up the old stores before you apply this plan.""", streamsWithoutSurvivor());
+            findings.warn(new DataWarning.LastReplicaMayBeEmptied(streamsWithoutSurvivor()));
         }
     }
 }

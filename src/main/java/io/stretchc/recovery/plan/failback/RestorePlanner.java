@@ -5,12 +5,13 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.ServerSteps.Readiness;
 import io.stretchc.recovery.plan.builder.ServerSteps.Store;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.ReturningServers;
+import io.stretchc.recovery.plan.warning.FollowUpWarning;
+import io.stretchc.recovery.plan.warning.ServerWarning;
 import io.stretchc.recovery.steps.MetaCondition.MetaLeaderElected;
 import java.util.List;
 
@@ -69,18 +70,11 @@ public final class RestorePlanner extends StreamFailbackPlanner {
 
     @Override
     protected void addScenarioWarnings() {
-        String cause = returningServers.standIns().isEmpty()
-                ? "the meta group rejects names that it has removed"
-                : "stand-ins use their names now, and this plan removes those names from the meta group";
-        findings.warn(
-                WarningKind.FORMER_SERVERS_MUST_STAY_DOWN,
-                "Do not start the old %s again: %s.",
-                returningServers.formerNames(),
-                cause);
+        boolean haveStandIns = !returningServers.standIns().isEmpty();
+        findings.warn(new ServerWarning.RebuiltServersMustStayDown(
+                List.copyOf(returningServers.formerNames()), haveStandIns));
         warnAboutOldStores(returningServers.formerNames());
 
-        findings.addWarning(
-                WarningKind.TOPOLOGY_UPDATE_NEEDED,
-                "After this plan, increase `generation` by one for each rebuilt server in the topology.");
+        findings.warn(new FollowUpWarning.IncreaseGenerationsAfterRebuild());
     }
 }

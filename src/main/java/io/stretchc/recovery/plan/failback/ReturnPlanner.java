@@ -5,7 +5,6 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
 import io.stretchc.recovery.plan.builder.LossReport;
 import io.stretchc.recovery.plan.builder.ServerSteps.Readiness;
@@ -13,6 +12,8 @@ import io.stretchc.recovery.plan.builder.ServerSteps.Store;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.ReturningServers;
 import io.stretchc.recovery.plan.context.StreamAssessment;
+import io.stretchc.recovery.plan.warning.DataWarning;
+import io.stretchc.recovery.plan.warning.ObservationWarning;
 import io.stretchc.recovery.steps.MetaCondition.NaturalQuorum;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.ServerFact;
@@ -74,9 +75,7 @@ public final class ReturnPlanner extends AbstractScenarioPlanner {
 
         reportMissingStreams();
         if (!siteAlreadyRuns) {
-            findings.warn(WarningKind.OLD_STORES_REQUIRED, """
-                Start the returning servers with their existing stores. Empty servers can elect a stream leader
-                without the data, which is then discarded.""");
+            findings.warn(new DataWarning.OldStoresRequired());
         }
         String strategy = "The returning servers are still peers of the meta group, and rejoin with their data. Any"
                 + " standby servers are then removed.";
@@ -100,9 +99,7 @@ public final class ReturnPlanner extends AbstractScenarioPlanner {
             findings.addLoss(LossReport.forTemporaryOutage(stream));
         }
         if (stream.replicas() == 0) {
-            findings.warn(WarningKind.STREAM_STATE_UNKNOWN, """
-                The state of stream `%s` is unknown, because no reachable server has a replica. Check it after
-                this plan.""", stream.id());
+            findings.warn(new ObservationWarning.StreamStateUnknown(stream.id()));
             return;
         }
         String reason = stream.hasNoSurvivor()
@@ -115,12 +112,8 @@ public final class ReturnPlanner extends AbstractScenarioPlanner {
         List<StreamSpec> missing = context.possiblyLostStreams();
         missing.forEach(spec -> findings.addLoss(LossReport.forTemporaryOutage(spec)));
         if (!missing.isEmpty()) {
-            findings.warn(
-                    WarningKind.STREAM_STATE_UNKNOWN,
-                    """
-                The state of %s is unknown, because no reachable server has a replica. Check [it|them] after
-                this plan.""",
-                    missing.stream().map(StreamId::of).toList());
+            findings.warn(new ObservationWarning.MissingStreamsUnknown(
+                    missing.stream().map(StreamId::of).toList()));
         }
     }
 }

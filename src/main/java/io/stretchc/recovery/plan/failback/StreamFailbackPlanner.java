@@ -4,13 +4,11 @@ import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Tag;
-import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.OwnerTask;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
 import io.stretchc.recovery.plan.builder.LossReport;
 import io.stretchc.recovery.plan.builder.OwnerCommands;
@@ -23,6 +21,9 @@ import io.stretchc.recovery.plan.context.PlacementSearch;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.ReturningServers;
 import io.stretchc.recovery.plan.context.StreamAssessment;
+import io.stretchc.recovery.plan.warning.DataWarning;
+import io.stretchc.recovery.plan.warning.FollowUpWarning;
+import io.stretchc.recovery.plan.warning.PlacementWarning;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.ServerFact;
@@ -48,8 +49,6 @@ import java.util.stream.Stream;
  * </ol>
  */
 abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
-    private static final int MAX_LISTED_STORES = 8;
-
     protected final ReturningServers returningServers;
 
     private final Map<StreamAssessment, Goal> goals = new LinkedHashMap<>();
@@ -63,8 +62,8 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
     /** Such streams without credentials, whose replicas move within their placement instead. */
     private final List<StreamAssessment> streamsLeavingStandIns = new ArrayList<>();
 
-    private final List<String> streamsWithoutSurvivor = new ArrayList<>();
-    private final List<String> streamsWithTooSmallHome = new ArrayList<>();
+    private final List<StreamId> streamsWithoutSurvivor = new ArrayList<>();
+    private final List<StreamId> streamsWithTooSmallHome = new ArrayList<>();
 
     StreamFailbackPlanner(PlanningContext context, Scenario scenario, ReturningServers returningServers) {
         super(context, scenario, returningServers.finalHostTags(context));
@@ -86,7 +85,7 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
     protected void decide() {
         for (StreamAssessment stream : context.streams()) {
             if (stream.hasNoSurvivor()) {
-                streamsWithoutSurvivor.add(stream.path());
+                streamsWithoutSurvivor.add(stream.id());
                 findings.addLoss(LossReport.forPermanentLoss(stream));
             } else if (stopsStandInsFirst() && isOnlyOnStandIns(stream)) {
                 decideInterimPlacement(stream);
@@ -95,7 +94,7 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
             }
         }
         for (StreamSpec missing : context.possiblyLostStreams()) {
-            streamsWithoutSurvivor.add(StreamId.of(missing).path());
+            streamsWithoutSurvivor.add(StreamId.of(missing));
             findings.addLoss(LossReport.forPermanentLoss(missing));
         }
     }
@@ -162,7 +161,7 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
 
                 Give more servers these tags, each with a distinct unique tag.""", stream.id(), homeTags, candidates, stream.replicas());
             } else {
-                streamsWithTooSmallHome.add(stream.path());
+                streamsWithTooSmallHome.add(stream.id());
             }
             return;
         }
@@ -231,7 +230,7 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
         }
     }
 
-    protected final List<String> streamsWithoutSurvivor() {
+    protected final List<StreamId> streamsWithoutSurvivor() {
         return List.copyOf(streamsWithoutSurvivor);
     }
 
@@ -331,20 +330,13 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
 
     /** Warns that the old stores of these servers may hold the last acknowledged messages. */
     protected final void warnAboutOldStores(Collection<ServerName> servers) {
-        List<String> stores = servers.stream()
+        List<ServerModel> declared = servers.stream()
                 .flatMap(server -> context.model(server).stream())
                 .filter(ServerModel::isDeclared)
-                .map(model -> Messages.quote(model.storeDir()) + " on " + Messages.sanitize(model.host()))
                 .toList();
         // A built-in driver sets the stores aside itself, and its plan says where.
-        if (!stores.isEmpty() && !context.topology().lifecycle().managesHosts()) {
-            findings.warn(
-                    WarningKind.OLD_STORES_MAY_HOLD_MESSAGES,
-                    """
-                Move the old stores aside and keep them before you apply this plan: %s. They may have the last
-                messages acknowledged before the outage, which `stretchc salvage` can extract. You can skip this if
-                `lifecycle` has a `set_aside` command, or if the cluster is a lab.""",
-                    Messages.joinAbbreviated(stores, MAX_LISTED_STORES, MAX_LISTED_STORES));
+        if (!declared.isEmpty() && !context.topology().lifecycle().managesHosts()) {
+            findings.warn(new DataWarning.OldStoresMayHoldMessages(declared));
         }
     }
 
@@ -353,33 +345,23 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
             List<StreamAssessment> surviving =
                     context.streams(stream -> !stream.hasNoSurvivor()).toList();
             PlacementWarnings.describeUnknownHomes(context, placements, surviving)
-                    .ifPresent(findings::addWarning);
+                    .ifPresent(findings::warn);
         }
         if (!streamsWithTooSmallHome.isEmpty()) {
-            findings.warn(
-                    WarningKind.STREAM_CANNOT_MOVE_HOME,
-                    "%s will not move back, because [its|their] placement has too few servers. Give more"
-                            + " servers its tags, or end the drain of those that have them.",
-                    streamsWithTooSmallHome);
+            findings.warn(new PlacementWarning.HomeTooSmall(List.copyOf(streamsWithTooSmallHome)));
         }
         warnAboutStreamsWithoutSurvivor(streamsWithoutSurvivor);
         List<StreamId> newStreams =
                 context.newStreams().stream().map(StreamId::of).toList();
         if (!newStreams.isEmpty()) {
-            findings.warn(
-                    WarningKind.CHANGE_DEFERRED,
-                    "%s [does|do] not exist yet. The next plan creates [it|them]: `stretchc plan TOPOLOGY`.",
-                    newStreams);
+            findings.warn(new FollowUpWarning.NextPlanCreatesStreams(newStreams));
         }
         List<ServerName> drained = finalHosts().stream()
                 .filter(placements::isOutOfService)
                 .filter(server -> !context.isRunningStandIn(server))
                 .toList();
         if (!drained.isEmpty()) {
-            findings.warn(
-                    WarningKind.CHANGE_DEFERRED,
-                    "%s [stays|stay] drained. After the maintenance, end the drain with `stretchc plan TOPOLOGY`.",
-                    drained);
+            findings.warn(new FollowUpWarning.ServersStayDrained(drained));
         }
     }
 }

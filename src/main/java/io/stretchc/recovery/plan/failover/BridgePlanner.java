@@ -4,11 +4,13 @@ import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.Strategy;
-import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.LossReport;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.plan.context.SuggestedCommands;
+import io.stretchc.recovery.plan.warning.AvailabilityWarning;
+import io.stretchc.recovery.plan.warning.FollowUpWarning;
+import io.stretchc.recovery.plan.warning.ServerWarning;
 import io.stretchc.release.Technique;
 
 /**
@@ -60,21 +62,12 @@ public final class BridgePlanner extends QuorumRecoveryPlanner {
 
     private void addWarnings() {
         addCommonWarnings();
-        findings.addWarning(
-                WarningKind.NO_CHANGES_UNTIL_SITE_RETURNS,
-                "Until the unreachable servers rejoin, do not remove them, change the placement of their"
-                        + " streams, or start stand-ins.");
+        findings.warn(new ServerWarning.NoChangesUntilServersRejoin());
         if (quorumChoice.uses(Technique.RESCUE)) {
-            findings.addWarning(
-                    WarningKind.RESCUE_EXPIRES,
-                    "The lowered quorum expires after five minutes; repeat this failover to extend it. If the"
-                            + " servers return earlier, another partition could cause split-brain, so let it expire"
-                            + " before they rejoin.");
+            findings.warn(new AvailabilityWarning.RescueExpires());
         } else {
-            findings.addWarning(
-                    WarningKind.FOLLOW_UP_PLAN,
-                    "Keep the arbiters running until the outage ends. Then rejoin the servers and remove the arbiters with "
-                            + SuggestedCommands.planForSite("--unavailable", context) + ".");
+            findings.warn(new FollowUpWarning.RemoveArbitersAfterOutage(
+                    SuggestedCommands.planForSite("--unavailable", context)));
         }
     }
 }

@@ -10,6 +10,7 @@ import io.stretchc.recovery.plan.context.PlacementSearch;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.SiteSpread;
 import io.stretchc.recovery.plan.context.StreamAssessment;
+import io.stretchc.recovery.plan.warning.UnderReplicatedWarning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -55,9 +56,10 @@ final class FallbackChoice {
                 StreamAssessment stream = replacement.stream();
                 List<ServerName> candidates = findSuccessors(stream);
                 if (!keepsSites(stream, candidates)) {
-                    decisions.add(waitBecause(stream, Messages.format("""
-                %s A replica could be assigned to a server with temporary tags for other streams, leaving this
-                stream in fewer sites. Create another plan when those streams have moved.""", describeLiveReplicas(stream))));
+                    decisions.add(new FallbackDecision.Wait(
+                            stream,
+                            new UnderReplicatedWarning.CandidateWithTemporaryTags(
+                                    stream.id(), livePeers(stream).size(), stream.replicas())));
                     continue;
                 }
                 possibleSuccessors.addAll(candidates);
@@ -71,23 +73,19 @@ final class FallbackChoice {
     private FallbackDecision decide(StreamAssessment stream) {
         List<ServerName> deadPeers = deadPeers(stream);
         if (!context.hasCredentialsFor(stream.id())) {
-            return waitBecause(
-                    stream,
-                    "there are no credentials for its account. Start its servers, or use `stretchc plan"
-                            + " --lost` if they are permanently lost.");
+            return new FallbackDecision.Wait(stream, new UnderReplicatedWarning.NoCredentials(stream.id()));
         }
         if (deadPeers.isEmpty() && !stream.hasNoSurvivor() && stream.leader() != null) {
             return decideForMissingPeers(stream);
         }
         if (!stream.hasQuorum()) {
-            return waitBecause(stream, Messages.format("""
-                it has no quorum (%s/%s replicas up), so new replicas could discard acknowledged messages. Start
-                %s[| (one is enough)]. If [it is|they are] permanently lost, use `stretchc plan --lost`.""", livePeers(stream).size(), stream.groupSize(), deadPeers));
+            return new FallbackDecision.Wait(
+                    stream,
+                    new UnderReplicatedWarning.NoQuorum(
+                            stream.id(), livePeers(stream).size(), stream.groupSize(), deadPeers));
         }
         if (stream.hasUnnamedPeer()) {
-            return waitBecause(
-                    stream,
-                    "it has a peer with an unknown name. Remove that peer with `stretchc plan --remove-stale-peers`.");
+            return new FallbackDecision.Wait(stream, new UnderReplicatedWarning.UnnamedPeer(stream.id()));
         }
         List<ServerName> deadCandidates = findDeadCandidates(stream);
         List<ServerName> successors = findSuccessors(stream);
@@ -110,8 +108,7 @@ final class FallbackChoice {
                 which spans as many sites: %s [replica|replicas] of %s bytes.""", describeLiveReplicas(stream), fallback.get().name(), movedReplicas, stream.bytes());
             return new FallbackDecision.MoveToFallback(stream, fallback.get().tags(), reason);
         }
-        return waitBecause(
-                stream, describeLiveReplicas(stream) + " " + explainNoOption(stream, placement, deadCandidates));
+        return new FallbackDecision.Wait(stream, explainNoOption(stream, placement, deadCandidates));
     }
 
     /** The stream may have too few peers because a removal found no successor, and nats-server adds none later. */
@@ -119,20 +116,19 @@ final class FallbackChoice {
         List<ServerName> peers = stream.peers();
         int missing = stream.replicas() - peers.size();
         if (missing <= 0) {
-            return waitBecause(stream, "a reachable peer is still receiving its replica.");
+            return new FallbackDecision.Wait(stream, new UnderReplicatedWarning.PeerCatchingUp(stream.id()));
         }
-        String situation = "it has " + peers.size() + "/" + stream.replicas() + " replicas";
         List<ServerName> candidates = findSuccessors(stream);
         if (candidates.size() < missing) {
-            String available =
-                    candidates.isEmpty() ? "no other reachable server" : "only " + Messages.quoteAll(candidates);
-            return waitBecause(stream, Messages.format("""
-                %s, and %s can take another. Start the servers of its placement, or change the placement.""", situation, available));
+            return new FallbackDecision.Wait(
+                    stream,
+                    new UnderReplicatedWarning.TooFewCandidates(
+                            stream.id(), peers.size(), stream.replicas(), candidates));
         }
         candidates.stream().limit(missing).forEach(temporaryTags::countReplica);
         String reason = Messages.format("""
-                All peers of the stream are up, but %s. nats-server does not add a replica on %s by itself, so
-                the stream is scaled down and up again.""", situation, candidates);
+                All peers of the stream are up, but it has %s/%s replicas. nats-server does not add a replica on %s by
+            itself, so the stream is scaled down and up again.""", peers.size(), stream.replicas(), candidates);
         return new FallbackDecision.AddMissingPeers(stream, reason);
     }
 
@@ -262,25 +258,17 @@ final class FallbackChoice {
         return livePeers(stream).size() + "/" + stream.replicas() + " replicas are up.";
     }
 
-    private static FallbackDecision waitBecause(StreamAssessment stream, String cause) {
-        return new FallbackDecision.Wait(
-                stream, Messages.format("Stream `%s` stays under-replicated: %s", stream.id(), cause));
-    }
-
-    private static String explainNoOption(
+    private UnderReplicatedWarning explainNoOption(
             StreamAssessment stream, Optional<Placement> placement, List<ServerName> deadCandidates) {
+        int livePeers = livePeers(stream).size();
         if (!deadCandidates.isEmpty()) {
-            return Messages.format("""
-                A new replica could be assigned to %s, which [is|are] also unreachable: the meta leader takes up
-                to four minutes to mark a crashed server offline. Start [it|them], or retry in four minutes.""", deadCandidates);
+            return new UnderReplicatedWarning.UnreachableCandidates(
+                    stream.id(), livePeers, stream.replicas(), deadCandidates);
         }
         if (placement.isEmpty() || placement.get().fallbacks().isEmpty()) {
-            return Messages.format("""
-                No other server has the tags %s, and the placement has no fallbacks. Start its servers, or add
-                `fallbacks` to the topology.""", stream.tags());
+            return new UnderReplicatedWarning.NoFallbacks(stream.id(), livePeers, stream.replicas(), stream.tags());
         }
-        return Messages.format("""
-                The fallbacks %s cannot take a replica without spanning fewer sites or reusing a unique tag.
-                Start the unreachable servers.""", placement.get().fallbacks());
+        return new UnderReplicatedWarning.FallbacksUnusable(
+                stream.id(), livePeers, stream.replicas(), placement.get().fallbacks());
     }
 }

@@ -3,14 +3,12 @@ package io.stretchc.recovery.plan.failover;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.builder.StreamMoves;
 import io.stretchc.recovery.plan.context.StreamAssessment;
+import io.stretchc.recovery.plan.warning.UnderReplicatedWarning;
 import java.util.List;
 
 /** What a fallback plan does with one degraded stream. */
 sealed interface FallbackDecision {
     StreamAssessment stream();
-
-    /** Returns the explanation for the operator, in sentences. */
-    String reason();
 
     void addSteps(StreamMoves moves);
 
@@ -40,7 +38,7 @@ sealed interface FallbackDecision {
     }
 
     /** No change is safe, so the stream stays degraded until its servers are back. */
-    record Wait(StreamAssessment stream, String reason) implements FallbackDecision {
+    record Wait(StreamAssessment stream, UnderReplicatedWarning warning) implements FallbackDecision {
         @Override
         public void addSteps(StreamMoves moves) {}
     }

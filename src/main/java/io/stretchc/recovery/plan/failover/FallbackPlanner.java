@@ -5,11 +5,12 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.Strategy;
-import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.plan.context.SuggestedCommands;
+import io.stretchc.recovery.plan.warning.FollowUpWarning;
+import io.stretchc.recovery.plan.warning.UnderReplicatedWarning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -49,9 +50,10 @@ public final class FallbackPlanner extends AbstractScenarioPlanner {
         if (decisions.isEmpty()) {
             return new PlanResult.NothingToDo("All replicas of all streams are on reachable servers.");
         }
-        List<String> waitReasons = decisions.stream()
+        List<UnderReplicatedWarning> waitReasons = decisions.stream()
                 .filter(FallbackDecision.Wait.class::isInstance)
-                .map(FallbackDecision::reason)
+                .map(FallbackDecision.Wait.class::cast)
+                .map(FallbackDecision.Wait::warning)
                 .toList();
         if (waitReasons.size() == decisions.size()) {
             return new PlanResult.NothingToDo(summarize(waitReasons));
@@ -68,18 +70,11 @@ public final class FallbackPlanner extends AbstractScenarioPlanner {
                 .addWithReason("Runs the checks of `stretchc verify`, allowing for the unreachable servers, temporary"
                         + " tags and fallback placements.");
 
-        waitReasons.stream()
-                .limit(MAX_WAITING_STREAM_WARNINGS)
-                .forEach(reason -> findings.addWarning(WarningKind.STREAM_STAYS_DEGRADED, reason));
-        temporaryTags.describeTemporaryTags().ifPresent(text -> findings.addWarning(WarningKind.TEMPORARY_TAGS, text));
+        waitReasons.stream().limit(MAX_WAITING_STREAM_WARNINGS).forEach(findings::warn);
+        temporaryTags.describeTemporaryTags().ifPresent(findings::warn);
         if (!deadPeers.isEmpty()) {
-            findings.warn(
-                    WarningKind.FOLLOW_UP_PLAN,
-                    """
-                When %s [is|are] up again, move the streams back with `stretchc plan TOPOLOGY`. If the loss is
-                permanent, run %s.""",
-                    deadPeers,
-                    SuggestedCommands.plan("--lost", List.of(FailureScope.encode(deadPeers))));
+            findings.warn(new FollowUpWarning.MoveBackAfterFallback(
+                    List.copyOf(deadPeers), SuggestedCommands.plan("--lost", List.of(FailureScope.encode(deadPeers)))));
         }
         addCommonWarnings();
         String strategy = "The meta group has a quorum, and every site is reachable. Missing replicas are rebuilt"

@@ -6,10 +6,8 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.PlanResult;
-import io.stretchc.recovery.plan.PlanWarning;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.PlacementWarnings;
 import io.stretchc.recovery.plan.builder.StalledCopies;
 import io.stretchc.recovery.plan.builder.StepDraft;
@@ -19,6 +17,10 @@ import io.stretchc.recovery.plan.context.QuorumChoice;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.plan.failover.StreamRecoveryDecisions.Recreation;
 import io.stretchc.recovery.plan.failover.StreamRecoveryDecisions.ScaleDown;
+import io.stretchc.recovery.plan.warning.DataWarning;
+import io.stretchc.recovery.plan.warning.ObservationWarning;
+import io.stretchc.recovery.plan.warning.PlanWarning;
+import io.stretchc.recovery.plan.warning.ServerWarning;
 import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.MetaCondition.MetaLeaderAmong;
@@ -49,17 +51,8 @@ import java.util.stream.Stream;
  * plan has only the steps that are left.
  */
 public final class RecoverPlanner extends QuorumRecoveryPlanner {
-    private static final List<PlanWarning> STAND_IN_WARNINGS = List.of(
-            new PlanWarning(
-                    WarningKind.STAND_INS_REVIVE_STREAMS_EMPTY,
-                    "If a stream had all its replicas on the lost servers, it comes back EMPTY and accepts writes."
-                            + " This plan can detect that only for declared streams, so check the message counts of the"
-                            + " others afterwards, and restore empty ones from a backup."),
-            new PlanWarning(
-                    WarningKind.FORMER_SERVERS_MUST_STAY_DOWN,
-                    "A lost server must not run again: its stand-in has the same name. Keep the surviving servers running"
-                            + " until their streams are fully replicated. Otherwise an empty stand-in could become a stream"
-                            + " leader, and erase the last replica."));
+    private static final List<PlanWarning> STAND_IN_WARNINGS =
+            List.of(new DataWarning.StandInsReviveStreamsEmpty(), new ServerWarning.LostServersMustStayDown());
 
     private final RecoveryOrder order;
     private final StreamRecoveryDecisions decisions;
@@ -483,22 +476,18 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
 
     private void addWarnings() {
         PlacementWarnings.describeManualFailback(context, decisions.moves().keySet())
-                .ifPresent(findings::addWarning);
+                .ifPresent(findings::warn);
         new StalledCopies(context).leaveToOwners(findings);
         addCommonWarnings();
         if (!context.hasMetaLeader() && order != RecoveryOrder.STAND_INS) {
-            findings.addWarning(
-                    WarningKind.STREAMS_UNLISTED,
-                    "Undeclared streams that were stored only on the lost servers cannot be detected until a meta leader"
-                            + " is elected. They come back EMPTY or stay unavailable. To restore them, create the plan with `--backups DIR`.");
+            findings.warn(new ObservationWarning.StreamsUnlisted());
         }
         for (String unusableBackup : context.input().unusableBackupReasons()) {
-            findings.warn(
-                    WarningKind.BACKUP_UNUSABLE, "A backup is unusable, and will not be restored: %s", unusableBackup);
+            findings.warn(new DataWarning.BackupUnusable(unusableBackup));
         }
 
         if (quorumChoice.uses(Technique.STAND_INS)) {
-            STAND_IN_WARNINGS.forEach(findings::addWarning);
+            STAND_IN_WARNINGS.forEach(findings::warn);
         }
     }
 }

@@ -7,12 +7,10 @@ import io.stretchc.language.topology.Placement;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Tag;
-import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.manual.CliCommands;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.OwnerTask;
 import io.stretchc.recovery.plan.Refusal.Reason;
-import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.LossReport;
 import io.stretchc.recovery.plan.builder.PlanFindings;
 import io.stretchc.recovery.plan.context.AccountLimits;
@@ -21,6 +19,12 @@ import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.plan.context.SuggestedCommands;
 import io.stretchc.recovery.plan.converge.SubjectClaims;
+import io.stretchc.recovery.plan.warning.AvailabilityWarning;
+import io.stretchc.recovery.plan.warning.DataWarning;
+import io.stretchc.recovery.plan.warning.DataWarning.StreamNotRecreated;
+import io.stretchc.recovery.plan.warning.FollowUpWarning;
+import io.stretchc.recovery.plan.warning.PlacementWarning;
+import io.stretchc.recovery.plan.warning.UnderReplicatedWarning;
 import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.Quorum;
@@ -234,11 +238,7 @@ final class StreamRecoveryDecisions {
         if (fallbackTags.isPresent()) {
             moves.put(stream, fallbackTags.get());
         } else if (order == RecoveryOrder.STAND_INS) {
-            findings.warn(
-                    WarningKind.STREAM_STAYS_ON_STAND_INS,
-                    "Stream `%s` stays on the stand-ins, because no surviving placement has enough servers."
-                            + " Keep the stand-ins running until the failback.",
-                    stream.id());
+            findings.warn(new PlacementWarning.StreamStaysOnStandIns(stream.id()));
         } else if (canScaleDown(stream)) {
             scaleDown(stream);
         } else {
@@ -316,11 +316,8 @@ final class StreamRecoveryDecisions {
                 && limits.reserveStream(spec).isEmpty()) {
             creations.put(spec, tags.get());
         } else {
-            findings.warn(
-                    WarningKind.CHANGE_DEFERRED,
-                    "Stream `%s` does not exist, and the failover cannot create it. Afterwards, run %s again.",
-                    StreamId.of(spec),
-                    SuggestedCommands.planForSite("--lost", context));
+            findings.warn(new FollowUpWarning.CreateStreamAfterFailover(
+                    StreamId.of(spec), SuggestedCommands.planForSite("--lost", context)));
         }
     }
 
@@ -340,24 +337,14 @@ final class StreamRecoveryDecisions {
         if (fitsOwnPlacement(stream) && unreachablePeers.isEmpty()) {
             streamsRepairedInPlace.add(stream);
         } else if (fitsOwnPlacement(stream)) {
-            findings.warn(
-                    WarningKind.STREAM_STAYS_DEGRADED,
-                    "Stream `%s` accepts writes, but stays under-replicated until you start %s.",
-                    stream.id(),
-                    unreachablePeers);
+            findings.warn(new UnderReplicatedWarning.PeersUnreachable(stream.id(), unreachablePeers));
         } else if (fallbackTags.isPresent()) {
             moves.put(stream, fallbackTags.get());
         } else if (canScaleDown(stream)) {
             scaleDown(stream);
         } else {
-            findings.warn(
-                    WarningKind.STREAM_STAYS_DEGRADED,
-                    """
-                Stream `%s` stays under-replicated (%s/%s), because no fallback placement or surviving site has
-                enough servers. Add servers to its placement.""",
-                    stream.id(),
-                    stream.holders().size(),
-                    stream.replicas());
+            findings.warn(new UnderReplicatedWarning.TooFewSurvivors(
+                    stream.id(), stream.holders().size(), stream.replicas()));
         }
     }
 
@@ -393,14 +380,8 @@ final class StreamRecoveryDecisions {
         if (finalReplicas < replicas) {
             boolean failbackKnowsReplicas = context.declarationOf(stream).isPresent()
                     || OriginalPlacement.isRecorded(/* hasDeclaredPlacement= */ false, context.version());
-            String failback = failbackKnowsReplicas
-                    ? "The failback scales it up again."
-                    : "It is not in the topology, so scale it up manually after the failback: `nats stream edit"
-                            + " --replicas=" + replicas + "`.";
-            WarningKind kind =
-                    failbackKnowsReplicas ? WarningKind.STREAM_SCALED_DOWN : WarningKind.STREAM_SCALED_DOWN_FOR_GOOD;
-            findings.warn(kind, """
-                Stream `%s` is scaled down from %s to %s, because too few servers survive. %s""", stream.id(), replicas, Messages.formatCount(finalReplicas, "replica"), failback);
+            findings.warn(new AvailabilityWarning.StreamScaledDown(
+                    stream.id(), replicas, finalReplicas, failbackKnowsReplicas));
         }
     }
 
@@ -463,9 +444,7 @@ final class StreamRecoveryDecisions {
                     /* revivedByRemovals= */ true,
                     List.of());
             if (tryRestore(stream)) {
-                findings.warn(WarningKind.STREAM_ONLY_IN_BACKUP, """
-                Stream `%s` is known only from a backup, and will be restored. If it was deleted on purpose,
-                move that backup elsewhere and create a new plan.""", id);
+                findings.warn(new DataWarning.StreamOnlyInBackup(id));
             }
         });
     }
@@ -511,44 +490,32 @@ final class StreamRecoveryDecisions {
         }
         Optional<List<String>> tags = placements.findFallbackTags(stream.placement(), stream.replicas());
         if (!context.hasCredentialsFor(loss.id())) {
-            leaveUnrecovered(
-                    stream,
-                    "there are no credentials for its account. Its owner must delete it, then create or restore it.");
+            leaveUnrecovered(stream, StreamNotRecreated.Cause.NO_CREDENTIALS);
             findings.leaveToOwner(
                     loss.id(),
                     OwnerTask.State.UNAVAILABLE,
                     "No replica survives. Delete the stream, then create it again or restore it from a backup.",
                     List.of(CliCommands.forOwner("rm -f", List.of(), loss.stream())));
         } else if (!stream.isDeclared()) {
-            leaveUnrecovered(stream, "it is not in the topology. Delete it, then restore it from a backup.");
+            leaveUnrecovered(stream, StreamNotRecreated.Cause.UNDECLARED);
         } else if (tags.isEmpty()) {
-            leaveUnrecovered(stream, "too few servers survive. Add servers to its placement.");
+            leaveUnrecovered(stream, StreamNotRecreated.Cause.TOO_FEW_SERVERS);
         } else if (mayOtherServersReturn()) {
-            leaveUnrecovered(stream, "other unreachable servers may still have a replica. Start them.");
+            leaveUnrecovered(stream, StreamNotRecreated.Cause.REPLICA_MAY_RETURN);
         } else {
             findings.addLoss(loss);
             recreations.add(new Recreation(loss.id(), stream.replicas(), tags.get(), null, stream.revivedByRemovals()));
         }
     }
 
-    private void leaveUnrecovered(LostStream stream, String cause) {
+    private void leaveUnrecovered(LostStream stream, StreamNotRecreated.Cause cause) {
         LossEntry loss = stream.loss();
-        String consequence = "Until then, it is unavailable.";
         if (stream.revivedByRemovals()) {
             loss = loss.withReason(
                     loss.reason() + " Once the lost peers are removed, the stream comes back EMPTY on other servers and"
                             + " accepts writes.");
-            consequence = "Once the lost peers are removed, it comes back EMPTY and accepts writes, so stop its"
-                    + " publishers first if you want to restore it.";
         }
         findings.addLoss(loss);
-        WarningKind kind =
-                stream.revivedByRemovals() ? WarningKind.STREAM_REVIVED_EMPTY : WarningKind.STREAM_NOT_RECOVERED;
-        findings.warn(
-                kind,
-                "Stream `%s` has no surviving replica and is not recreated: %s %s",
-                loss.id(),
-                cause,
-                consequence);
+        findings.warn(new StreamNotRecreated(loss.id(), cause, stream.revivedByRemovals()));
     }
 }

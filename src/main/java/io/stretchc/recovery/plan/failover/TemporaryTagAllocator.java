@@ -11,6 +11,8 @@ import io.stretchc.recovery.plan.context.PlacementSearch;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.SiteSpread;
 import io.stretchc.recovery.plan.context.TagLists;
+import io.stretchc.recovery.plan.warning.PlacementWarning;
+import io.stretchc.recovery.plan.warning.PlanWarning;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -19,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * Allocates temporary tags. A spare server that gets the placement tags of a stream can replace one of its dead peers,
@@ -127,16 +128,10 @@ final class TemporaryTagAllocator {
         });
     }
 
-    Optional<String> describeTemporaryTags() {
+    Optional<PlanWarning> describeTemporaryTags() {
         if (temporaryTags.isEmpty()) {
             return Optional.empty();
         }
-        String servers = temporaryTags.entrySet().stream()
-                .map(entry -> Messages.quote(entry.getKey()) + " (" + Messages.quoteAll(entry.getValue()) + ")")
-                .collect(Collectors.joining(", "));
-        return Optional.of(Messages.format("""
-                Temporary tags are added to %s, but not to the topology. Do not redeploy compiled configurations
-                there until the streams have moved back. Meanwhile, `verify` reports the tags, and new streams
-                may be placed on these servers.""", servers));
+        return Optional.of(new PlacementWarning.TemporaryTagsAdded(new TreeMap<>(temporaryTags)));
     }
 }

@@ -1,10 +1,10 @@
 package io.stretchc.recovery.plan.failover;
 
 import io.stretchc.platform.text.Messages;
-import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.PlanFindings;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
+import io.stretchc.recovery.plan.warning.DataWarning;
 import java.util.List;
 
 /**
@@ -32,13 +32,7 @@ final class UnassignedStreams {
                     All its messages are at risk if clients publish before it is repaired: the stand-ins will
                     probably elect an empty leader, and %s would then keep other messages than the new replicas.""", stream.holders()));
         }
-        findings.warn(
-                WarningKind.WRITERS_MUST_STOP,
-                """
-                Stop the publishers of %s until the failover is complete. The surviving servers had not persisted
-                [its|their] creation when they stopped, so the stand-ins will probably elect an empty leader. `apply`
-                then stops. Apply the repair that `stretchc plan TOPOLOGY` creates, which keeps the surviving
-                messages, and resume this plan.""",
-                atRisk.stream().map(StreamAssessment::path).toList());
+        findings.warn(new DataWarning.StandInsMayElectEmptyLeader(
+                atRisk.stream().map(StreamAssessment::id).toList()));
     }
 }

@@ -7,11 +7,11 @@ import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.Strategy;
-import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
 import io.stretchc.recovery.plan.builder.ServerSteps.Readiness;
 import io.stretchc.recovery.plan.builder.ServerSteps.Store;
 import io.stretchc.recovery.plan.context.PlanningContext;
+import io.stretchc.recovery.plan.warning.FollowUpWarning;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
@@ -68,9 +68,7 @@ public final class StartPlanner extends AbstractScenarioPlanner {
     private PlanResult startWithoutSite() {
         steps.cluster().addAbsenceChecks();
         startServers();
-        findings.warn(WarningKind.FOLLOW_UP_PLAN, """
-                The cluster may have no quorum without %s. After this plan, run the same `plan` command again to \
-                plan what is left of the failover.""", context.describeScope());
+        findings.warn(new FollowUpWarning.PlanFailoverAfterStart(context.describeScope()));
         return finish(new Strategy(null, "The servers of the reachable " + places() + " start with their stores."));
     }
 

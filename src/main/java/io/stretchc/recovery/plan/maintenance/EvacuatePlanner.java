@@ -8,7 +8,6 @@ import io.stretchc.recovery.plan.OwnerTask;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
 import io.stretchc.recovery.plan.builder.OwnerCommands;
 import io.stretchc.recovery.plan.builder.PlacementWarnings;
@@ -16,6 +15,10 @@ import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.plan.context.SuggestedCommands;
+import io.stretchc.recovery.plan.warning.AvailabilityWarning;
+import io.stretchc.recovery.plan.warning.FollowUpWarning;
+import io.stretchc.recovery.plan.warning.PlacementWarning;
+import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.Quorum;
 import io.stretchc.release.Technique;
 import java.util.ArrayList;
@@ -178,18 +181,14 @@ public final class EvacuatePlanner extends AbstractScenarioPlanner {
                 .addWithReason("The meta leader must not be on a drained server.");
         steps.cluster().verify(null).addWithReason("Also checks that no new stream depends on the drained servers.");
 
-        findings.warn(WarningKind.FOLLOW_UP_PLAN, """
-                Run `stretchc ok-to-stop` before you stop the servers. After the maintenance, move streams and
-                leaders back with `stretchc plan TOPOLOGY`.""");
+        findings.warn(new FollowUpWarning.MoveBackAfterMaintenance());
         warnAboutArbitersWithoutStandIn();
         warnAboutStandInsOnDrainedHosts();
         leaveUnrecoveredStreamsToOwners();
-        PlacementWarnings.describeManualFailback(context, fallbacks.keySet()).ifPresent(findings::addWarning);
-        List<String> movedWithinPlacement = context.streamPaths(leavingReplicas::containsKey);
+        PlacementWarnings.describeManualFailback(context, fallbacks.keySet()).ifPresent(findings::warn);
+        List<StreamId> movedWithinPlacement = context.streamIds(leavingReplicas::containsKey);
         if (!movedWithinPlacement.isEmpty()) {
-            findings.warn(WarningKind.REPLICAS_NOT_MOVED_BACK, """
-                Replicas of %s move to other servers of the same placement, and are not moved back. Afterwards,
-                spread them again with `stretchc plan --rebalance TOPOLOGY`.""", movedWithinPlacement);
+            findings.warn(new PlacementWarning.ReplicasNotMovedBack(movedWithinPlacement));
         }
         return finishIfNeeded(
                 "All servers are up, so no data is at risk. Only streams that would lose their quorum are" + " moved.",
@@ -206,9 +205,7 @@ public final class EvacuatePlanner extends AbstractScenarioPlanner {
                         context.runningModel(standIn).orElseThrow().host()))
                 .toList();
         if (!standIns.isEmpty()) {
-            findings.warn(WarningKind.STAND_INS_ON_DRAINED_HOST, """
-                The stand-ins for %s share a host with a drained server, and vote in the meta group. Before you stop
-                that host, include them in `stretchc ok-to-stop`.""", standIns);
+            findings.warn(new AvailabilityWarning.StandInsOnDrainedHost(standIns));
         }
     }
 
@@ -220,15 +217,11 @@ public final class EvacuatePlanner extends AbstractScenarioPlanner {
         }
         for (ServerModel arbiter : arbiters) {
             if (!hasStandInElsewhere(arbiter)) {
-                findings.warn(
-                        WarningKind.ARBITER_WITHOUT_STAND_IN,
-                        """
-                If site `%s` is lost during the maintenance, nats-server %s also needs a stand-in for arbiter
-                `%s`. Declare one under `stand_ins` of another site: %s.""",
+                findings.warn(new AvailabilityWarning.ArbiterWithoutStandIn(
                         arbiter.site(),
                         context.version(),
                         arbiter.name(),
-                        SuggestedCommands.standInDeclaration(arbiter.name()));
+                        SuggestedCommands.standInDeclaration(arbiter.name())));
             }
         }
     }

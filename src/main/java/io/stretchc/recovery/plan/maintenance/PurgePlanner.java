@@ -9,14 +9,16 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
 import io.stretchc.recovery.plan.builder.LossReport;
 import io.stretchc.recovery.plan.builder.OwnerCommands;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.plan.context.SuggestedCommands;
+import io.stretchc.recovery.plan.warning.FollowUpWarning;
+import io.stretchc.recovery.plan.warning.ServerWarning;
 import io.stretchc.recovery.steps.Peer;
+import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -49,7 +51,7 @@ public final class PurgePlanner extends AbstractScenarioPlanner {
     private final List<ServerName> formerServers;
     private final Map<StreamAssessment, List<Peer>> stalePeersByStream = new LinkedHashMap<>();
     private final Map<StreamAssessment, List<String>> detours = new HashMap<>();
-    private final List<String> streamsWithoutSurvivor = new ArrayList<>();
+    private final List<StreamId> streamsWithoutSurvivor = new ArrayList<>();
 
     /** The streams without credentials, whose stale peers are replaced when they leave the meta group. */
     private final List<StreamAssessment> streamsRefilledByRemovals = new ArrayList<>();
@@ -86,7 +88,7 @@ public final class PurgePlanner extends AbstractScenarioPlanner {
         }
         int candidates = placements.candidates(stream.tags()).size();
         if (stream.hasNoSurvivor()) {
-            streamsWithoutSurvivor.add(stream.path());
+            streamsWithoutSurvivor.add(stream.id());
             findings.addLoss(LossReport.forPermanentLoss(stream));
         } else if (!context.hasCredentialsFor(stream.id())
                 && peers.stream().noneMatch(peer -> stalePeers.isMetaMember(peer.id()))) {
@@ -191,8 +193,7 @@ public final class PurgePlanner extends AbstractScenarioPlanner {
         if (missing.isEmpty()) {
             return;
         }
-        String problem = Messages.format("""
-                %s [is|are] declared, but unreachable, removed from the meta group, or replaced by a stand-in.""", missing);
+        var warning = new FollowUpWarning.DeclaredServersMissing(missing);
         boolean standbyRuns = staleMembers.stream()
                         .anyMatch(member -> stalePeers.findRunningServer(member).isPresent())
                 || missing.stream().anyMatch(standIns::contains);
@@ -201,12 +202,9 @@ public final class PurgePlanner extends AbstractScenarioPlanner {
                 A standby server is still needed. %s
 
                 Complete the failback first: `stretchc plan TOPOLOGY`. If replacements are already running,
-                increase `generation` of the replaced servers by one instead.""", problem);
+                increase `generation` of the replaced servers by one instead.""", warning.problem());
         } else {
-            findings.warn(
-                    WarningKind.DECLARED_SERVERS_MISSING,
-                    "%s After this plan, run `stretchc plan TOPOLOGY` for the next step.",
-                    problem);
+            findings.warn(warning);
         }
     }
 
@@ -285,13 +283,6 @@ public final class PurgePlanner extends AbstractScenarioPlanner {
      */
     private void addWarnings() {
         warnAboutStreamsWithoutSurvivor(streamsWithoutSurvivor);
-        String remainingServers = Messages.quoteAll(context.filterReachable(finalHosts()));
-        String howToCheck = ServerFact.CONFIG_DIGEST.isTrueFor(context.version())
-                ? "`stretchc verify` lists the servers with an outdated configuration (IV108)."
-                : "nats-server " + context.version() + " does not report its configuration, so check the files on "
-                        + remainingServers + ".";
-        findings.warn(WarningKind.STALE_ROUTES_REMAIN, """
-                A server with a configured route to a removed server keeps logging connection errors. Reload it
-                with the output of `stretchc compile`. %s""", howToCheck);
+        findings.warn(new ServerWarning.StaleRoutesRemain(context.version(), context.filterReachable(finalHosts())));
     }
 }

@@ -5,13 +5,14 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
-import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
+import io.stretchc.recovery.plan.warning.PlacementWarning;
+import io.stretchc.recovery.plan.warning.PlanWarning;
 import io.stretchc.recovery.steps.MoveReplica;
 import io.stretchc.recovery.steps.StreamCondition;
+import io.stretchc.recovery.steps.StreamId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,12 +56,11 @@ public final class RebalancePlanner extends AbstractScenarioPlanner {
         replicated.forEach(stream -> moveConsumerLeaders(stream, replicas));
         steps.cluster().verify(null).addWithReason("Runs the checks of `stretchc verify`.");
 
-        List<String> remarks = describeLimits(settled, replicas);
-        remarks.forEach(remark -> findings.addWarning(WarningKind.NOT_REBALANCED, remark));
+        List<PlanWarning> remarks = describeLimits(settled, replicas);
+        remarks.forEach(findings::warn);
         return finishIfNeeded(
                 "Each replica is copied to its new server before the old one is dropped, so no data is at risk.",
-                String.join(
-                        " ", Lists.concat(List.of("No replica or leader can move to improve the balance."), remarks)));
+                appendWarnings("No replica or leader can move to improve the balance.", remarks));
     }
 
     private boolean isSettled(StreamAssessment stream) {
@@ -121,32 +121,24 @@ public final class RebalancePlanner extends AbstractScenarioPlanner {
     }
 
     /** Returns sentences about what the plan cannot balance. */
-    private List<String> describeLimits(List<StreamAssessment> settled, ReplicaBalance replicas) {
-        var remarks = new ArrayList<String>();
-        List<String> unsettled = context.streamPaths(stream -> !isSettled(stream));
+    private List<PlanWarning> describeLimits(List<StreamAssessment> settled, ReplicaBalance replicas) {
+        var remarks = new ArrayList<PlanWarning>();
+        List<StreamId> unsettled = context.streamIds(stream -> !isSettled(stream));
         if (!unsettled.isEmpty()) {
-            remarks.add(Messages.format(
-                    "%s [is|are] left alone until [it is|they are] fully replicated, with all consumers."
-                            + " `stretchc status` shows what is missing.",
-                    unsettled));
+            remarks.add(new PlacementWarning.UnsettledStreamsNotRebalanced(unsettled));
         }
-        List<String> confined = settled.stream()
+        List<StreamId> confined = settled.stream()
                 .filter(replicas::isConfined)
-                .map(StreamAssessment::path)
+                .map(StreamAssessment::id)
                 .toList();
         if (!confined.isEmpty()) {
-            remarks.add(Messages.format(
-                    "%s [stays|stay] in one site: no server of another has enough storage, and tags that"
-                            + " tell it apart.",
-                    confined));
+            remarks.add(new PlacementWarning.ConfinedStreamsNotRebalanced(confined));
         }
         long withoutCredentials = settled.stream()
                 .filter(stream -> stream.replicas() > 1 && !context.hasCredentialsFor(stream.id()))
                 .count();
         if (withoutCredentials > 0) {
-            remarks.add(Messages.format(
-                    "The leaders of %s [stream|streams] cannot be moved without the credentials of their accounts.",
-                    withoutCredentials));
+            remarks.add(new PlacementWarning.LeadersNotRebalanced(withoutCredentials));
         }
         return remarks;
     }

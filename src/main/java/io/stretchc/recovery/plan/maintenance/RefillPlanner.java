@@ -9,7 +9,6 @@ import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.Strategy;
-import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
 import io.stretchc.recovery.plan.builder.LossReport;
 import io.stretchc.recovery.plan.builder.ServerSteps.Readiness;
@@ -17,6 +16,8 @@ import io.stretchc.recovery.plan.builder.ServerSteps.Store;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
+import io.stretchc.recovery.plan.warning.ConsumerWarning;
+import io.stretchc.recovery.plan.warning.DataWarning;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.MetaCondition.MetaLeaderAmong;
 import io.stretchc.recovery.steps.MetaCondition.MetaLeaderElected;
@@ -159,16 +160,10 @@ public final class RefillPlanner extends AbstractScenarioPlanner {
 
         streams.forEach(stream -> findings.addLoss(describeLoss(stream)));
         addCommonWarnings();
-        findings.warn(
-                WarningKind.WRITERS_MUST_STOP,
-                """
-                Stop the publishers of %s until this plan is complete. Messages that the current leader
-                acknowledges are discarded.""",
-                streams.stream().map(StreamAssessment::path).toList());
+        findings.warn(new DataWarning.RefillDiscardsWrites(
+                streams.stream().map(StreamAssessment::id).toList()));
         if (streams.stream().anyMatch(stream -> !stream.state().consumers().isEmpty())) {
-            findings.warn(WarningKind.CONSUMERS_MAY_REDELIVER, """
-                Consumers of these streams may have lost their positions. Prepare their applications for
-                redelivered messages.""");
+            findings.warn(new ConsumerWarning.ConsumersMayRedeliver());
         }
         String strategy = Messages.format("""
                 A leader never fetches messages from a follower. %s must therefore stop and restart empty, so

@@ -7,7 +7,6 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
 import io.stretchc.recovery.plan.builder.OwnerCommands;
 import io.stretchc.recovery.plan.builder.ServerSteps.Readiness;
@@ -17,6 +16,8 @@ import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.SiteSpread;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.plan.context.TagLists;
+import io.stretchc.recovery.plan.warning.FollowUpWarning;
+import io.stretchc.recovery.plan.warning.ServerWarning;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.MetaCondition.MetaCurrent;
 import io.stretchc.recovery.steps.MetaCondition.MetaLeaderElected;
@@ -296,24 +297,12 @@ public final class ReplacePlanner extends AbstractScenarioPlanner {
     }
 
     private void addWarnings(Successor successor) {
-        findings.warn(WarningKind.FORMER_SERVERS_MUST_STAY_DOWN, """
-                Do not start `%s` again: its data is outdated, and the meta group rejects its name. Delete its
-                store before you reuse the host.""", lostServer);
+        findings.warn(new ServerWarning.ReplacedServerMustStayDown(lostServer));
         if (successor.model().role() == Role.REPLACEMENT) {
-            findings.warn(
-                    WarningKind.TOPOLOGY_UPDATE_NEEDED,
-                    "After this plan, increase `generation` of `%s` by one in the topology.",
-                    lostServer);
+            findings.warn(new FollowUpWarning.IncreaseGenerationAfterReplacement(lostServer));
             return;
         }
-        List<String> tags = successor.inheritedTags();
-        String tagAdvice = tags.isEmpty()
-                ? ""
-                : ", and give " + Messages.quote(successor.name()) + " the tags " + Messages.quoteAll(tags);
-        findings.warn(
-                WarningKind.TOPOLOGY_UPDATE_NEEDED,
-                "After this plan, remove `%s` from the topology%s.",
-                lostServer,
-                tagAdvice);
+        findings.warn(new FollowUpWarning.RemoveReplacedServerFromTopology(
+                lostServer, successor.name(), successor.inheritedTags()));
     }
 }

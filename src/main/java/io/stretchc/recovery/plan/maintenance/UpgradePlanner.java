@@ -1,18 +1,19 @@
 package io.stretchc.recovery.plan.maintenance;
 
-import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
-import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
 import io.stretchc.recovery.plan.builder.RollingRestart;
 import io.stretchc.recovery.plan.context.DerivedStandIns;
 import io.stretchc.recovery.plan.context.PlanningContext;
+import io.stretchc.recovery.plan.warning.AvailabilityWarning;
+import io.stretchc.recovery.plan.warning.FollowUpWarning;
+import io.stretchc.recovery.plan.warning.VersionWarning;
+import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.UpgradeServer;
 import io.stretchc.release.KnownVersions;
 import io.stretchc.release.ServerFact;
@@ -157,68 +158,39 @@ public final class UpgradePlanner extends AbstractScenarioPlanner {
     }
 
     private void warnAboutClients() {
-        List<String> singleReplicaStreams = context.streamPaths(stream -> stream.replicas() == 1);
+        List<StreamId> singleReplicaStreams = context.streamIds(stream -> stream.replicas() == 1);
         if (!singleReplicaStreams.isEmpty()) {
-            findings.warn(WarningKind.STREAM_INTERRUPTED, """
-                %s [has|have] only one replica, and will be unavailable for a few seconds while its server
-                restarts.""", singleReplicaStreams);
+            findings.warn(new AvailabilityWarning.RestartInterruptsSingleReplica(singleReplicaStreams));
         }
         if (isIntroducedByUpgrade(ServerFact.UNKNOWN_FIELDS_REFUSED)) {
-            findings.warn(WarningKind.UNKNOWN_FIELDS_REFUSED, """
-                From nats-server %s, JetStream requests with unknown fields are rejected. Search the logs of
-                your 2.11 servers for `Invalid JetStream request`, and update those clients first.""", ServerFact.UNKNOWN_FIELDS_REFUSED.since());
+            findings.warn(new VersionWarning.UnknownFieldsRefused());
         }
         if (isIntroducedByUpgrade(ServerFact.WILDCARD_SUBSCRIPTIONS_COVERED)) {
-            findings.warn(WarningKind.WILDCARD_SUBSCRIPTIONS_REFUSED, """
-                Clients can lose subscriptions: nats-server %s rejects a wildcard subscription that the user's
-                allow list only partly covers, such as `foo.>` where `foo.*` is allowed. Widen such permissions
-                first.""", target);
+            findings.warn(new VersionWarning.WildcardSubscriptionsRefused(target));
         }
     }
 
     private void warnAboutConsumerLimit() {
-        List<String> atLimit =
-                context.streamPaths(stream -> stream.state().consumers().size() >= DEFAULT_MAX_CONSUMERS
+        List<StreamId> atLimit =
+                context.streamIds(stream -> stream.state().consumers().size() >= DEFAULT_MAX_CONSUMERS
                         && stream.state().config().parsed().maxConsumers() == 0);
         if (atLimit.isEmpty() || !isIntroducedByUpgrade(ServerFact.CONSUMERS_LIMITED)) {
             return;
         }
-        String remedy = "Set a higher `max_consumers` first.";
-        if (!ServerFact.CONSUMER_LIMIT_CHANGES.isTrueFor(context.version())) {
-            ServerVersion intermediate =
-                    Upgrades.path(context.version(), target).get(0);
-            remedy = Messages.format("""
-                nats-server %s cannot change `max_consumers`. Upgrade to %s first, raise `max_consumers`, then
-                upgrade to %s.""", context.version(), intermediate, target);
-        }
-        findings.warn(WarningKind.CONSUMER_LIMIT_REACHED, """
-                %s [has|have] %s or more consumers, and nats-server %s rejects new ones beyond that limit. %s""", atLimit, DEFAULT_MAX_CONSUMERS, target, remedy);
+        findings.warn(
+                new VersionWarning.ConsumerLimitReached(atLimit, DEFAULT_MAX_CONSUMERS, context.version(), target));
     }
 
     private void warnAboutOperations() {
-        findings.warn(WarningKind.NO_CHANGES_DURING_PLAN, """
-                Do not create, move or scale streams until all servers run %s. With mixed versions, such a
-                change can block or be silently lost.""", target);
-        String topologyFile = DisplayedArgument.quote(context.input().source().file());
+        findings.warn(new VersionWarning.NoChangesDuringUpgrade(target));
+        String topologyFile = context.input().source().file();
         Technique oldTechnique = Technique.bestOn(context.version());
         Technique newTechnique = Technique.bestOn(target);
         if (oldTechnique != newTechnique) {
             findings.warn(
-                    WarningKind.RECOVERY_TECHNIQUE_CHANGES,
-                    """
-                After the upgrade, a site failover uses another technique: %s instead of %s. Check that the
-                topology is ready for it: `stretchc validate --server-version %s %s`.""",
-                    newTechnique.title(),
-                    oldTechnique.title(),
-                    target,
-                    topologyFile);
+                    new VersionWarning.RecoveryTechniqueChanges(oldTechnique, newTechnique, target, topologyFile));
         }
-        String flagAdvice = usesFeatureFlag
-                ? " Then remove the feature flag with another rolling restart: `stretchc plan --restart " + topologyFile
-                        + "`."
-                : "";
-        findings.warn(WarningKind.TOPOLOGY_UPDATE_NEEDED, """
-                After this plan, set `server_version: %s` in the topology and compile it.%s""", target, flagAdvice);
+        findings.warn(new FollowUpWarning.SetVersionAfterUpgrade(target, topologyFile, usesFeatureFlag));
     }
 
     private boolean isIntroducedByUpgrade(ServerFact fact) {

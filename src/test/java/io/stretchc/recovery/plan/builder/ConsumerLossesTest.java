@@ -17,8 +17,8 @@ import io.stretchc.recovery.plan.PlannedScenario;
 import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.UnreachableServerFixtures;
-import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.Warnings;
+import io.stretchc.recovery.plan.warning.ConsumerWarning;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -91,10 +91,10 @@ class ConsumerLossesTest {
         PlanResult recovery = LostSite.result(world, LostSite.RICH, new Scenario.Recover(new SiteName("us")), null);
         PlanResult bridge = LostSite.result(world, LostSite.RICH, new Scenario.Bridge(new SiteName("us")), null);
 
-        assertThat(Warnings.only(recovery, WarningKind.CONSUMERS_UNLISTED))
+        assertThat(Warnings.only(recovery, ConsumerWarning.ConsumersUnlisted.class))
                 .contains("`APP/em2`, `APP/foo`")
                 .doesNotContain("usr3", "r1em");
-        assertThat(Warnings.kinds(bridge)).doesNotContain(WarningKind.CONSUMERS_UNLISTED);
+        assertThat(Warnings.kinds(bridge)).doesNotContain(ConsumerWarning.ConsumersUnlisted.class);
     }
 
     /** Consumers of a restored stream get the position of the backup; those of a recreated stream are lost. */

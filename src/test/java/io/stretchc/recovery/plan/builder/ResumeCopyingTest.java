@@ -13,8 +13,8 @@ import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.StalePeerFixtures;
-import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.Warnings;
+import io.stretchc.recovery.plan.warning.DataWarning;
 import io.stretchc.recovery.simulate.SafetyRule;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.simulate.Violation;
@@ -135,7 +135,7 @@ class ResumeCopyingTest {
                 null);
 
         assertThat(LostSite.ids(LostSite.planned(result))).contains("scale-APP-foo");
-        assertThat(Warnings.texts(result, WarningKind.SOURCED_MESSAGES_SKIPPED))
+        assertThat(Warnings.texts(result, DataWarning.SourcedMessagesSkipped.class))
                 .hasSize(warns ? 1 : 0)
                 .allMatch(text -> text.contains("`APP/foo`"));
     }

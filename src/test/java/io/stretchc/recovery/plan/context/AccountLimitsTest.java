@@ -14,11 +14,11 @@ import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.OwnerTask;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanResult;
-import io.stretchc.recovery.plan.PlanWarning;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.Tenants;
-import io.stretchc.recovery.plan.WarningKind;
+import io.stretchc.recovery.plan.warning.AvailabilityWarning;
+import io.stretchc.recovery.plan.warning.PlanWarning;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Instant;
 import java.util.List;
@@ -66,7 +66,7 @@ class AccountLimitsTest {
                 .contains("scale-APP-first")
                 .doesNotContain("scale-APP-second");
         assertThat(((PlanResult.Planned) result).warnings())
-                .filteredOn(warning -> warning.kind() == WarningKind.STREAM_INTERRUPTED)
+                .filteredOn(AvailabilityWarning.RestartInterruptsTwoReplicas.class::isInstance)
                 .singleElement()
                 .extracting(PlanWarning::text)
                 .asString()

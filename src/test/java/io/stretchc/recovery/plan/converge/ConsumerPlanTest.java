@@ -18,11 +18,10 @@ import io.stretchc.recovery.plan.MessageCount;
 import io.stretchc.recovery.plan.MessageEffect;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanResult;
-import io.stretchc.recovery.plan.PlanWarning;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.Warnings;
+import io.stretchc.recovery.plan.warning.ConsumerWarning;
 import io.stretchc.recovery.simulate.Proof;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.steps.Risk;
@@ -82,8 +81,7 @@ class ConsumerPlanTest {
                 .singleElement()
                 .matches(refusal -> refusal.problem().contains("all replicas but one"));
         assertThat(((PlanResult.Planned) result(filtered)).warnings())
-                .extracting(PlanWarning::kind)
-                .contains(WarningKind.CONSUMER_MAY_STALL);
+                .hasAtLeastOneElementOfType(ConsumerWarning.ConsumerMayStall.class);
     }
 
     @Test
@@ -148,7 +146,8 @@ class ConsumerPlanTest {
     @Test
     void aConsumerThatMayExpireIsNamedInAWarning() {
         assertThat(Warnings.texts(
-                        result("consumers: [{ name: dur, inactive_threshold: 3s }]"), WarningKind.CONSUMER_MAY_EXPIRE))
+                        result("consumers: [{ name: dur, inactive_threshold: 3s }]"),
+                        ConsumerWarning.ConsumerMayExpire.class))
                 .singleElement()
                 .asString()
                 .contains("`dur`", "3s");

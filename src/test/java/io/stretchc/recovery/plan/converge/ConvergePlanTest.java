@@ -30,8 +30,10 @@ import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.UnreachableServerFixtures;
-import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.Warnings;
+import io.stretchc.recovery.plan.warning.DataWarning;
+import io.stretchc.recovery.plan.warning.ObservationWarning;
+import io.stretchc.recovery.plan.warning.ServerWarning;
 import io.stretchc.recovery.run.Staleness;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.steps.Risk;
@@ -127,7 +129,7 @@ class ConvergePlanTest {
                 .singleElement()
                 .satisfies(l -> assertThat(l.backup()).isEqualTo(LostSite.BACKUP));
         assertThat(Warnings.only(
-                        LostSite.result(world, World.TOPOLOGY, change, null), WarningKind.STREAM_CREATED_EMPTY))
+                        LostSite.result(world, World.TOPOLOGY, change, null), DataWarning.StreamsCreatedEmpty.class))
                 .contains("`APP/foo`", "`--backups DIR`");
     }
 
@@ -213,8 +215,8 @@ class ConvergePlanTest {
 
         PlanResult result = ChangedTopology.result(world, "us_1", "");
 
-        assertThat(Warnings.kinds(result)).startsWith(WarningKind.EVACUATION_ENDS);
-        assertThat(Warnings.only(result, WarningKind.EVACUATION_ENDS)).contains("`us_1`");
+        assertThat(Warnings.kinds(result)).startsWith(ServerWarning.DrainEnds.class);
+        assertThat(Warnings.only(result, ServerWarning.DrainEnds.class)).contains("`us_1`");
     }
 
     @Test
@@ -297,7 +299,7 @@ class ConvergePlanTest {
 
         assertThat(step(LostSite.planned(result).steps(), "edit-APP-moves").risk())
                 .isEqualTo(Risk.DISRUPTIVE);
-        assertThat(Warnings.only(result, WarningKind.SUBJECTS_DROPPED)).contains("`old.*`");
+        assertThat(Warnings.only(result, DataWarning.SubjectsDropped.class)).contains("`old.*`");
     }
 
     @Test
@@ -410,9 +412,10 @@ class ConvergePlanTest {
     void serverThatPlanStartsIsNotReportedAsGap() {
         World world = ChangedTopology.cluster("2.12.15").gap("server us_9", "did not answer");
 
-        assertThat(Warnings.kinds(ChangedTopology.result(world, "", ""))).doesNotContain(WarningKind.OBSERVATION_GAPS);
+        assertThat(Warnings.kinds(ChangedTopology.result(world, "", "")))
+                .doesNotContain(ObservationWarning.ObservationGaps.class);
         world.gap("account APP", "is slow");
-        assertThat(Warnings.only(ChangedTopology.result(world, "", ""), WarningKind.OBSERVATION_GAPS))
+        assertThat(Warnings.only(ChangedTopology.result(world, "", ""), ObservationWarning.ObservationGaps.class))
                 .contains("is slow")
                 .doesNotContainPattern("\\d");
     }
@@ -422,9 +425,10 @@ class ConvergePlanTest {
         Gap redaction = Gap.ofRedaction("APP", "ORDERS");
         World world = ChangedTopology.cluster("2.12.15").gap(redaction.subject(), redaction.reason());
 
-        assertThat(Warnings.kinds(ChangedTopology.result(world, "", ""))).doesNotContain(WarningKind.OBSERVATION_GAPS);
+        assertThat(Warnings.kinds(ChangedTopology.result(world, "", "")))
+                .doesNotContain(ObservationWarning.ObservationGaps.class);
         world.gap(redaction.subject(), "has two leaders");
-        assertThat(Warnings.only(ChangedTopology.result(world, "", ""), WarningKind.OBSERVATION_GAPS))
+        assertThat(Warnings.only(ChangedTopology.result(world, "", ""), ObservationWarning.ObservationGaps.class))
                 .contains("has two leaders");
     }
 
@@ -436,11 +440,11 @@ class ConvergePlanTest {
         cache.storage = "memory";
         world.with("cache", cache);
 
-        assertThat(Warnings.only(ChangedTopology.result(world, "", "us_3"), WarningKind.MEMORY_STREAM_LOST))
+        assertThat(Warnings.only(ChangedTopology.result(world, "", "us_3"), DataWarning.MemoryStreamLost.class))
                 .contains("`us_3`", "cache")
                 .containsPattern("\\b5\\b");
         assertThat(Warnings.kinds(ChangedTopology.result(world, "us_3", "us_2")))
-                .doesNotContain(WarningKind.MEMORY_STREAM_LOST);
+                .doesNotContain(DataWarning.MemoryStreamLost.class);
     }
 
     @Test

@@ -16,8 +16,10 @@ import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.Warnings;
+import io.stretchc.recovery.plan.warning.DataWarning;
+import io.stretchc.recovery.plan.warning.ObservationWarning;
+import io.stretchc.recovery.plan.warning.PlacementWarning;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.simulate.SnapshotProjection;
 import io.stretchc.recovery.simulate.World;
@@ -119,7 +121,8 @@ class FailbackPlanTest {
         Plan plan = LostSite.planned(result);
 
         assertThat(LostSite.ids(plan)).contains("await-APP-foo").doesNotContain("await-APP-usr3");
-        assertThat(Warnings.only(result, WarningKind.STREAM_STATE_UNKNOWN)).contains("`APP/usr3`");
+        assertThat(Warnings.only(result, ObservationWarning.StreamStateUnknown.class))
+                .contains("`APP/usr3`");
         assertThat(plan.losses()).anyMatch(l -> l.stream().equals("usr3"));
         assertThat(Simulator.prove(World.of(seen, LostSite.RICH), plan).violations())
                 .isEmpty();
@@ -170,8 +173,8 @@ class FailbackPlanTest {
     void restoreLeavesUndeclaredStreamAndWarns() {
         PlanResult result = AfterRecovery.result(AfterRecovery.recovered("2.10.27"), RESTORE);
 
-        assertThat(Warnings.only(result, WarningKind.STREAM_HOME_UNKNOWN)).contains("`APP/em2`");
-        assertThat(Warnings.only(result, WarningKind.STREAM_NOT_RECOVERED)).contains("`APP/usr3`");
+        assertThat(Warnings.only(result, PlacementWarning.HomeUnknown.class)).contains("`APP/em2`");
+        assertThat(Warnings.only(result, DataWarning.StreamsNotRecovered.class)).contains("`APP/usr3`");
     }
 
     @ParameterizedTest

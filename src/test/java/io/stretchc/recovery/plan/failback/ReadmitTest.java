@@ -20,8 +20,9 @@ import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.StalePeerFixtures;
-import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.Warnings;
+import io.stretchc.recovery.plan.warning.AvailabilityWarning;
+import io.stretchc.recovery.plan.warning.ServerWarning;
 import io.stretchc.recovery.simulate.Proof;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.simulate.StreamGroup;
@@ -289,7 +290,7 @@ class ReadmitTest {
         Plan plan = LostSite.planned(result);
 
         assertThat(LostSite.ids(plan)).contains("start-us_1").doesNotContain("stop-us_2", "start-us_2", "restart-us_2");
-        assertThat(Warnings.only(result, WarningKind.ALREADY_MEMBER))
+        assertThat(Warnings.only(result, ServerWarning.AlreadyMembers.class))
                 .contains("`us_2`")
                 .doesNotContain("`us_1`");
     }
@@ -347,7 +348,8 @@ class ReadmitTest {
         Plan plan = LostSite.planned(result);
 
         assertThat(LostSite.ids(plan)).contains("restart-emea_2");
-        assertThat(Warnings.only(result, WarningKind.STREAM_INTERRUPTED)).contains("`APP/foo`");
+        assertThat(Warnings.only(result, AvailabilityWarning.RestartInterruptsStreams.class))
+                .contains("`APP/foo`");
         proved(plan, world);
     }
 

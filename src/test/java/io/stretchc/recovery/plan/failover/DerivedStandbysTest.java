@@ -16,8 +16,8 @@ import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.Warnings;
+import io.stretchc.recovery.plan.warning.ServerWarning;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -54,7 +54,7 @@ class DerivedStandbysTest {
                         .flatMap(step -> Stream.ofNullable(step.action().startedServer())))
                 .map(String::valueOf)
                 .containsExactly(started.split(" "));
-        assertThat(Warnings.only(result, WarningKind.DERIVED_STANDBYS)).contains("h6:4223");
+        assertThat(Warnings.only(result, ServerWarning.DerivedStandbys.class)).contains("h6:4223");
     }
 
     @Test

@@ -14,8 +14,8 @@ import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.UnreachableServerFixtures;
-import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.Warnings;
+import io.stretchc.recovery.plan.warning.PlacementWarning;
 import io.stretchc.recovery.simulate.Proof;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.simulate.StreamGroup;
@@ -53,7 +53,8 @@ class FallbackPlanTest {
                 "reason of a replacement with temporary tags",
                 plan.steps().get(2).reason());
         assertThat(plan.pointOfNoReturn()).isNull();
-        assertThat(Warnings.only(result, WarningKind.TEMPORARY_TAGS)).contains("`us_3`", "`ha:1`");
+        assertThat(Warnings.only(result, PlacementWarning.TemporaryTagsAdded.class))
+                .contains("`us_3`", "`ha:1`");
         proven(UnreachableServerFixtures.world(version, "us_2"), plan);
     }
 
@@ -191,7 +192,7 @@ class FallbackPlanTest {
         world.stream("foo").placement = List.of("dc:1");
         assertThat(Warnings.only(
                         LostSite.result(world, LostSite.RICH, new Scenario.Home(), null),
-                        WarningKind.STREAM_HOME_UNKNOWN))
+                        PlacementWarning.HomeUnknown.class))
                 .contains("`APP/bar`");
     }
 
@@ -210,7 +211,7 @@ class FallbackPlanTest {
         PlanResult result = LostSite.result(world, LostSite.RICH, new Scenario.Home(), null);
         Plan plan = LostSite.planned(result);
 
-        assertThat(Warnings.kinds(result)).doesNotContain(WarningKind.STREAM_HOME_UNKNOWN);
+        assertThat(Warnings.kinds(result)).doesNotContain(PlacementWarning.HomeUnknown.class);
         assertThat(plan.steps())
                 .extracting(Step::action)
                 .filteredOn(MoveStream.class::isInstance)

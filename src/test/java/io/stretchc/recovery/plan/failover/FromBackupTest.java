@@ -14,8 +14,8 @@ import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.Warnings;
+import io.stretchc.recovery.plan.warning.DataWarning;
 import io.stretchc.recovery.simulate.Proof;
 import io.stretchc.recovery.simulate.SafetyRule;
 import io.stretchc.recovery.simulate.Simulator;
@@ -153,7 +153,7 @@ final class FromBackupTest {
                 new TreeMap<>(),
                 List.of("The backup in `monday` is cut off."));
 
-        assertThat(Warnings.only(Planner.plan(input, RECOVER), WarningKind.BACKUP_UNUSABLE))
+        assertThat(Warnings.only(Planner.plan(input, RECOVER), DataWarning.BackupUnusable.class))
                 .contains(input.unusableBackupReasons());
     }
 

@@ -10,8 +10,9 @@ import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.PlannedScenario;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.Warnings;
+import io.stretchc.recovery.plan.warning.AvailabilityWarning;
+import io.stretchc.recovery.plan.warning.PlacementWarning;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.steps.Step;
 import java.util.List;
@@ -32,8 +33,9 @@ class EvacuatePlanTest {
     @Test
     void undeclaredStreamGetsManualFailbackAdvice() {
         assertThat(Warnings.kinds(evacuate("2.12.15", "us_1", "us_2", "us_3")))
-                .doesNotContain(WarningKind.MANUAL_FAILBACK_NEEDED);
-        assertThat(Warnings.only(evacuate("2.9.25", "us_1", "us_2", "us_3"), WarningKind.MANUAL_FAILBACK_NEEDED))
+                .doesNotContain(PlacementWarning.ManualFailbackNeeded.class);
+        assertThat(Warnings.only(
+                        evacuate("2.9.25", "us_1", "us_2", "us_3"), PlacementWarning.ManualFailbackNeeded.class))
                 .contains("`nats stream edit usr3 --tag=dc:1`");
     }
 
@@ -42,11 +44,12 @@ class EvacuatePlanTest {
     void arbiterWithoutStandInCausesWarning() {
         String standIn = "`- { for: emea_4, ports: { client: PORT, cluster: PORT } }`";
 
-        assertThat(Warnings.only(evacuate("2.14.10", "us_1", "us_2", "us_3"), WarningKind.ARBITER_WITHOUT_STAND_IN))
+        assertThat(Warnings.only(
+                        evacuate("2.14.10", "us_1", "us_2", "us_3"), AvailabilityWarning.ArbiterWithoutStandIn.class))
                 .contains("`emea`", standIn);
         for (String other : List.of("2.10.27", "2.15.3")) {
             assertThat(Warnings.kinds(evacuate(other, "us_1", "us_2", "us_3")))
-                    .doesNotContain(WarningKind.ARBITER_WITHOUT_STAND_IN);
+                    .doesNotContain(AvailabilityWarning.ArbiterWithoutStandIn.class);
         }
     }
 

@@ -16,8 +16,8 @@ import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.UnreachableServerFixtures;
-import io.stretchc.recovery.plan.WarningKind;
 import io.stretchc.recovery.plan.Warnings;
+import io.stretchc.recovery.plan.warning.VersionWarning;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.simulate.World;
 import io.stretchc.recovery.steps.Step;
@@ -50,23 +50,23 @@ class UpgradePlanTest {
     void unknownTargetVersionCausesWarning() {
         assertThat(Warnings.only(
                         upgrade(UnreachableServerFixtures.world("2.15.3"), "2.99.0"),
-                        WarningKind.UNKNOWN_TARGET_VERSION))
+                        VersionWarning.UnknownTargetVersion.class))
                 .contains("2.99.0");
         assertThat(Warnings.kinds(upgrade(UnreachableServerFixtures.world("2.15.1"), "2.15.3")))
-                .doesNotContain(WarningKind.UNKNOWN_TARGET_VERSION, WarningKind.UNKNOWN_RUNNING_VERSION);
+                .doesNotContain(VersionWarning.UnknownTargetVersion.class, VersionWarning.UnknownRunningVersion.class);
     }
 
     @Test
     void stricterSubscribePermissionsCauseWarning() {
         assertThat(Warnings.kinds(upgrade(UnreachableServerFixtures.world("2.15.3"), "2.15.4")))
-                .contains(WarningKind.WILDCARD_SUBSCRIPTIONS_REFUSED);
+                .contains(VersionWarning.WildcardSubscriptionsRefused.class);
     }
 
     @Test
     void unknownRunningVersionCausesWarning() {
         assertThat(Warnings.only(
                         upgrade(UnreachableServerFixtures.world("2.14.99"), "2.15.3"),
-                        WarningKind.UNKNOWN_RUNNING_VERSION))
+                        VersionWarning.UnknownRunningVersion.class))
                 .contains("2.14.99");
     }
 
@@ -101,10 +101,10 @@ class UpgradePlanTest {
 
         assertThat(Warnings.only(
                         Planner.plan(input, new Scenario.Upgrade(version("2.15.3"), false)),
-                        WarningKind.CONSUMER_LIMIT_REACHED))
+                        VersionWarning.ConsumerLimitReached.class))
                 .contains("`APP/foo`", "1000");
         assertThat(Warnings.kinds(Planner.plan(input, new Scenario.Upgrade(version("2.14.10"), false))))
-                .doesNotContain(WarningKind.CONSUMER_LIMIT_REACHED);
+                .doesNotContain(VersionWarning.ConsumerLimitReached.class);
     }
 
     /** The feature flag protects the older servers, so no intermediate version is needed. */

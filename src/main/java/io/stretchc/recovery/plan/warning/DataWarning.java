@@ -1,0 +1,191 @@
+package io.stretchc.recovery.plan.warning;
+
+import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.steps.ShellWord;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.List;
+
+/** Messages that a plan deletes, may lose or cannot recover. */
+public sealed interface DataWarning extends PlanWarning {
+    record StreamsNotRecovered(List<StreamId> streams) implements DataWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                This plan does not recover %s: no replica survives. Delete [it|them] if still listed, then restore
+                [it|them] from a backup.""", streams);
+        }
+    }
+
+    record MemoryStreamLost(StreamId stream, long messages, ServerName server) implements DataWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                Stream `%s` will lose %s [message|messages]: its only replica is in memory on `%s`, which this plan
+                restarts. To keep its messages, run `nats stream edit --replicas=3 %s`, then create a new plan.""", stream, messages, server, ShellWord.quote(stream.name()));
+        }
+    }
+
+    record SourcedMessagesSkipped(StreamId stream, ServerVersion version) implements DataWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                Stream `%s` can permanently skip messages from its sources while nats-server %s scales it to one
+                replica. Pause the publishers of its sources during that step.""", stream, version);
+        }
+    }
+
+    record OriginDeleted(List<StreamId> copies, StreamId origin) implements DataWarning {
+        @Override
+        public String text() {
+            return Messages.format(
+                    "%s [copies|copy] from stream `%s`, which this plan deletes. Check that nothing is left to copy.",
+                    copies, origin);
+        }
+    }
+
+    record StreamsCreatedEmpty(List<StreamId> streams) implements DataWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                %s will be created empty. To restore a deleted stream instead, create the plan with `--backups DIR`:
+                a backup cannot be restored over an existing stream.""", streams);
+        }
+    }
+
+    record MessagesDeleted(StreamId stream) implements DataWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                Applying this plan deletes the messages of stream `%s` that its new settings do not retain. To be
+                able to restore them, run `stretchc backup` first.""", stream);
+        }
+    }
+
+    record SubjectsDropped(StreamId stream, List<String> subjects) implements DataWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                Stream `%s` will no longer store all messages on %s. Publishers get an error unless another stream
+                covers these subjects.""", stream, subjects);
+        }
+    }
+
+    record OldStoresKept() implements DataWarning {
+        @Override
+        public String text() {
+            return Messages.joinLines("""
+                Servers that keep their stores vote with the state from before their removal. After a failover, omit
+                `--keep-stores`: empty stores are safer.""");
+        }
+    }
+
+    record LastReplicaMayBeEmptied(List<StreamId> streams) implements DataWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                %s may lose [its|their] last replica, and come back EMPTY and accept writes: no reachable server has
+                one. Back up the old stores before you apply this plan.""", streams);
+        }
+    }
+
+    record OldStoresRequired() implements DataWarning {
+        @Override
+        public String text() {
+            return Messages.joinLines("""
+                Start the returning servers with their existing stores. Empty servers can elect a stream leader
+                without the data, which is then discarded.""");
+        }
+    }
+
+    record OldStoresMayHoldMessages(List<ServerModel> servers) implements DataWarning {
+        private static final int MAX_LISTED_STORES = 8;
+
+        @Override
+        public String text() {
+            List<String> stores = servers.stream()
+                    .map(server -> Messages.quote(server.storeDir()) + " on " + Messages.sanitize(server.host()))
+                    .toList();
+            return Messages.format("""
+                Move the old stores aside and keep them before you apply this plan: %s. They may have the last
+                messages acknowledged before the outage, which `stretchc salvage` can extract. You can skip this if
+                `lifecycle` has a `set_aside` command, or if the cluster is a lab.""", Messages.joinAbbreviated(stores, MAX_LISTED_STORES, MAX_LISTED_STORES));
+        }
+    }
+
+    record StandInsReviveStreamsEmpty() implements DataWarning {
+        @Override
+        public String text() {
+            return Messages.joinLines("""
+                If a stream had all its replicas on the lost servers, it comes back EMPTY and accepts writes. This
+                plan can detect that only for declared streams, so check the message counts of the others
+                afterwards, and restore empty ones from a backup.""");
+        }
+    }
+
+    record BackupUnusable(String reason) implements DataWarning {
+        @Override
+        public String text() {
+            return Messages.format("A backup is unusable, and will not be restored: %s", reason);
+        }
+    }
+
+    record StreamOnlyInBackup(StreamId stream) implements DataWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                Stream `%s` is known only from a backup, and will be restored. If it was deleted on purpose, move
+                that backup elsewhere and create a new plan.""", stream);
+        }
+    }
+
+    record StreamNotRecreated(StreamId stream, Cause cause, boolean revivedByRemovals) implements DataWarning {
+        /** What keeps the failover from creating the stream again. */
+        public enum Cause {
+            NO_CREDENTIALS,
+            UNDECLARED,
+            TOO_FEW_SERVERS,
+            REPLICA_MAY_RETURN
+        }
+
+        @Override
+        public String text() {
+            String explanation = switch (cause) {
+                case NO_CREDENTIALS ->
+                    "there are no credentials for its account. Its owner must delete it, then create or restore it.";
+                case UNDECLARED -> "it is not in the topology. Delete it, then restore it from a backup.";
+                case TOO_FEW_SERVERS -> "too few servers survive. Add servers to its placement.";
+                case REPLICA_MAY_RETURN -> "other unreachable servers may still have a replica. Start them.";
+            };
+            String consequence = revivedByRemovals
+                    ? "Once the lost peers are removed, it comes back EMPTY and accepts writes, so stop its"
+                            + " publishers first if you want to restore it."
+                    : "Until then, it is unavailable.";
+            return Messages.format(
+                    "Stream `%s` has no surviving replica and is not recreated: %s %s",
+                    stream, explanation, consequence);
+        }
+    }
+
+    record StandInsMayElectEmptyLeader(List<StreamId> streams) implements DataWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                Stop the publishers of %s until the failover is complete. The surviving servers had not persisted
+                [its|their] creation when they stopped, so the stand-ins will probably elect an empty leader.
+                `apply` then stops. Apply the repair that `stretchc plan TOPOLOGY` creates, which keeps the
+                surviving messages, and resume this plan.""", streams);
+        }
+    }
+
+    record RefillDiscardsWrites(List<StreamId> streams) implements DataWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                Stop the publishers of %s until this plan is complete. Messages that the current leader acknowledges
+                are discarded.""", streams);
+        }
+    }
+}

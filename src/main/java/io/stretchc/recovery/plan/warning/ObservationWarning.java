@@ -1,0 +1,99 @@
+package io.stretchc.recovery.plan.warning;
+
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.List;
+
+/** Servers and streams that the planner could not see. */
+public sealed interface ObservationWarning extends PlanWarning {
+    record AccountsWithoutCredentials(List<String> accounts, boolean needsEarlierSnapshot)
+            implements ObservationWarning {
+        @Override
+        public String text() {
+            String unlisted = needsEarlierSnapshot
+                    ? " Streams and consumers there that have no surviving replica cannot be listed. To name"
+                            + " them, pass a snapshot from before the loss with `--since`."
+                    : "";
+            return Messages.format("""
+                No credentials were found for %s [account|accounts] (%s), so this plan changes streams there only
+                through the system account.%s""", accounts.size(), accounts, unlisted);
+        }
+    }
+
+    record OtherMembersUnreachable(List<ServerName> members) implements ObservationWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                %s [is|are] also unreachable, and this plan does not remove [it|them]. If possible, start [it|them]
+                first.""", members);
+        }
+    }
+
+    record ServersAssumedNotJoined(List<ServerName> servers) implements ObservationWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                This plan assumes that %s never joined the cluster: without a meta leader, only the number of peers
+                is known. Check this before you approve. If a server did join, start it, or add it to `--lost` if it
+                is permanently lost.""", servers);
+        }
+    }
+
+    record ServersNotJoined(List<ServerName> servers) implements ObservationWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                %s [is|are] not in the meta group: new, or removed by an earlier failover. This plan does not add
+                    [it|them]; `stretchc plan TOPOLOGY` does afterwards.""", servers);
+        }
+    }
+
+    record ConnectedClusterUnseen(List<ServerName> servers) implements ObservationWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                %s [is|are] not in this topology. If [it belongs|they belong] to a connected cluster, use that
+                cluster's topology instead: this plan cannot see its streams or their data at risk.""", servers);
+        }
+    }
+
+    /** Carries the gaps as every command displays them. */
+    record ObservationGaps(List<String> gaps) implements ObservationWarning {
+        @Override
+        public String text() {
+            String others = gaps.size() == 1 ? "" : "; and " + (gaps.size() - 1) + " more";
+            return Messages.format("""
+                Part of the cluster could not be inspected, and is not covered by this plan (%s%s). Fix this, then
+                create a new plan.""", gaps.get(0), others);
+        }
+    }
+
+    record StreamStateUnknown(StreamId stream) implements ObservationWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                The state of stream `%s` is unknown, because no reachable server has a replica. Check it after this
+                plan.""", stream);
+        }
+    }
+
+    record MissingStreamsUnknown(List<StreamId> streams) implements ObservationWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                The state of %s is unknown, because no reachable server has a replica. Check [it|them] after this
+                plan.""", streams);
+        }
+    }
+
+    record StreamsUnlisted() implements ObservationWarning {
+        @Override
+        public String text() {
+            return Messages.joinLines("""
+                Undeclared streams that were stored only on the lost servers cannot be detected until a meta leader
+                is elected. They come back EMPTY or stay unavailable. To restore them, create the plan with
+                `--backups DIR`.""");
+        }
+    }
+}

@@ -1,0 +1,22 @@
+package io.stretchc.recovery.plan.warning;
+
+/**
+ * Something that the operator must know before approving a plan. A planner states the facts by creating one of the
+ * records, and the record words them. A warning must be specific to its plan, and tell the operator what to do; what
+ * holds for every plan belongs in the manual.
+ */
+public sealed interface PlanWarning
+        permits AvailabilityWarning,
+                ConsumerWarning,
+                DataWarning,
+                FollowUpWarning,
+                HomeObstacleWarning,
+                ObservationWarning,
+                PlacementWarning,
+                ServerWarning,
+                StoredWarning,
+                UnderReplicatedWarning,
+                VersionWarning {
+    /** Returns the sentences for the operator. A plan stores only these. */
+    String text();
+}

@@ -1,0 +1,161 @@
+package io.stretchc.recovery.plan.warning;
+
+import io.stretchc.compiler.resolve.RouteAuthorization;
+import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.release.ServerFact;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** What the operator must do, or must not do, with servers and their configurations. */
+public sealed interface ServerWarning extends PlanWarning {
+    record DerivedStandbys(List<ServerModel> standbys) implements ServerWarning {
+        @Override
+        public String text() {
+            String locations = standbys.stream()
+                    .map(standby -> Messages.format(
+                            "%s `%s` at %s (route port %s)",
+                            standby.role().title(),
+                            standby.name(),
+                            standby.clientAddress(),
+                            standby.routeAddress().port()))
+                    .collect(Collectors.joining(", "));
+            return Messages.format("""
+                This plan starts standby servers that are not in the topology: %s. `apply` generates their
+                configurations. Check that the ports are free and open, and that the hosts have the required
+                certificates and variables.""", locations);
+        }
+    }
+
+    record DrainEnds(List<ServerName> drained, List<ServerName> removedArbiters) implements ServerWarning {
+        @Override
+        public String text() {
+            String arbiters =
+                    removedArbiters.isEmpty() ? "" : Messages.format(", and %s [is|are] removed", removedArbiters);
+            return Messages.format("""
+                This plan ends the drain of %s: streams and leaders move back%s. Do not apply it until the
+                maintenance is over.""", drained, arbiters);
+        }
+    }
+
+    record SeparateAddressesNeeded(List<ServerName> joining, List<ServerName> leaving) implements ServerWarning {
+        @Override
+        public String text() {
+            return Messages.format(
+                    "%s will start before %s [is|are] stopped. Check that they use different hosts or ports.",
+                    joining, leaving);
+        }
+    }
+
+    record RemovedServersMustStayDown(List<ServerName> servers) implements ServerWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                Do not restart %s after this plan. A removed server has outdated data, and the meta group rejects
+                its name for at least five minutes.""", servers);
+        }
+    }
+
+    record RoutesVariableChanges(String variable) implements ServerWarning {
+        @Override
+        public String text() {
+            return RouteAuthorization.describeVariableUpdate(variable);
+        }
+    }
+
+    record PasswordsChange(List<String> users) implements ServerWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                %s [gets a new password|get new passwords], and a server that has restarted rejects the old one.
+                Switch the clients during this plan. If they cannot switch that quickly, add a second user instead.""", users);
+        }
+    }
+
+    record AlreadyMembers(List<ServerName> servers) implements ServerWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                %s [is already a running peer|are already running peers] of the meta group, and will not be changed.""", servers);
+        }
+    }
+
+    record RebuiltServersMustStayDown(List<ServerName> formerNames, boolean haveStandIns) implements ServerWarning {
+        @Override
+        public String text() {
+            String cause = haveStandIns
+                    ? "stand-ins use their names now, and this plan removes those names from the meta group"
+                    : "the meta group rejects names that it has removed";
+            return Messages.format("Do not start the old %s again: %s.", formerNames, cause);
+        }
+    }
+
+    record NoChangesUntilServersRejoin() implements ServerWarning {
+        @Override
+        public String text() {
+            return Messages.joinLines("""
+                Until the unreachable servers rejoin, do not remove them, change the placement of their streams, or
+                start stand-ins.""");
+        }
+    }
+
+    record LostServersMustStayDown() implements ServerWarning {
+        @Override
+        public String text() {
+            return Messages.joinLines("""
+                A lost server must not run again: its stand-in has the same name. Keep the surviving servers running
+                until their streams are fully replicated. Otherwise an empty stand-in could become a stream leader,
+                and erase the last replica.""");
+        }
+    }
+
+    record StaleRoutesRemain(ServerVersion version, List<ServerName> remainingServers) implements ServerWarning {
+        @Override
+        public String text() {
+            String howToCheck = ServerFact.CONFIG_DIGEST.isTrueFor(version)
+                    ? "`stretchc verify` lists the servers with an outdated configuration (IV108)."
+                    : "nats-server " + version + " does not report its configuration, so check the files on "
+                            + Messages.quoteAll(remainingServers) + ".";
+            return Messages.format("""
+                A server with a configured route to a removed server keeps logging connection errors. Reload it with
+                the output of `stretchc compile`. %s""", howToCheck);
+        }
+    }
+
+    record ReplacedServerMustStayDown(ServerName server) implements ServerWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                Do not start `%s` again: its data is outdated, and the meta group rejects its name. Delete its store
+                before you reuse the host.""", server);
+        }
+    }
+
+    record ReloadMayBeInsufficient(List<ServerName> servers, List<UncheckedChange> changes) implements ServerWarning {
+        /** A change that needs a restart, and that servers do not report. */
+        public enum UncheckedChange {
+            LEAF_NODE_ACCESS,
+            LAST_GLOBAL_MAPPING
+        }
+
+        @Override
+        public String text() {
+            String unchecked =
+                    changes.stream().map(ReloadMayBeInsufficient::describe).collect(Collectors.joining(", or "));
+            return Messages.format("""
+                A reload may not be enough for %s, whose earlier [configuration is|configurations are] unknown. Not
+                checked: whether the topology also %s. To check that, pass what the servers run with `--from OLD`.
+                To restart them instead, run `stretchc plan --restart TOPOLOGY`.""", servers, unchecked);
+        }
+
+        private static String describe(UncheckedChange change) {
+            return switch (change) {
+                case LEAF_NODE_ACCESS ->
+                    "changes permissions, stream imports or mappings that connected leaf nodes use";
+                case LAST_GLOBAL_MAPPING -> "removes the last mapping of the global account";
+            };
+        }
+    }
+}
