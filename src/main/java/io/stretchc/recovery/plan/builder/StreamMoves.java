@@ -81,8 +81,7 @@ public final class StreamMoves {
         if (replicas >= stream.replicas()) {
             return;
         }
-        List<ServerName> preferred = placements.inPreferredSite(stream.state(), stayingHolders);
-        List<ServerName> leaders = preferred.isEmpty() ? stayingHolders : preferred;
+        List<ServerName> leaders = placements.preferredLeaders(stream, stayingHolders);
         if (!leaders.isEmpty() && leaders.size() < stream.holders().size()) {
             steps.moveLeader(stream.id(), leaders)
                     .addWithReason(
@@ -255,7 +254,7 @@ public final class StreamMoves {
      * the consumers. Returns false if the account does not allow it.
      */
     private boolean tryDrainByScaling(StreamAssessment stream, String reason) {
-        List<ServerName> spareServers = Lists.without(placements.candidates(stream.tags()), stream.peers());
+        List<ServerName> spareServers = placements.spareCandidates(stream.tags(), stream.peers());
         int temporaryReplicas = Math.min(FAULT_TOLERANT_REPLICAS, 1 + spareServers.size());
         if (!limits.tryReserveScaling(stream, temporaryReplicas)) {
             return false;

@@ -130,6 +130,11 @@ public final class PlacementSearch {
                 .toList();
     }
 
+    /** Returns the candidates for these tags that are not among the peers. */
+    public List<ServerName> spareCandidates(List<String> tags, Collection<ServerName> peers) {
+        return Lists.without(candidates(tags), peers);
+    }
+
     public boolean canHold(List<String> tags, int replicas) {
         return candidates(tags).size() >= replicas;
     }
@@ -153,6 +158,11 @@ public final class PlacementSearch {
                         .all()
                         .filter(this::isUnavailable)
                         .anyMatch(model -> Tag.matches(model.tags(), key)));
+    }
+
+    /** Returns the unreachable voters whose declared tags match. The meta leader may still give one a replica. */
+    public List<ServerName> unreachableVotersMatching(List<String> tags) {
+        return context.filterUnreachable(ServerModel.names(context.cluster().votersMatching(tags)));
     }
 
     /** A server that was removed from the meta group is harmless, because it gets no replicas. */
@@ -234,6 +244,12 @@ public final class PlacementSearch {
         return inPreferredSite(findPlacement(spec), servers);
     }
 
+    /** Returns the peers that should lead a stream: those in its preferred site, or all if none is there. */
+    public List<ServerName> preferredLeaders(StreamAssessment stream, List<ServerName> peers) {
+        List<ServerName> preferred = inPreferredSite(stream.state(), peers);
+        return preferred.isEmpty() ? peers : preferred;
+    }
+
     private List<ServerName> inPreferredSite(Optional<Placement> placement, Collection<ServerName> servers) {
         SiteName preferred = placement.map(Placement::preferredSite).orElse(null);
         if (preferred == null) {
@@ -252,14 +268,18 @@ public final class PlacementSearch {
         return context.topology().fallbacks(placement.name());
     }
 
+    /** Returns whether a stream can fall back to these tags: they hold all replicas, and match no unavailable server. */
+    public boolean isUsableFallback(List<String> tags, int replicas) {
+        return !tags.isEmpty() && canHold(tags, replicas) && !matchesUnavailableServer(tags);
+    }
+
     public Optional<List<String>> findFallbackTags(StreamAssessment stream) {
         return findFallbackTags(findPlacement(stream.state()).orElse(null), stream.replicas());
     }
 
     /**
      * Finds tags for a stream that must leave its placement. It tries the placement's fallbacks, then each surviving
-     * site (preferred sites first), then all other declared placements. The first one wins that can hold all replicas
-     * and matches no unavailable server.
+     * site (preferred sites first), then all other declared placements. The first usable one wins.
      *
      * @param current the placement that the stream leaves; null if the topology has none for it
      */
@@ -273,9 +293,7 @@ public final class PlacementSearch {
                 .flatMap(PlacementSearch::siteTags)
                 .forEach(options::add);
         declaredPlacements.stream().filter(other -> !other.equals(current)).forEach(other -> options.add(other.tags()));
-        return options.stream()
-                .filter(tags -> !tags.isEmpty() && canHold(tags, replicas) && !matchesUnavailableServer(tags))
-                .findFirst();
+        return options.stream().filter(tags -> isUsableFallback(tags, replicas)).findFirst();
     }
 
     /** Finds the tags for a stream that is created while servers are lost: its own if they can hold it, else a fallback. */

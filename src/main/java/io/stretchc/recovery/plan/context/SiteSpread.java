@@ -33,6 +33,15 @@ public record SiteSpread(PlanningContext context) {
                 addedPeers);
     }
 
+    /** Returns whether a stream stays in as many sites, whichever of the candidates replace its leaving peers. */
+    public boolean keepsSites(
+            Collection<ServerName> stayingPeers,
+            Collection<ServerName> leavingPeers,
+            Collection<ServerName> candidates) {
+        return countSitesInWorstCase(stayingPeers, candidates, leavingPeers.size())
+                >= countSites(Lists.concat(stayingPeers, leavingPeers));
+    }
+
     public boolean hasKnownSite(ServerName server) {
         return !siteOf(server).isEmpty();
     }

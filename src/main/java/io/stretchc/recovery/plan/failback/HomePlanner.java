@@ -140,7 +140,7 @@ public final class HomePlanner extends AbstractScenarioPlanner {
         List<ServerName> candidates = placements.candidates(tags);
         boolean lacksServers = changesPlacement
                 ? candidates.size() < stream.replicas()
-                : Lists.without(candidates, stream.peers()).size() < peersToLeave.size();
+                : placements.spareCandidates(tags, stream.peers()).size() < peersToLeave.size();
         if (!stream.hasQuorum()) {
             obstacles.add(new HomeObstacleWarning.NoQuorum(stream.id()));
         } else if (lacksServers) {

@@ -1,6 +1,5 @@
 package io.stretchc.recovery.plan.failover;
 
-import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.Placement;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Tag;
@@ -138,9 +137,7 @@ final class FallbackChoice {
      */
     private List<ServerName> findDeadCandidates(StreamAssessment stream) {
         List<ServerName> deadPeers = deadPeers(stream);
-        return context.cluster().voters().stream()
-                .filter(voter -> !context.isReachable(voter.name()) && Tag.matches(voter.tags(), stream.tags()))
-                .map(ServerModel::name)
+        return placements.unreachableVotersMatching(stream.tags()).stream()
                 .filter(server -> deadPeers.size() > 1 || !deadPeers.contains(server))
                 .filter(this::isListedAsOnline)
                 .toList();
@@ -215,10 +212,8 @@ final class FallbackChoice {
         int sitesBefore = spread.countSites(stream.peers());
         for (Placement fallback : placements.fallbacksOf(placement)) {
             List<String> tags = fallback.tags();
-            boolean isUsable = !tags.isEmpty()
-                    && !Tag.areEquivalent(tags, stream.tags())
-                    && placements.canHold(tags, stream.replicas())
-                    && !placements.matchesUnavailableServer(tags);
+            boolean isUsable =
+                    !Tag.areEquivalent(tags, stream.tags()) && placements.isUsableFallback(tags, stream.replicas());
             if (isUsable
                     && spread.countSitesInWorstCase(List.of(), placements.candidates(tags), stream.replicas())
                             >= sitesBefore) {
@@ -239,11 +234,8 @@ final class FallbackChoice {
         return temporaryTags.candidates(stream.tags(), livePeers(stream), deadPeers(stream));
     }
 
-    /** Returns whether the stream stays in as many sites, whichever of the candidates replace its dead peers. */
     private boolean keepsSites(StreamAssessment stream, List<ServerName> candidates) {
-        return spread.countSitesInWorstCase(
-                        livePeers(stream), candidates, deadPeers(stream).size())
-                >= spread.countSites(stream.peers());
+        return spread.keepsSites(livePeers(stream), deadPeers(stream), candidates);
     }
 
     private List<ServerName> livePeers(StreamAssessment stream) {

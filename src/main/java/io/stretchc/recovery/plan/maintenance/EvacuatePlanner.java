@@ -107,10 +107,9 @@ public final class EvacuatePlanner extends AbstractScenarioPlanner {
                 .sorted()
                 .toList();
         if (stream.replicas() > 2 && stayingHolders.size() >= Quorum.of(stream.replicas())) {
-            List<ServerName> preferred = placements.inPreferredSite(stream.state(), stayingHolders);
             // Without credentials, the leader stays. It steps down when its server stops.
             if (context.hasCredentialsFor(stream.id())) {
-                leaderMoves.put(stream, preferred.isEmpty() ? stayingHolders : preferred);
+                leaderMoves.put(stream, placements.preferredLeaders(stream, stayingHolders));
             }
             return;
         }
@@ -119,8 +118,8 @@ public final class EvacuatePlanner extends AbstractScenarioPlanner {
             return;
         }
         // A stream without tags gets a fallback placement anyway, from which a failback learns that it must spread it.
-        int spareServers = Lists.without(placements.candidates(stream.tags()), holdersOf(stream))
-                .size();
+        int spareServers =
+                placements.spareCandidates(stream.tags(), holdersOf(stream)).size();
         if (spareServers >= drainedHolders.size() && !stream.tags().isEmpty()) {
             leavingReplicas.put(stream, drainedHolders);
             return;

@@ -87,8 +87,7 @@ public final class RebalancePlanner extends AbstractScenarioPlanner {
     private void moveStreamLeaders(List<StreamAssessment> streams, ReplicaBalance replicas) {
         var candidates = new LinkedHashMap<StreamAssessment, List<ServerName>>();
         for (StreamAssessment stream : streams) {
-            List<ServerName> preferred = placements.inPreferredSite(stream.state(), replicas.peersOf(stream));
-            candidates.put(stream, preferred.isEmpty() ? replicas.peersOf(stream) : preferred);
+            candidates.put(stream, placements.preferredLeaders(stream, replicas.peersOf(stream)));
         }
         List<ServerName> fixedLeaders = context.streams(
                         stream -> stream.replicas() > 1 && !candidates.containsKey(stream))

@@ -195,12 +195,10 @@ public final class ReplacePlanner extends AbstractScenarioPlanner {
      */
     private void checkNewReplicaIsSafe(StreamAssessment stream, ServerName successor) {
         List<ServerName> stayingPeers = Lists.without(stream.peers(), List.of(lostServer));
-        List<ServerName> deadCandidates =
-                context.filterUnreachable(ServerModel.names(context.cluster().votersMatching(stream.tags()))).stream()
-                        .filter(server -> !server.equals(lostServer)
-                                && !stayingPeers.contains(server)
-                                && context.isMetaMember(server))
-                        .toList();
+        List<ServerName> deadCandidates = placements.unreachableVotersMatching(stream.tags()).stream()
+                .filter(server ->
+                        !server.equals(lostServer) && !stayingPeers.contains(server) && context.isMetaMember(server))
+                .toList();
         if (!deadCandidates.isEmpty()) {
             findings.refuse(Reason.SURVIVORS_MISSING, """
                 A replica of stream `%s` could be assigned to %s, which [is|are] also unreachable. The meta
@@ -211,8 +209,7 @@ public final class ReplacePlanner extends AbstractScenarioPlanner {
         }
         var spread = new SiteSpread(context);
         List<ServerName> candidates = placements.candidates(stream.tags(), stayingPeers);
-        int sitesBefore = spread.countSites(Lists.concat(stayingPeers, List.of(lostServer)));
-        if (candidates.isEmpty() || spread.countSitesInWorstCase(stayingPeers, candidates, 1) < sitesBefore) {
+        if (candidates.isEmpty() || !spread.keepsSites(stayingPeers, List.of(lostServer), candidates)) {
             String problem = candidates.isEmpty()
                     ? Messages.quote(successor) + " cannot take a replica"
                     : "with " + Messages.quote(successor) + " its replicas could span fewer sites";
