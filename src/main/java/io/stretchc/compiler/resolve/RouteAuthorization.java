@@ -85,11 +85,6 @@ public final class RouteAuthorization {
         return variable(of(server), "ROUTES");
     }
 
-    /** Describes the manual step on the hosts when the routes change; empty if no variable holds them. */
-    public static Optional<String> describeRouteChange(ClusterModel cluster) {
-        return findRoutesVariable(cluster).map(RouteAuthorization::describeVariableUpdate);
-    }
-
     /** Describes how to give the new routes to the variable that holds them. */
     public static String describeVariableUpdate(String variable) {
         return Messages.format("""
