@@ -2,6 +2,8 @@ package io.stretchc.driver;
 
 import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
+import io.stretchc.language.diag.Issue;
+import io.stretchc.language.diag.Severity;
 import io.stretchc.platform.text.Messages;
 import org.jspecify.annotations.Nullable;
 
@@ -10,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param text the cause and the remedy, in sentences
  */
-public record HostProblem(String host, Kind kind, String text) {
+public record HostProblem(String host, Kind kind, String text) implements Issue {
     /** What was checked. */
     public enum Kind {
         ACCESS,
@@ -42,15 +44,21 @@ public record HostProblem(String host, Kind kind, String text) {
         return new HostProblem(host, kind, Messages.format(text, values));
     }
 
-    /** Returns whether a step would fail, or do what it must not. The other problems are warnings. */
-    public boolean blocksApply() {
-        return kind != Kind.CLOCK
-                && kind != Kind.NO_BOOT_CHECK
-                && kind != Kind.PARTITION
-                && kind != Kind.UNFENCED_NEIGHBOUR;
+    /** It is an error if a step would fail, or do what it must not. */
+    @Override
+    public Severity severity() {
+        return switch (kind) {
+            case CLOCK, NO_BOOT_CHECK, PARTITION, UNFENCED_NEIGHBOUR -> Severity.WARNING;
+            default -> Severity.ERROR;
+        };
     }
 
-    public String describe() {
-        return Messages.quote(host) + ": " + text;
+    @Override
+    public String subject() {
+        return Messages.quote(host);
+    }
+
+    public boolean blocksApply() {
+        return severity() == Severity.ERROR;
     }
 }

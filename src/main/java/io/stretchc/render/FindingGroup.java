@@ -1,5 +1,6 @@
 package io.stretchc.render;
 
+import io.stretchc.language.diag.Issue;
 import io.stretchc.platform.text.Messages;
 import java.util.List;
 import java.util.function.Function;
@@ -7,25 +8,20 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Findings whose messages differ only in names, which are in backticks. Renderers show the first finding in full, and
+ * Findings whose texts differ only in names, which are in backticks. Renderers show the first finding in full, and
  * the others as a list.
- *
- * @param message returns the message of a finding
  */
-public record FindingGroup<T>(List<T> findings, Function<T, String> message) {
+public record FindingGroup<T extends Issue>(List<T> findings) {
 
     /**
      * Groups findings, in the order of the first finding of each group.
      *
-     * @param cause returns what else must be equal within a group
+     * @param cause returns what must be equal, besides the severity, within a group
      */
-    public static <T> List<FindingGroup<T>> group(
-            List<T> findings, Function<T, String> message, Function<T, Object> cause) {
-        Function<T, Object> key = finding ->
-                List.of(cause.apply(finding), SentenceValues.replaceNames(message.apply(finding), name -> "`"));
-        return Grouping.byKey(findings, key).stream()
-                .map(similar -> new FindingGroup<>(similar, message))
-                .toList();
+    public static <T extends Issue> List<FindingGroup<T>> group(List<T> findings, Function<T, Object> cause) {
+        Function<T, Object> key = finding -> List.of(
+                finding.severity(), cause.apply(finding), SentenceValues.replaceNames(finding.text(), name -> "`"));
+        return Grouping.byKey(findings, key).stream().map(FindingGroup::new).toList();
     }
 
     public T first() {
@@ -37,19 +33,19 @@ public record FindingGroup<T>(List<T> findings, Function<T, String> message) {
     }
 
     /** Renders {@link #listOthers} as a paragraph, or returns an empty string if there are no others. */
-    public String renderOthers(Screen screen, String indent, Function<T, String> label, int limit) {
-        return hasOthers() ? screen.wrapParagraph(indent, indent, "also affected: " + listOthers(label, limit)) : "";
+    public String renderOthers(Screen screen, String indent, int limit) {
+        return hasOthers() ? screen.wrapParagraph(indent, indent, "also affected: " + listOthers(limit)) : "";
     }
 
     /**
-     * Lists up to {@code limit} findings after the first, each with its label and the names in which its message
+     * Lists up to {@code limit} findings after the first, each with its subject and the names in which its text
      * differs.
      */
-    public String listOthers(Function<T, String> label, int limit) {
+    public String listOthers(int limit) {
         List<String> firstNames = quotedNames(first());
         List<String> others = findings.stream()
                 .skip(1)
-                .map(other -> label.apply(other) + describeDifferences(firstNames, quotedNames(other)))
+                .map(other -> other.subject() + describeDifferences(firstNames, quotedNames(other)))
                 .toList();
         return Messages.joinAbbreviated(others, limit, limit);
     }
@@ -64,6 +60,6 @@ public record FindingGroup<T>(List<T> findings, Function<T, String> message) {
     }
 
     private List<String> quotedNames(T finding) {
-        return SentenceValues.findNames(message.apply(finding));
+        return SentenceValues.findNames(finding.text());
     }
 }

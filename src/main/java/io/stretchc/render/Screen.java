@@ -1,5 +1,6 @@
 package io.stretchc.render;
 
+import io.stretchc.language.diag.Severity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -41,6 +42,14 @@ public record Screen(int columns, boolean colour) {
 
         Colour(int ansiCode) {
             this.ansiCode = ansiCode;
+        }
+
+        public static Colour of(Severity severity) {
+            return switch (severity) {
+                case ERROR -> RED;
+                case WARNING -> YELLOW;
+                case HINT -> CYAN;
+            };
         }
     }
 

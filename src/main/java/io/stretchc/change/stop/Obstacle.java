@@ -1,6 +1,8 @@
 package io.stretchc.change.stop;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.stretchc.language.diag.Issue;
+import io.stretchc.language.diag.Severity;
 
 /**
  * A reason not to stop servers now.
@@ -11,7 +13,12 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 public record Obstacle(
         @JsonProperty("kind") Kind kind,
         @JsonProperty("subject") String subject,
-        @JsonProperty("text") String text) {
+        @JsonProperty("text") String text) implements Issue {
+    @Override
+    public Severity severity() {
+        return Severity.ERROR;
+    }
+
     /** The kinds of obstacles, in the order in which they are listed. */
     public enum Kind {
         /** The meta group has no known leader. */

@@ -29,8 +29,7 @@ record ConfinedStreams(StatusInputs inputs, List<Problem> problems) {
     }
 
     Optional<String> warning() {
-        List<String> paths =
-                problems.stream().map(Problem::displayedPath).sorted().toList();
+        List<String> paths = problems.stream().map(Problem::subject).sorted().toList();
         return cause().map(cause -> cause + ", and would be lost with it: " + DisplayedNames.list(paths) + ".");
     }
 

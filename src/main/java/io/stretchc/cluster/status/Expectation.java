@@ -86,7 +86,7 @@ public enum Expectation {
                 .filter(f -> f.verdict() == Verdict.BROKEN && isExpected.test(f.invariant()))
                 .filter(f -> f.about().stream().isEmpty() || !isExempt.test(f))
                 .filter(f -> f.invariant() != IV103 || !MetaChecks.areOnlyPartnersUnreachable(context))
-                .map(f -> f.invariant().describeViolation(f.about().displayed(), f.evidence()))
+                .map(f -> f.invariant().describeViolation(f.subject(), f.text()))
                 .toList();
     }
 }

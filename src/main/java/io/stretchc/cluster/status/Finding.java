@@ -1,5 +1,7 @@
 package io.stretchc.cluster.status;
 
+import io.stretchc.language.diag.Issue;
+import io.stretchc.language.diag.Severity;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
@@ -14,10 +16,10 @@ public record Finding(
         Subject about,
         Verdict verdict,
         String evidence,
-        @Nullable Problem problem) implements Comparable<Finding> {
+        @Nullable Problem problem) implements Issue, Comparable<Finding> {
     private static final Comparator<Finding> ORDER = Comparator.comparing(Finding::verdict)
             .thenComparing(Finding::invariant)
-            .thenComparing(Finding::subject)
+            .thenComparing(finding -> finding.about().text())
             .thenComparing(Finding::evidence);
 
     /**
@@ -42,8 +44,28 @@ public record Finding(
         this(invariant, Subject.of(subject), verdict, evidence, null);
     }
 
+    @Override
+    public Severity severity() {
+        return switch (verdict) {
+            case BROKEN -> Severity.ERROR;
+            case UNKNOWN -> Severity.WARNING;
+            case HOLDS -> Severity.HINT;
+        };
+    }
+
+    @Override
     public String subject() {
-        return about.text();
+        return about.displayed();
+    }
+
+    @Override
+    public String text() {
+        return evidence;
+    }
+
+    @Override
+    public String remedy() {
+        return verdict == Verdict.BROKEN ? invariant.remedy() : "";
     }
 
     @Override

@@ -71,15 +71,15 @@ record ManualActionAdvisor(StatusInputs inputs, String commandSuffix, List<NextS
     private void addDataProtectionSteps() {
         for (Problem problem : inputs.problems()) {
             if (problem.kind() == ProblemKind.LEADER_BEHIND) {
-                addManualStep("Stop publishing to " + problem.displayedPath() + ", and do not stop or restart "
+                addManualStep("Stop publishing to " + problem.subject() + ", and do not stop or restart "
                         + Messages.quote(problem.servers().get(1)) + ": it is the only server that has all messages.");
             } else if (problem.kind() == ProblemKind.MESSAGES_LOST) {
-                addManualStep("Acknowledged messages of " + problem.displayedPath()
+                addManualStep("Acknowledged messages of " + problem.subject()
                         + " may be lost. Back up the store of every server that ever had a replica, before you start,"
                         + " stop or wipe it.");
             } else if (problem.kind() == ProblemKind.ONLY_EMPTY_REPLICAS_REACHABLE) {
                 addManualStep("Back up the store of " + Messages.quoteAll(problem.servers())
-                        + " before any restart. The reachable replicas of " + problem.displayedPath()
+                        + " before any restart. The reachable replicas of " + problem.subject()
                         + " are empty, and can overwrite its messages.");
             }
         }

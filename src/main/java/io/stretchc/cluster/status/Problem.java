@@ -1,6 +1,8 @@
 package io.stretchc.cluster.status;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.stretchc.language.diag.Issue;
+import io.stretchc.language.diag.Severity;
 import io.stretchc.language.topology.ServerName;
 import java.util.Comparator;
 import java.util.List;
@@ -22,15 +24,21 @@ public record Problem(
         @JsonProperty("reason") ProblemKind kind,
         @JsonProperty("text") String text,
         @JsonProperty("servers") List<ServerName> servers)
-        implements Comparable<Problem> {
+        implements Issue, Comparable<Problem> {
     private static final Comparator<Problem> ORDER = Comparator.comparing(Problem::kind)
             .thenComparing(Problem::account)
             .thenComparing(Problem::stream)
             .thenComparing(Problem::text);
 
-    /** Returns {@code ACCOUNT/STREAM} with the name of the account, sanitized. */
-    public String displayedPath() {
-        return DisplayedNames.stream(accountName, stream);
+    @Override
+    public Severity severity() {
+        return kind.severity();
+    }
+
+    /** Returns {@code ACCOUNT/STREAM} with the name of the account. Any other problem names its subject in its text. */
+    @Override
+    public String subject() {
+        return kind.isClusterScoped() ? "" : DisplayedNames.stream(accountName, stream);
     }
 
     public static boolean containsKind(List<Problem> problems, ProblemKind kind) {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Diagnostic(
         Code code, Severity severity, String file, Span span, String message, String fix, List<Related> related)
-        implements Comparable<Diagnostic> {
+        implements Issue, Comparable<Diagnostic> {
     private static final String SEPARATOR = "\n\n";
     private static final Comparator<Diagnostic> ORDER = Comparator.comparing(Diagnostic::file)
             .thenComparing(Diagnostic::span)
@@ -57,6 +57,22 @@ public record Diagnostic(
 
     /** Another location that is part of the diagnostic, such as the first of two equal names. */
     public record Related(String file, Span span, String message) {}
+
+    /** Returns the line and the column. */
+    @Override
+    public String subject() {
+        return span.line() + ":" + span.column();
+    }
+
+    @Override
+    public String text() {
+        return message;
+    }
+
+    @Override
+    public String remedy() {
+        return fix;
+    }
 
     @Override
     public int compareTo(Diagnostic other) {

@@ -2,10 +2,13 @@ package io.stretchc.language.diag;
 
 import java.util.Locale;
 
-/** How serious a diagnostic is: an error makes the topology unusable, a warning is a risk, and a hint is advice. */
+/** How serious an {@link Issue} is, the most serious first. */
 public enum Severity {
+    /** Something is unusable, unsafe or degraded. */
     ERROR,
+    /** A risk, or something that could not be checked. */
     WARNING,
+    /** Advice, or something that needs no action. */
     HINT;
 
     @Override

@@ -1,5 +1,7 @@
 package io.stretchc.recovery.simulate;
 
+import io.stretchc.language.diag.Issue;
+import io.stretchc.language.diag.Severity;
 import io.stretchc.recovery.steps.StreamId;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +18,7 @@ public record Violation(
         SafetyRule rule,
         @Nullable ViolationCause cause,
         @Nullable StreamId stream,
-        String sentence) {
+        String sentence) implements Issue {
     Violation(int step, ViolationCause cause, @Nullable StreamId stream, String sentence) {
         this(step, cause.rule(), cause, stream, sentence);
     }
@@ -31,7 +33,22 @@ public record Violation(
     }
 
     @Override
+    public Severity severity() {
+        return Severity.ERROR;
+    }
+
+    @Override
+    public String subject() {
+        return "step " + step + ", " + rule;
+    }
+
+    @Override
+    public String text() {
+        return sentence;
+    }
+
+    @Override
     public String toString() {
-        return "step " + step + ", " + rule + ": " + sentence;
+        return describe();
     }
 }

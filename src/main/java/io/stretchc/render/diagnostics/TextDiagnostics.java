@@ -2,7 +2,6 @@ package io.stretchc.render.diagnostics;
 
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Diagnostic;
-import io.stretchc.language.diag.Severity;
 import io.stretchc.language.diag.Span;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.platform.text.Secrets;
@@ -24,19 +23,18 @@ public record TextDiagnostics(Map<String, List<String>> sources, Screen screen) 
 
     /** Renders one paragraph for each group of diagnostics with the same cause. */
     public String render(DiagnosticView view) {
-        List<FindingGroup<Diagnostic>> groups =
-                FindingGroup.group(view.diagnostics(), Diagnostic::message, TextDiagnostics::causeOf);
+        List<FindingGroup<Diagnostic>> groups = FindingGroup.group(view.diagnostics(), TextDiagnostics::causeOf);
         return groups.stream().map(this::renderGroup).collect(Collectors.joining());
     }
 
     private static Object causeOf(Diagnostic diagnostic) {
-        return List.of(diagnostic.file(), diagnostic.code(), diagnostic.severity(), diagnostic.fix());
+        return List.of(diagnostic.file(), diagnostic.code(), diagnostic.fix());
     }
 
     private String renderGroup(FindingGroup<Diagnostic> group) {
         Diagnostic diagnostic = group.first();
         String severity = screen.highlight(
-                colourOf(diagnostic.severity()), diagnostic.severity().toString());
+                Screen.Colour.of(diagnostic.severity()), diagnostic.severity().toString());
         String headline = position(diagnostic.file(), diagnostic.span()) + ": " + severity + " " + diagnostic.code()
                 + ": " + diagnostic.message() + "\n";
         String excerpt = findSourceLine(diagnostic)
@@ -48,9 +46,7 @@ public record TextDiagnostics(Map<String, List<String>> sources, Screen screen) 
             notes.add("    see: " + position(related.file(), related.span()) + ": " + related.message() + "\n");
         }
         if (group.hasOthers()) {
-            String others = group.listOthers(
-                    other -> other.span().line() + ":" + other.span().column(), Integer.MAX_VALUE);
-            notes.add("    also at: " + others + "\n");
+            notes.add("    also at: " + group.listOthers(Integer.MAX_VALUE) + "\n");
         }
         return screen.wrapLines(headline) + excerpt + screen.wrapLines(notes.toString());
     }
@@ -100,13 +96,5 @@ public record TextDiagnostics(Map<String, List<String>> sources, Screen screen) 
 
     private static String position(String file, Span span) {
         return file + ":" + span.line() + ":" + span.column();
-    }
-
-    private static Screen.Colour colourOf(Severity severity) {
-        return switch (severity) {
-            case ERROR -> Screen.Colour.RED;
-            case WARNING -> Screen.Colour.YELLOW;
-            case HINT -> Screen.Colour.CYAN;
-        };
     }
 }

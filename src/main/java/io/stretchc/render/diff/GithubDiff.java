@@ -2,8 +2,9 @@ package io.stretchc.render.diff;
 
 import io.stretchc.change.diff.Acknowledgements;
 import io.stretchc.change.diff.ChangeReview;
+import io.stretchc.language.diag.Severity;
+import io.stretchc.render.GithubAnnotation;
 import io.stretchc.render.TextLines;
-import io.stretchc.render.diagnostics.GithubDiagnostics;
 
 /** Renders the critical findings of a change as GitHub workflow commands, which annotate the lines that cause them. */
 public final class GithubDiff {
@@ -19,14 +20,10 @@ public final class GithubDiff {
                 message += "\nTo accept the risk, add this line to the pull request description:\n"
                         + Acknowledgements.format(finding.id());
             }
+            Severity severity = isAcknowledged ? Severity.WARNING : Severity.ERROR;
+            String title = isAcknowledged ? "Critical change (acknowledged)" : "Critical change";
             for (int line : finding.lines()) {
-                text.addLine(
-                        "::%s file=%s,line=%s,title=%s::%s",
-                        isAcknowledged ? "warning" : "error",
-                        GithubDiagnostics.escapeProperty(topologyFile),
-                        line,
-                        isAcknowledged ? "Critical change (acknowledged)" : "Critical change",
-                        GithubDiagnostics.escapeMessage(message));
+                text.add(new GithubAnnotation(severity, topologyFile, "line=" + line, title, message).render());
             }
         }
         return text.toString();

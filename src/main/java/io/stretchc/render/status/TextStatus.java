@@ -140,16 +140,14 @@ public record TextStatus(Screen screen, Layout layout) {
         List<Problem> problems = streams.stream()
                 .flatMap(stream -> stream.furtherProblems().stream())
                 .toList();
-        return FindingGroup.group(problems, Problem::text, Problem::kind).stream()
+        return FindingGroup.group(problems, Problem::kind).stream()
                 .map(TextStatus::describeGroup)
                 .toList();
     }
 
     private static String describeGroup(FindingGroup<Problem> group) {
-        String first = group.first().displayedPath() + ": " + group.first().text();
-        return group.hasOthers()
-                ? first + " Also affected: " + group.listOthers(Problem::displayedPath, MAX_STREAMS_PER_ITEM) + "."
-                : first;
+        String first = group.first().describe();
+        return group.hasOthers() ? first + " Also affected: " + group.listOthers(MAX_STREAMS_PER_ITEM) + "." : first;
     }
 
     private String renderList(String heading, List<String> items) {

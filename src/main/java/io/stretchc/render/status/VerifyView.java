@@ -138,11 +138,11 @@ public record VerifyView(
                 invariant.name(),
                 invariant.title(),
                 finding.verdict(),
-                finding.subject(),
+                finding.about().text(),
                 Optional.of(finding.about().accountName())
                         .filter(name -> !name.equals(finding.about().account())),
                 expected.contains(finding) ? Optional.of(true) : Optional.empty(),
-                finding.evidence(),
+                finding.text(),
                 remedy);
     }
 
@@ -177,14 +177,12 @@ public record VerifyView(
     private String renderInvariant(List<Finding> findings, Screen screen, String commandArguments) {
         Finding first = findings.get(0);
         var text = new TextLines().add(renderHeading(first, screen));
-        List<FindingGroup<Finding>> groups = FindingGroup.group(findings, Finding::evidence, expected::contains);
+        List<FindingGroup<Finding>> groups = FindingGroup.group(findings, expected::contains);
         for (FindingGroup<Finding> group : groups.stream().limit(MAX_LISTED).toList()) {
             Finding shown = group.first();
             String note = expected.contains(shown) && !expected.containsAll(findings) ? " (expected)" : "";
-            text.add(
-                    screen.wrapParagraph("    ", "      ", shown.about().displayed() + note + ": " + shown.evidence()));
-            text.add(group.renderOthers(
-                    screen, "      ", finding -> finding.about().displayed(), MAX_LISTED));
+            text.add(screen.wrapParagraph("    ", "      ", shown.subject() + note + ": " + shown.text()));
+            text.add(group.renderOthers(screen, "      ", MAX_LISTED));
         }
         text.addOmittedCount("    ", groups.size() - MAX_LISTED);
         if (first.verdict() == Verdict.BROKEN) {
@@ -198,9 +196,7 @@ public record VerifyView(
 
     /** The usual remedy, such as starting a server, must not be applied to the result of a failover. */
     private String remedyOf(List<Finding> ofInvariant) {
-        return expected.containsAll(ofInvariant)
-                ? EXPECTED
-                : ofInvariant.get(0).invariant().remedy();
+        return expected.containsAll(ofInvariant) ? EXPECTED : ofInvariant.get(0).remedy();
     }
 
     private String describeExpected() {
@@ -221,11 +217,8 @@ public record VerifyView(
     }
 
     private static String renderHeading(Finding finding, Screen screen) {
-        Screen.Colour colour = switch (finding.verdict()) {
-            case BROKEN -> Screen.Colour.RED;
-            case UNKNOWN -> Screen.Colour.YELLOW;
-            case HOLDS -> Screen.Colour.GREEN;
-        };
+        Screen.Colour colour =
+                finding.verdict() == Verdict.HOLDS ? Screen.Colour.GREEN : Screen.Colour.of(finding.severity());
         String verdict = switch (finding.verdict()) {
             case BROKEN -> "FAIL   ";
             case UNKNOWN -> "UNKNOWN";

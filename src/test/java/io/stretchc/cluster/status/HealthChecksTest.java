@@ -54,7 +54,7 @@ final class HealthChecksTest {
     private static List<String> subjects(List<Finding> findings, Verdict verdict) {
         return findings.stream()
                 .filter(f -> f.verdict() == verdict)
-                .map(f -> f.invariant() + " " + f.subject())
+                .map(f -> f.invariant() + " " + f.about().text())
                 .toList();
     }
 
@@ -63,7 +63,7 @@ final class HealthChecksTest {
         List<String> evidence = findings.stream()
                 .filter(f -> f.verdict() == Verdict.BROKEN
                         && f.invariant() == invariant
-                        && f.subject().equals(subject))
+                        && f.about().text().equals(subject))
                 .map(Finding::evidence)
                 .toList();
         assertThat(evidence)
@@ -334,7 +334,7 @@ final class HealthChecksTest {
         assertThat(findings)
                 .filteredOn(f -> f.invariant() == Invariant.IV404 && f.verdict() == Verdict.BROKEN)
                 .hasSize(linked.leafClusters().size())
-                .allSatisfy(f -> wording.expect(f.subject() + ": " + f.evidence()));
+                .allSatisfy(f -> wording.expect(f.about().text() + ": " + f.evidence()));
         linked.leafClusters()
                 .forEach(leaf -> assertThat(findings)
                         .filteredOn(f -> f.invariant() == Invariant.IV404)
