@@ -1,6 +1,7 @@
 package io.stretchc.cluster.status;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.status.Instruction.Nats;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
@@ -9,7 +10,7 @@ import java.util.Set;
 
 /** Says how to make accounts usable again, or to remove their streams. Both need only the system account. */
 record AccountAdvisor(ClusterSnapshot snapshot, List<Problem> problems) {
-    private static final String PUSH = "nats request '$SYS.REQ.CLAIMS.UPDATE' --force-stdin < account.jwt";
+    private static final Nats PUSH = Nats.of("request", "'$SYS.REQ.CLAIMS.UPDATE'", "--force-stdin", "< account.jwt");
 
     private static final Set<ProblemKind> STOPPED =
             Set.of(ProblemKind.ACCOUNT_DELETED, ProblemKind.ACCOUNT_NOT_LOADED, ProblemKind.ACCOUNT_WITHOUT_JETSTREAM);
@@ -19,7 +20,7 @@ record AccountAdvisor(ClusterSnapshot snapshot, List<Problem> problems) {
         List<Problem> stopped = matching(STOPPED);
         var steps = new ArrayList<NextStep>();
         if (!expired.isEmpty()) {
-            steps.add(NextStep.run(NextStep.Kind.MANUAL, Messages.format("""
+            steps.add(NextStep.runNats(Messages.format("""
                 Renew %s before any server restarts: issue a JWT with a later expiry, and push it as a user of the
                 system account, with `nsc push` or:""", describe(expired)), PUSH));
             if (!snapshot.oldestVersion()
@@ -30,22 +31,21 @@ record AccountAdvisor(ClusterSnapshot snapshot, List<Problem> problems) {
                     of an account that had expired may accept no writes before that.""")));
             }
         } else if (Problem.containsKind(problems, ProblemKind.ACCOUNT_EXPIRY_WARNING)) {
-            steps.add(NextStep.run(NextStep.Kind.MANUAL, Messages.joinLines("""
+            steps.add(NextStep.runNats(Messages.joinLines("""
                 Renew the accounts that expire soon: issue a JWT with a later expiry, and push it as a user of the
                 system account, with `nsc push` or:"""), PUSH));
         }
         if (!stopped.isEmpty()) {
-            steps.add(NextStep.run(NextStep.Kind.MANUAL, Messages.format("""
+            steps.add(NextStep.runNats(Messages.format("""
                 To keep the streams of %s, push a valid JWT that enables JetStream, as a user of the system account.
                 Then restart all servers, one at a time: the streams accept no writes before that. Push it with
                 `nsc push` or:""", describe(stopped)), PUSH));
             Problem first = stopped.get(0);
-            steps.add(NextStep.run(
-                    NextStep.Kind.MANUAL,
+            steps.add(NextStep.runNats(
                     Messages.format("""
                         If the streams of account `%s` are no longer needed, delete them and their messages for
                         good, as a user of the system account:""", first.accountName()),
-                    "nats request " + DisplayedArgument.quote("$JS.API.ACCOUNT.PURGE." + first.account()) + " ''"));
+                    Nats.of("request", DisplayedArgument.quote("$JS.API.ACCOUNT.PURGE." + first.account()), "''")));
         }
         return steps;
     }

@@ -1,6 +1,8 @@
 package io.stretchc.cluster.status;
 
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.cluster.status.Instruction.Nats;
+import io.stretchc.cluster.status.Instruction.Stretchc;
 import io.stretchc.platform.text.Messages;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +45,8 @@ record ConfinedStreams(StatusInputs inputs, List<Problem> problems) {
             return Optional.of(NextStep.run(
                     NextStep.Kind.PLAN,
                     "To spread the replicas over the sites, run:",
-                    "stretchc plan --rebalance " + commandSuffix + " -o plan.yaml"));
+                    Stretchc.plan("--rebalance").withOutputFile("plan.yaml"),
+                    commandSuffix));
         }
         return streams.stream()
                 .filter(stream -> PlacementChecks.mayHaveUnrecordedPlacement(inputs.context()))
@@ -56,12 +59,13 @@ record ConfinedStreams(StatusInputs inputs, List<Problem> problems) {
         return inputs.context()
                 .declaredStreams()
                 .findSpreadingTags(stream.config().replicas())
-                .map(tags -> NextStep.run(
-                        NextStep.Kind.MANUAL,
+                .map(tags -> NextStep.runNats(
                         Messages.format("""
                             If a failover or a drain has left a stream in one site, change its placement. For the
                             first of them, run as a user of account `%s`:""", account),
-                        "nats stream edit " + DisplayedArgument.quote(stream.name()) + " "
-                                + DeclaredStreamIndex.toTagOptions(tags)));
+                        Nats.of(
+                                "stream edit",
+                                DisplayedArgument.quote(stream.name()),
+                                DeclaredStreamIndex.toTagOptions(tags))));
     }
 }

@@ -7,6 +7,7 @@ import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.IncompleteReplicas;
 import io.stretchc.cluster.snapshot.OriginProgress;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.cluster.status.Instruction.Nats;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.release.ServerFact;
@@ -99,7 +100,7 @@ record DamageAdvisor(StatusInputs inputs) {
             String text = Messages.format("""
                     The leader of %s on `%s` lacks unconsumed messages that another replica has. Pause its consumers, and
                     repeat this until `stretchc status` shows another step.""", pathOf(stream), leader);
-            return asOwner(stream, text, "nats stream cluster step-down -f " + name);
+            return asOwner(stream, text, Nats.of("stream cluster step-down", "-f", name));
         }
         return NextStep.manual(Messages.format(
                 """
@@ -122,7 +123,7 @@ record DamageAdvisor(StatusInputs inputs) {
                         stream,
                         Messages.format("""
                             Consumer `%s` of %s must be deleted, and then created again by its application.""", consumer.name(), pathOf(stream)),
-                        "nats consumer rm --force " + arguments(stream, consumer)));
+                        removeConsumer(stream, consumer)));
     }
 
     private Optional<NextStep> recreateConsumer(StreamState stream) {
@@ -135,9 +136,14 @@ record DamageAdvisor(StatusInputs inputs) {
                         Messages.format("""
                             Consumer `%s` of %s skips messages until it is recreated. It then starts again by its
                             deliver policy.""", consumer.name(), pathOf(stream)),
-                        "nats consumer info " + arguments(stream, consumer) + " --json > consumer.json"
-                                + " && nats consumer rm --force " + arguments(stream, consumer)
-                                + " && nats consumer add " + quote(stream.name()) + " --config consumer.json"));
+                        Nats.of(
+                                "consumer info",
+                                quote(stream.name()),
+                                quote(consumer.name()),
+                                "--json",
+                                "> consumer.json"),
+                        removeConsumer(stream, consumer),
+                        Nats.of("consumer add", quote(stream.name()), "--config", "consumer.json")));
     }
 
     private boolean hasViolation(Invariant invariant, StreamState stream, ConsumerState consumer) {
@@ -163,7 +169,7 @@ record DamageAdvisor(StatusInputs inputs) {
             return Optional.empty();
         }
         String text = pathOf(stream) + " needs another leader, which reconnects to its origin.";
-        return Optional.of(asOwner(stream, text, "nats stream cluster step-down " + quote(stream.name())));
+        return Optional.of(asOwner(stream, text, Nats.of("stream cluster step-down", quote(stream.name()))));
     }
 
     private boolean lacksCredentials(StreamState stream) {
@@ -187,7 +193,7 @@ record DamageAdvisor(StatusInputs inputs) {
                         ? asOwner(
                                 stream,
                                 text,
-                                "nats stream copy " + quote(stream.name()) + " " + quote(stream.name() + "_NEW"))
+                                Nats.of("stream copy", quote(stream.name()), quote(stream.name() + "_NEW")))
                         : NextStep.manual(text));
     }
 
@@ -199,12 +205,18 @@ record DamageAdvisor(StatusInputs inputs) {
                         Messages.format("""
                             Mirror %s has messages that its origin has lost. Create a new mirror, and delete the old
                             one when they are saved.""", pathOf(stream)),
-                        "nats stream add " + quote(stream.name() + "_NEW") + " --mirror " + quote(origin)
-                                + " --replicas " + stream.config().replicas() + " --defaults"));
+                        Nats.of(
+                                "stream add",
+                                quote(stream.name() + "_NEW"),
+                                "--mirror",
+                                quote(origin),
+                                "--replicas",
+                                String.valueOf(stream.config().replicas()),
+                                "--defaults")));
     }
 
-    private NextStep asOwner(StreamState stream, String text, String command) {
-        return NextStep.run(NextStep.Kind.MANUAL, text + " " + describeWhoRuns(stream), command);
+    private NextStep asOwner(StreamState stream, String text, Nats... commands) {
+        return NextStep.runNats(text + " " + describeWhoRuns(stream), commands);
     }
 
     private String describeWhoRuns(StreamState stream) {
@@ -218,7 +230,7 @@ record DamageAdvisor(StatusInputs inputs) {
         return DisplayedNames.stream(inputs.context().snapshot().accountName(stream.account()), stream.name());
     }
 
-    private static String arguments(StreamState stream, ConsumerState consumer) {
-        return quote(stream.name()) + " " + quote(consumer.name());
+    private static Nats removeConsumer(StreamState stream, ConsumerState consumer) {
+        return Nats.of("consumer rm", "--force", quote(stream.name()), quote(consumer.name()));
     }
 }

@@ -1,5 +1,6 @@
 package io.stretchc.cluster.status;
 
+import io.stretchc.cluster.status.Instruction.Stretchc;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
@@ -41,7 +42,8 @@ record ManualActionAdvisor(StatusInputs inputs, String commandSuffix, List<NextS
                     NextStep.Kind.CHECK_AGAIN,
                     "Wait for the replicas to catch up. If one lags for minutes, elect another leader with"
                             + " `nats stream cluster step-down STREAM`. To follow the progress, run:",
-                    "stretchc status --watch " + commandSuffix));
+                    Stretchc.status("--watch"),
+                    commandSuffix));
         }
         addInvariantRemedies();
         steps.addAll(new AccountAdvisor(inputs.context().snapshot(), inputs.problems()).steps());
@@ -56,7 +58,8 @@ record ManualActionAdvisor(StatusInputs inputs, String commandSuffix, List<NextS
                             + duplicates
                             + ". If you started it yourself, stop it. If a lost site has returned, this plan"
                             + " fences all its servers:",
-                    "stretchc plan " + commandSuffix + " -o fence.yaml"));
+                    Stretchc.plan().withOutputFile("fence.yaml"),
+                    commandSuffix));
         } else {
             addCheckAgainStep(
                     "Two processes use the same server name, so no plan can be created. Stop and fence the newer one: "
@@ -127,7 +130,7 @@ record ManualActionAdvisor(StatusInputs inputs, String commandSuffix, List<NextS
     }
 
     private void addCheckAgainStep(String text) {
-        steps.add(NextStep.run(NextStep.Kind.CHECK_AGAIN, text, "stretchc status " + commandSuffix));
+        steps.add(NextStep.run(NextStep.Kind.CHECK_AGAIN, text, Stretchc.status(), commandSuffix));
     }
 
     /** Adds the remedy of an invariant, unless an earlier step, such as a planner's refusal, already quotes it. */

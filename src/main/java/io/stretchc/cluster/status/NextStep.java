@@ -4,6 +4,8 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.language.topology.ServerName;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,8 +61,25 @@ public record NextStep(
         servers = List.copyOf(servers);
     }
 
+    /** Creates a step with a command line that is already rendered. */
     public static NextStep run(Kind kind, String text, String command) {
         return new NextStep(kind, text, command, List.of(), null, null);
+    }
+
+    /**
+     * Creates a step that stretchc can take.
+     *
+     * @param clusterArguments the topology file and the connection options, quoted for a shell
+     */
+    public static NextStep run(Kind kind, String text, Instruction.Stretchc command, String clusterArguments) {
+        return new NextStep(kind, text, command.render(clusterArguments), List.of(), null, null);
+    }
+
+    /** Creates a step for the nats CLI. Each command runs only if the one before it has succeeded. */
+    static NextStep runNats(String text, Instruction.Nats... commands) {
+        String commandLine =
+                Stream.of(commands).map(command -> command.render("")).collect(Collectors.joining(" && "));
+        return new NextStep(Kind.MANUAL, text, commandLine, List.of(), null, null);
     }
 
     public static NextStep manual(String text) {

@@ -1,35 +1,32 @@
 package io.stretchc.cluster.status;
 
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
- * Advice that may suggest stretchc commands. The checks and the planner do not know how the operator named the topology
- * and the connection, so a remedy leaves places for these arguments, and is rendered once, where it is shown.
+ * Advice that consists of text and commands. The checks and the planner do not know how the operator named the topology
+ * and the connection, so a remedy is rendered with these arguments once, where it is shown.
  *
- * @param parts the texts before, between and after the places for the arguments
+ * @param instructions the parts of the advice, in the order in which they are read
  */
-public record Remedy(List<String> parts) {
-    private static final String PLACEHOLDER = " TOPOLOGY";
-    private static final Pattern PLACEHOLDER_WORD = Pattern.compile(PLACEHOLDER + "(?![\\w.-])");
-
+public record Remedy(List<Instruction> instructions) {
     public Remedy {
-        parts = List.copyOf(parts);
+        instructions = List.copyOf(instructions);
     }
 
-    /** Creates a remedy with a place wherever the template has the word {@code TOPOLOGY}, as in {@code stretchc plan TOPOLOGY}. */
+    /** Reads a remedy in the {@linkplain RemedyTemplate notation of the manual}. */
     public Remedy(String template) {
-        this(List.of(PLACEHOLDER_WORD.split(template, -1)));
+        this(RemedyTemplate.parse(template));
     }
 
     /** Creates a remedy that is always shown as it is, whatever names it contains. */
     public static Remedy literal(String text) {
-        return new Remedy(List.of(text));
+        return new Remedy(List.of(new Instruction.Manual(text)));
     }
 
-    /** Returns the text with placeholders, as the manual prints it. */
+    /** Returns the text in the notation of the manual. */
     public String template() {
-        return String.join(PLACEHOLDER, parts);
+        return render(RemedyTemplate.TOPOLOGY);
     }
 
     /**
@@ -38,11 +35,11 @@ public record Remedy(List<String> parts) {
      * @param arguments the topology file and the connection options, quoted for a shell
      */
     public String render(String arguments) {
-        return String.join(" " + arguments, parts);
+        return instructions.stream().map(part -> part.render(arguments)).collect(Collectors.joining());
     }
 
     /** Returns the text for a reader whose topology file and connection options are not known. */
     public String renderWithoutArguments() {
-        return String.join("", parts);
+        return render("");
     }
 }

@@ -6,6 +6,7 @@ import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.snapshot.MetaGroup;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.cluster.status.Instruction.Stretchc;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -156,7 +157,8 @@ public final class StatusReader {
             next.add(NextStep.run(
                     NextStep.Kind.CHECK_AGAIN,
                     split.advice() + " To confirm that they have stopped, run:",
-                    "stretchc status " + commandSuffix));
+                    Stretchc.status(),
+                    commandSuffix));
             return next;
         }
         // The planner takes streams without a Raft group for under-replicated, and would advise waiting for them.
@@ -173,7 +175,8 @@ public final class StatusReader {
             next.add(NextStep.run(
                     NextStep.Kind.VERIFY,
                     "No action is needed. To list every check, run:",
-                    "stretchc verify " + commandSuffix));
+                    Stretchc.VERIFY,
+                    commandSuffix));
         }
         return next;
     }

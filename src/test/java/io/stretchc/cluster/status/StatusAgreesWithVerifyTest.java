@@ -26,7 +26,7 @@ final class StatusAgreesWithVerifyTest {
     private static final List<String> SERVERS = List.of("emea_1", "emea_2", "emea_3", "us_1", "us_2", "us_3");
 
     /** Returns defects that violate an invariant. A new invariant does not compile until it has one. */
-    private static List<Consumer<World>> defectsOf(Invariant invariant) {
+    static List<Consumer<World>> defectsOf(Invariant invariant) {
         return switch (invariant) {
             case IV101 -> List.of(World::leaderless);
             case IV102 -> List.of(w -> w.joined("emea_4"));

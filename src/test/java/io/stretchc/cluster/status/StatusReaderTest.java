@@ -33,7 +33,11 @@ final class StatusReaderTest {
 
     /** Returns the status with a recommended plan. */
     private static ClusterStatus withPlan(World world) {
-        var recommended = NextStep.run(NextStep.Kind.PLAN, "To be done:", "stretchc plan stretch.yaml -o plan.yaml");
+        var recommended = NextStep.run(
+                NextStep.Kind.PLAN,
+                "To be done:",
+                Instruction.Stretchc.plan().withOutputFile("plan.yaml"),
+                "stretch.yaml");
         return StatusReader.read(World.TOPOLOGY, world.snapshot(), null, "stretch.yaml", List.of(recommended));
     }
 

@@ -354,7 +354,8 @@ public final class World {
         String placement = s.placement.isEmpty() || s.more.contains("\"placement\"")
                 ? ""
                 : ",\"placement\":{\"tags\":[\"" + String.join("\",\"", s.placement) + "\"]}";
-        String json = "{\"discard\":\"old\",\"max_msgs_per_subject\":-1" + s.more + ",\"name\":"
+        String discard = s.more.contains("\"discard\"") ? "" : "\"discard\":\"old\",";
+        String json = "{" + discard + "\"max_msgs_per_subject\":-1" + s.more + ",\"name\":"
                 + new TextNode(name) + placement + ",\"retention\":\"" + s.retention + "\",\"storage\":\"" + s.storage
                 + "\",\"subjects\":["
                 + String.join(",", s.subjects.stream().map(t -> "\"" + t + "\"").toList()) + "]}";

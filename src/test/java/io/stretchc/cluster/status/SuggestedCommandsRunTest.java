@@ -1,0 +1,170 @@
+package io.stretchc.cluster.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.stretchc.Topologies;
+import io.stretchc.application.session.ExitCode;
+import io.stretchc.cli.Invocation;
+import io.stretchc.cluster.codec.SnapshotCodec;
+import io.stretchc.cluster.status.Instruction.Stretchc;
+import io.stretchc.platform.json.JsonText;
+import io.stretchc.recovery.plan.LostSite;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Runs each stretchc command that {@code status} suggests for a damaged cluster, on the snapshot of that cluster. */
+final class SuggestedCommandsRunTest {
+    private static final String[] US = {"us_1", "us_2", "us_3"};
+
+    /** IV204 has a test of its own. The others need files, another topology, hosts or a baseline. */
+    private static final EnumSet<Invariant> EXCLUDED = EnumSet.of(
+            Invariant.IV204,
+            Invariant.IV108,
+            Invariant.IV301,
+            Invariant.IV302,
+            Invariant.IV303,
+            Invariant.IV404,
+            Invariant.IV408);
+
+    private record State(String name, String topology, World world) {
+        @Override
+        public String toString() {
+            return name;
+        }
+    }
+
+    @TempDir
+    Path directory;
+
+    static List<State> damagedStates() {
+        var states = new ArrayList<State>();
+        for (Invariant invariant : EnumSet.complementOf(EXCLUDED)) {
+            List<Consumer<World>> defects = StatusAgreesWithVerifyTest.defectsOf(invariant);
+            for (int i = 0; i < defects.size(); i++) {
+                World world = World.healthy();
+                defects.get(i).accept(world);
+                states.add(stretch(invariant + " defect " + (i + 1), world));
+            }
+        }
+        for (String version : List.of("2.10.27", "2.12.15", "2.15.3")) {
+            String topology = LostSite.TEXT.replace("2.10.27", version);
+            states.add(new State("lost site on " + version, topology, LostSite.of(version)));
+            states.add(new State("losses in both sites on " + version, topology, LostSite.scattered(version)));
+        }
+        states.add(stretch("lost replica", World.healthy().killed("us_2")));
+        states.add(stretch("lost stream quorum", World.healthy().killed("us_1", "us_2")));
+        states.add(stretch("running replacement", World.healthy().killed("us_2").joined("us_2.1")));
+        states.add(stretch("partitioned site", World.healthy().partitioned(US).leaderless()));
+        states.add(stretch("two meta leaders", World.healthy().claimedBy("emea_1", "us_1")));
+        states.add(stretch("incomplete observation", World.healthy().withoutJszReply("us_1")));
+        states.add(stretch("unfinished failover", withoutUs(World.healthy())));
+        states.add(stretch(
+                "failed over", withoutUs(World.healthy().with("foo", new World.Stream("emea_1", "emea_2", "emea_3")))));
+        return states;
+    }
+
+    private static State stretch(String name, World world) {
+        return new State(name, Topologies.STRETCH, world);
+    }
+
+    private static World withoutUs(World world) {
+        return world.killed(US).withMetaMembers(3, "emea_1", "emea_2", "emea_3");
+    }
+
+    @ParameterizedTest
+    @MethodSource("damagedStates")
+    void suggestedCommandSucceedsAndWritesItsPlan(State state) throws IOException {
+        for (Stretchc command : commandsSuggestedFor(state)) {
+            Invocation result = run(command);
+
+            assertThat(result.exit()).as("%s: %s", command, result.err()).isZero();
+            if (command.outputFile() != null) {
+                assertThat(directory.resolve(command.outputFile())).isNotEmptyFile();
+            }
+        }
+    }
+
+    @Test
+    void bothAnswersToALostSiteAreAmongTheCommands() throws IOException {
+        assertThat(commandsSuggestedFor(
+                        stretch("lost site", World.healthy().killed(US).leaderless())))
+                .containsExactly(
+                        Stretchc.plan("--unavailable", "us").withOutputFile("plan.yaml"),
+                        Stretchc.plan("--lost", "us").withOutputFile("recover-us.yaml"));
+    }
+
+    /** The remedy of IV204 suggests a plan only for a stream without a quorum. With one, it says to wait. */
+    @Test
+    void planInTheRemedyForAMissingLeaderIsRefusedIfTheStreamHasAQuorum() throws IOException {
+        World world = World.healthy();
+        world.stream("foo").leader = null;
+
+        assertThat(commandsSuggestedFor(stretch("election", world))).containsExactly(Stretchc.plan());
+        assertThat(run(Stretchc.plan()).exit()).isEqualTo(ExitCode.REFUSED.number());
+    }
+
+    /** Writes the files of the state, and returns the commands in the next steps of its status. */
+    private Set<Stretchc> commandsSuggestedFor(State state) throws IOException {
+        Files.writeString(topologyFile(), state.topology());
+        try (OutputStream out = Files.newOutputStream(snapshotFile())) {
+            new SnapshotCodec().write(state.world().snapshot(), out);
+        }
+        Invocation status = run(Stretchc.status("--format", "json"));
+        assertThat(status.exit()).as(status.err()).isZero();
+        JsonNode steps = JsonText.parse(status.out()).path("next");
+        assertThat(steps).isNotEmpty();
+
+        var commands = new LinkedHashSet<Stretchc>();
+        for (JsonNode step : steps) {
+            commands.addAll(commandsIn(step.path("text").asText()));
+            commands.addAll(commandsIn("`" + step.path("command").asText() + "`"));
+        }
+        return commands;
+    }
+
+    /** Returns the commands in backticks that name the topology file. The operator has to complete any other. */
+    private List<Stretchc> commandsIn(String text) {
+        String template = text.replace(RemedyTemplate.TOPOLOGY, "FILE")
+                .replace(DisplayedArgument.quote(topologyFile().toString()), RemedyTemplate.TOPOLOGY);
+        return new Remedy(template)
+                .instructions().stream()
+                        .filter(Stretchc.class::isInstance)
+                        .map(Stretchc.class::cast)
+                        .toList();
+    }
+
+    /** A snapshot cannot be watched, so such a command runs once. */
+    private Invocation run(Stretchc command) {
+        var arguments = new ArrayList<>(List.of(command.subcommand()));
+        command.options().stream().filter(option -> !option.equals("--watch")).forEach(arguments::add);
+        arguments.addAll(
+                List.of(topologyFile().toString(), "--snapshot", snapshotFile().toString()));
+        if (command.outputFile() != null) {
+            arguments.addAll(
+                    List.of("-o", directory.resolve(command.outputFile()).toString()));
+        }
+        return Invocation.of(InputStream.nullInputStream(), arguments.toArray(String[]::new));
+    }
+
+    private Path topologyFile() {
+        return directory.resolve("stretch.yaml");
+    }
+
+    private Path snapshotFile() {
+        return directory.resolve("snapshot.json");
+    }
+}
