@@ -11,6 +11,7 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.Census;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.DisplayedArgument;
+import io.stretchc.cluster.status.Instruction.Stretchc;
 import io.stretchc.cluster.status.ReachabilityText;
 import io.stretchc.cluster.status.Survey;
 import io.stretchc.language.topology.Lifecycle;
@@ -49,8 +50,8 @@ final class ClusterSourceOptions {
                 throw QueryFault.unreachable(
                         e.getMessage() + (arePods ? "\nNew pods" : "\nAfter a power failure, the servers")
                                 + " wait until a plan starts them."
-                                + " To inspect the hosts and plan the next step, run: stretchc plan "
-                                + clusterArguments(file) + " -o plan.yaml");
+                                + " To inspect the hosts and plan the next step, run: "
+                                + Stretchc.plan().withOutputFile("plan.yaml").render(clusterArguments(file)));
             }
             throw e;
         }

@@ -17,6 +17,7 @@ import io.stretchc.cli.common.ReportFormat;
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.status.Instruction.Stretchc;
 import io.stretchc.cluster.status.ReachabilityText;
 import io.stretchc.cluster.status.ReplacementResolver;
 import io.stretchc.compiler.compile.StreamUpdateRules;
@@ -99,7 +100,8 @@ public final class DriftCommand extends AbstractCommand {
 
         String clusterArguments = source.clusterArguments(topologyFile);
         if (!unreachable.isEmpty()) {
-            console.say("To diagnose the unreachable servers, run: stretchc status " + clusterArguments);
+            console.say("To diagnose the unreachable servers, run: "
+                    + Stretchc.status().render(clusterArguments));
             return ExitCode.DIFFERENT;
         }
         Optional<String> advice = current.findFailbackAdvice(snapshot, clusterArguments)
@@ -107,7 +109,8 @@ public final class DriftCommand extends AbstractCommand {
         if (advice.isPresent()) {
             console.say(advice.get());
         } else if (diff.hasDifferences() && format == ReportFormat.text && canBePlanned(diff, snapshot)) {
-            console.say("To plan the correction, run: stretchc plan " + clusterArguments + " -o plan.yaml");
+            console.say("To plan the correction, run: "
+                    + Stretchc.plan().withOutputFile("plan.yaml").render(clusterArguments));
         }
         return diff.hasDifferences() ? ExitCode.DIFFERENT : ExitCode.OK;
     }

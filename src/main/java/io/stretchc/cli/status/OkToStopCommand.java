@@ -17,6 +17,7 @@ import io.stretchc.cli.common.UsageException;
 import io.stretchc.cli.common.ViewFormat;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.status.Instruction.Stretchc;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.nats.CredentialsException;
@@ -175,8 +176,8 @@ public final class OkToStopCommand extends AbstractCommand {
             Refusal first = refused.reasons().get(0);
             console.say("The servers cannot be drained now. " + first.problem() + " " + first.remedy());
         } else if (result instanceof PlanResult.Planned) {
-            console.say("Drain the servers first: stretchc plan --drain " + servers.toStopArgument() + " "
-                    + source.clusterArguments(servers.topologyFile()));
+            Stretchc drain = Stretchc.plan("--drain", servers.toStopArgument());
+            console.say("Drain the servers first: " + drain.render(source.clusterArguments(servers.topologyFile())));
         }
     }
 

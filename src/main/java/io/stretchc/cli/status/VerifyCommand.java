@@ -15,6 +15,7 @@ import io.stretchc.cluster.status.CheckContext;
 import io.stretchc.cluster.status.ConfigComparison;
 import io.stretchc.cluster.status.Finding;
 import io.stretchc.cluster.status.HealthChecks;
+import io.stretchc.cluster.status.Instruction.Stretchc;
 import io.stretchc.cluster.status.ReplacementResolver;
 import io.stretchc.cluster.status.StatusReader;
 import io.stretchc.cluster.status.Survey;
@@ -148,7 +149,7 @@ public final class VerifyCommand extends AbstractCommand {
             LiveTopology current = declared.withCurrentNames(snapshot);
             current.findFailbackAdvice(snapshot, clusterArguments).ifPresent(console::say);
             if (source.isLive() && HealthChecks.needsPlan(current.topology(), snapshot)) {
-                console.say("Next: stretchc status " + clusterArguments);
+                console.say("Next: " + Stretchc.status().render(clusterArguments));
             }
         }
         boolean isAllowed = allowsFailover && view.failsOnlyByFailover();
