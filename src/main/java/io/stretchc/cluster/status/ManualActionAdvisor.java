@@ -1,5 +1,6 @@
 package io.stretchc.cluster.status;
 
+import io.stretchc.cluster.status.Instruction.Stretchc;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
@@ -41,7 +42,8 @@ record ManualActionAdvisor(StatusInputs inputs, String commandSuffix, List<NextS
                     NextStep.Kind.CHECK_AGAIN,
                     "Wait for the replicas to catch up. If one lags for minutes, elect another leader with"
                             + " `nats stream cluster step-down STREAM`. To follow the progress, run:",
-                    "stretchc status --watch " + commandSuffix));
+                    Stretchc.status("--watch"),
+                    commandSuffix));
         }
         addInvariantRemedies();
         steps.addAll(new AccountAdvisor(inputs.context().snapshot(), inputs.problems()).steps());
@@ -56,7 +58,8 @@ record ManualActionAdvisor(StatusInputs inputs, String commandSuffix, List<NextS
                             + duplicates
                             + ". If you started it yourself, stop it. If a lost site has returned, this plan"
                             + " fences all its servers:",
-                    "stretchc plan " + commandSuffix + " -o fence.yaml"));
+                    Stretchc.plan().withOutputFile("fence.yaml"),
+                    commandSuffix));
         } else {
             addCheckAgainStep(
                     "Two processes use the same server name, so no plan can be created. Stop and fence the newer one: "
@@ -71,15 +74,15 @@ record ManualActionAdvisor(StatusInputs inputs, String commandSuffix, List<NextS
     private void addDataProtectionSteps() {
         for (Problem problem : inputs.problems()) {
             if (problem.kind() == ProblemKind.LEADER_BEHIND) {
-                addManualStep("Stop publishing to " + problem.displayedPath() + ", and do not stop or restart "
+                addManualStep("Stop publishing to " + problem.subject() + ", and do not stop or restart "
                         + Messages.quote(problem.servers().get(1)) + ": it is the only server that has all messages.");
             } else if (problem.kind() == ProblemKind.MESSAGES_LOST) {
-                addManualStep("Acknowledged messages of " + problem.displayedPath()
+                addManualStep("Acknowledged messages of " + problem.subject()
                         + " may be lost. Back up the store of every server that ever had a replica, before you start,"
                         + " stop or wipe it.");
             } else if (problem.kind() == ProblemKind.ONLY_EMPTY_REPLICAS_REACHABLE) {
                 addManualStep("Back up the store of " + Messages.quoteAll(problem.servers())
-                        + " before any restart. The reachable replicas of " + problem.displayedPath()
+                        + " before any restart. The reachable replicas of " + problem.subject()
                         + " are empty, and can overwrite its messages.");
             }
         }
@@ -127,7 +130,7 @@ record ManualActionAdvisor(StatusInputs inputs, String commandSuffix, List<NextS
     }
 
     private void addCheckAgainStep(String text) {
-        steps.add(NextStep.run(NextStep.Kind.CHECK_AGAIN, text, "stretchc status " + commandSuffix));
+        steps.add(NextStep.run(NextStep.Kind.CHECK_AGAIN, text, Stretchc.status(), commandSuffix));
     }
 
     /** Adds the remedy of an invariant, unless an earlier step, such as a planner's refusal, already quotes it. */
