@@ -1,5 +1,6 @@
 package io.stretchc.change.diff;
 
+import io.stretchc.language.diag.Severity;
 import java.util.List;
 import java.util.Set;
 
@@ -26,8 +27,8 @@ public sealed interface CriticalCause extends WarningCause permits DataLoss, Red
     }
 
     @Override
-    default Warning.Severity severity() {
-        return Warning.Severity.CRITICAL;
+    default Severity severity() {
+        return Severity.ERROR;
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.stretchc.change.diff;
 
 import io.stretchc.change.diff.Warning.Kind;
 import io.stretchc.compiler.conf.UnreadableVariable;
+import io.stretchc.language.diag.Severity;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import java.util.List;
@@ -45,8 +46,8 @@ public sealed interface IncompleteComparison extends WarningCause {
         }
 
         @Override
-        public Warning.Severity severity() {
-            return Warning.Severity.INFO;
+        public Severity severity() {
+            return Severity.HINT;
         }
 
         @Override

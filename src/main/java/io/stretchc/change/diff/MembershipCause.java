@@ -2,6 +2,7 @@ package io.stretchc.change.diff;
 
 import io.stretchc.change.diff.Warning.Kind;
 import io.stretchc.cluster.host.ServerLocation;
+import io.stretchc.language.diag.Severity;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import java.util.List;
@@ -16,8 +17,8 @@ public sealed interface MembershipCause extends WarningCause {
     /** All renamed servers have the names of replacements, such as {@code us_1.1}. */
     record NextGeneration() implements MembershipCause {
         @Override
-        public Warning.Severity severity() {
-            return Warning.Severity.INFO;
+        public Severity severity() {
+            return Severity.HINT;
         }
 
         @Override
@@ -43,8 +44,8 @@ public sealed interface MembershipCause extends WarningCause {
     /** More than one server joins or leaves. */
     record SeveralMembersChange(long joining, long leaving) implements MembershipCause {
         @Override
-        public Warning.Severity severity() {
-            return Warning.Severity.INFO;
+        public Severity severity() {
+            return Severity.HINT;
         }
 
         @Override
@@ -58,8 +59,8 @@ public sealed interface MembershipCause extends WarningCause {
     /** Servers reload only a list of routes that lacks the leaving servers. */
     record RoutesDropped() implements MembershipCause {
         @Override
-        public Warning.Severity severity() {
-            return Warning.Severity.INFO;
+        public Severity severity() {
+            return Severity.HINT;
         }
 
         @Override

@@ -130,10 +130,10 @@ public sealed interface SettingCause extends WarningCause {
         }
 
         @Override
-        public Warning.Severity severity() {
+        public Severity severity() {
             // An `accept` entry that is no longer needed does no harm.
             boolean isHarmless = finding.severity() == Severity.HINT || finding.code() == Code.TP111;
-            return isHarmless ? Warning.Severity.INFO : Warning.Severity.WARNING;
+            return isHarmless ? Severity.HINT : Severity.WARNING;
         }
 
         @Override

@@ -4,6 +4,7 @@ import io.stretchc.change.survival.SurvivalTable;
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.language.diag.Diagnostic;
+import io.stretchc.language.diag.Severity;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import java.util.ArrayList;
@@ -141,7 +142,7 @@ public record TopologyDiff(
     }
 
     /** Returns the warnings of one severity. */
-    public List<Warning> warnings(Warning.Severity severity) {
+    public List<Warning> warnings(Severity severity) {
         return warnings.stream().filter(w -> w.severity() == severity).toList();
     }
 
@@ -149,7 +150,7 @@ public record TopologyDiff(
     public boolean needsReview() {
         return hasDifferences()
                 || !lifecycle.isEmpty()
-                || !warnings(Warning.Severity.CRITICAL).isEmpty();
+                || !warnings(Severity.ERROR).isEmpty();
     }
 
     /** Returns whether servers, accounts or streams must change. */

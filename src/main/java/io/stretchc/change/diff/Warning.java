@@ -2,22 +2,30 @@ package io.stretchc.change.diff;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.language.diag.Issue;
+import io.stretchc.language.diag.Severity;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 
 /** Something that a reviewer must know before a change is applied. */
-public record Warning(WarningCause cause) {
+public record Warning(WarningCause cause) implements Issue {
 
     public Kind kind() {
         return cause.kind();
     }
 
+    /**
+     * It is an error if the change destroys data or loses fault tolerance, and a warning if it can disrupt clients or
+     * needs a manual step.
+     */
+    @Override
     public Severity severity() {
         return cause.severity();
     }
 
     /** Returns what happens, and what to do about it. */
+    @Override
     public String text() {
         return cause.describe();
     }
@@ -29,18 +37,6 @@ public record Warning(WarningCause cause) {
         return files.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Warning(new FileCause.NewSecretFiles(List.copyOf(files))));
-    }
-
-    /** How much attention a warning needs, the most first. */
-    public enum Severity {
-        /** The change destroys data or loses fault tolerance. */
-        @JsonProperty("critical")
-        CRITICAL,
-        /** The change can disrupt clients, or needs a manual step. */
-        @JsonProperty("warning")
-        WARNING,
-        @JsonProperty("info")
-        INFO
     }
 
     /** What a warning is about. */

@@ -1,6 +1,7 @@
 package io.stretchc.change.diff;
 
 import io.stretchc.change.diff.Warning.Kind;
+import io.stretchc.language.diag.Severity;
 
 /** What a {@link Warning} is about, with the values from which its text is derived. */
 public sealed interface WarningCause
@@ -10,7 +11,7 @@ public sealed interface WarningCause
     /** Returns what happens, and what to do about it. */
     String describe();
 
-    default Warning.Severity severity() {
-        return Warning.Severity.WARNING;
+    default Severity severity() {
+        return Severity.WARNING;
     }
 }

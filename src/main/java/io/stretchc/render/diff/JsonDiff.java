@@ -12,6 +12,7 @@ import io.stretchc.change.diff.StreamChange;
 import io.stretchc.change.diff.TopologyDiff;
 import io.stretchc.change.diff.Warning;
 import io.stretchc.compiler.compile.SettingChange;
+import io.stretchc.language.diag.Severity;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.json.JsonResult;
@@ -42,7 +43,7 @@ public final class JsonDiff {
 
     private record WarningJson(
             @JsonProperty("kind") Warning.Kind kind,
-            @JsonProperty("severity") Warning.Severity severity,
+            @JsonProperty("severity") String severity,
             @JsonProperty("text") String text,
             @JsonProperty("id") Optional<String> id,
             @JsonProperty("acknowledged") Optional<Boolean> acknowledged,
@@ -119,11 +120,19 @@ public final class JsonDiff {
         Optional<ChangeReview.Finding> finding = review.find(warning.cause());
         return new WarningJson(
                 warning.kind(),
-                warning.severity(),
+                toWireName(warning.severity()),
                 warning.text(),
                 finding.map(ChangeReview.Finding::id),
                 finding.map(review::isAcknowledged),
                 finding.map(ChangeReview.Finding::lines));
+    }
+
+    private static String toWireName(Severity severity) {
+        return switch (severity) {
+            case ERROR -> "critical";
+            case WARNING -> "warning";
+            case HINT -> "info";
+        };
     }
 
     private static ServerJson toServer(ServerChange server) {

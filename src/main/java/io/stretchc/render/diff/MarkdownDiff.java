@@ -7,6 +7,7 @@ import io.stretchc.change.diff.ServerChange.Effect;
 import io.stretchc.change.diff.TopologyDiff;
 import io.stretchc.change.diff.Warning;
 import io.stretchc.change.diff.WarningCause;
+import io.stretchc.language.diag.Severity;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.render.Markdown;
 import io.stretchc.render.TextLines;
@@ -69,7 +70,7 @@ public final class MarkdownDiff {
         return renderCriticalFindings()
                 + renderAcknowledgementRequest()
                 + paragraph(DiffDescriptions.summarize(diff))
-                + section("Warnings", renderWarnings(Warning.Severity.WARNING))
+                + section("Warnings", renderWarnings(Severity.WARNING))
                 + section("Lifecycle", codeBlock("diff", DiffDescriptions.lifecycleLines(diff)))
                 + section("Permissions", renderPermissions())
                 + section("Accounts", renderAccounts())
@@ -80,14 +81,14 @@ public final class MarkdownDiff {
                         singleLosses.isEmpty()
                                 ? paragraph("Unchanged for the loss of any one site or server.")
                                 : singleLosses)
-                + section("Notes", renderWarnings(Warning.Severity.INFO))
+                + section("Notes", renderWarnings(Severity.HINT))
                 + section("Checklist", diff.hasDifferences() ? renderChecklist() : "")
                 + fold("Standby servers and multiple failures", folded);
     }
 
     /** Findings that fail the review come first, so that truncation never hides one behind an acknowledged one. */
     private String renderCriticalFindings() {
-        List<CriticalCause> causes = diff.warnings(Warning.Severity.CRITICAL).stream()
+        List<CriticalCause> causes = diff.warnings(Severity.ERROR).stream()
                 .map(warning -> (CriticalCause) warning.cause())
                 .sorted(Comparator.comparing(this::isAcknowledged))
                 .toList();
@@ -130,7 +131,7 @@ public final class MarkdownDiff {
                         .orElse("");
     }
 
-    private String renderWarnings(Warning.Severity severity) {
+    private String renderWarnings(Severity severity) {
         return renderList(diff.warnings(severity).stream().map(Warning::text).toList());
     }
 

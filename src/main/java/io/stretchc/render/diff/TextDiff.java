@@ -4,6 +4,7 @@ import io.stretchc.change.diff.Acknowledgements;
 import io.stretchc.change.diff.ChangeReview;
 import io.stretchc.change.diff.TopologyDiff;
 import io.stretchc.change.diff.Warning;
+import io.stretchc.language.diag.Severity;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.render.Screen;
 import io.stretchc.render.TextLines;
@@ -71,11 +72,11 @@ public final class TextDiff {
     }
 
     private static void addFindings(TextLines text, TopologyDiff diff, ChangeReview review, Screen screen) {
-        for (Warning.Severity severity : Warning.Severity.values()) {
+        for (Severity severity : Severity.values()) {
             String label = switch (severity) {
-                case CRITICAL -> screen.highlight(Screen.Colour.RED, "Critical");
+                case ERROR -> screen.highlight(Screen.Colour.RED, "Critical");
                 case WARNING -> screen.highlight(Screen.Colour.YELLOW, "Warning");
-                case INFO -> "Note";
+                case HINT -> "Note";
             };
             for (Warning warning : diff.warnings(severity)) {
                 String id = review.find(warning.cause())

@@ -7,9 +7,9 @@ import io.stretchc.Topologies;
 import io.stretchc.change.diff.CriticalCause;
 import io.stretchc.change.diff.Diffs;
 import io.stretchc.change.diff.TopologyDiff;
-import io.stretchc.change.diff.Warning;
 import io.stretchc.cluster.status.World;
 import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.language.diag.Severity;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.ConsumerLoss;
 import io.stretchc.recovery.plan.LossEntry;
@@ -140,7 +140,7 @@ class ConsumerPlanTest {
         TopologyDiff diff =
                 Diffs.of(topologyWith(settings.formatted("foo.*")), topologyWith(settings.formatted(filter)), null);
 
-        assertThat(diff.warnings(Warning.Severity.CRITICAL)).hasSize(findings);
+        assertThat(diff.warnings(Severity.ERROR)).hasSize(findings);
     }
 
     @Test
@@ -271,7 +271,7 @@ class ConsumerPlanTest {
         TopologyDiff diff = Diffs.of(topologyWith("consumers: [{ name: dur }]"), topologyWith(settings), null);
 
         assertThat(diff.hasDifferences()).isTrue();
-        assertThat(diff.warnings(Warning.Severity.CRITICAL).stream()
+        assertThat(diff.warnings(Severity.ERROR).stream()
                         .map(warning -> ((CriticalCause) warning.cause()).idPrefix())
                         .collect(Collectors.joining(" ")))
                 .isEqualTo(findings);
