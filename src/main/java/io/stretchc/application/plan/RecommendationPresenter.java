@@ -5,6 +5,7 @@ import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.Guidance;
+import io.stretchc.cluster.status.Instruction.Stretchc;
 import io.stretchc.cluster.status.NextStep;
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.recovery.plan.Plan;
@@ -14,7 +15,6 @@ import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.plan.Recommendation;
 import io.stretchc.recovery.plan.Recommendation.LossQuestion;
 import io.stretchc.recovery.plan.Recommendation.Proposal;
-import io.stretchc.recovery.plan.context.SuggestedCommands;
 import io.stretchc.recovery.plan.diagnosis.Decision;
 import io.stretchc.recovery.plan.diagnosis.LossAdvice;
 import io.stretchc.recovery.plan.diagnosis.ScenarioSelector;
@@ -147,8 +147,9 @@ public record RecommendationPresenter(
 
     private List<NextStep> toNextSteps(Recommendation recommendation, PlanInput input) {
         if (recommendation instanceof Proposal proposal) {
-            String command = SuggestedCommands.PLAN_COMMAND + commandArguments + " -o plan.yaml";
-            return List.of(NextStep.run(NextStep.Kind.PLAN, proposal.reason() + " To create the plan, run:", command));
+            Stretchc command = Stretchc.plan().withOutputFile("plan.yaml");
+            return List.of(NextStep.run(
+                    NextStep.Kind.PLAN, proposal.reason() + " To create the plan, run:", command, commandArguments));
         }
         if (recommendation instanceof LossQuestion question) {
             return new LossAdvice(question, input, commandArguments).steps();

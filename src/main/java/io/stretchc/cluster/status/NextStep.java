@@ -61,11 +61,6 @@ public record NextStep(
         servers = List.copyOf(servers);
     }
 
-    /** Creates a step with a command line that is already rendered. */
-    public static NextStep run(Kind kind, String text, String command) {
-        return new NextStep(kind, text, command, List.of(), null, null);
-    }
-
     /**
      * Creates a step that stretchc can take.
      *

@@ -3,6 +3,8 @@ package io.stretchc.recovery.plan;
 import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
 import io.stretchc.cluster.status.Remedy;
+import io.stretchc.language.diag.Issue;
+import io.stretchc.language.diag.Severity;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import java.util.List;
@@ -16,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param serversWithoutStandIn the lost servers for which the topology must declare stand-ins before there can be a
  *     plan; empty if the refusal is about something else
  */
-public record Refusal(Reason reason, String problem, Remedy suggestedRemedy, List<ServerName> serversWithoutStandIn) {
+public record Refusal(Reason reason, String problem, Remedy suggestedRemedy, List<ServerName> serversWithoutStandIn)
+        implements Issue {
     public Refusal(Reason reason, String problem, Remedy remedy) {
         this(reason, problem, remedy, List.of());
     }
@@ -48,7 +51,18 @@ public record Refusal(Reason reason, String problem, Remedy suggestedRemedy, Lis
         return new Refusal(reason, parts[0], parts.length == 1 ? "" : parts[1]);
     }
 
+    @Override
+    public Severity severity() {
+        return Severity.ERROR;
+    }
+
+    @Override
+    public String text() {
+        return problem;
+    }
+
     /** Returns the remedy for a reader whose topology file and connection options are not known. */
+    @Override
     public String remedy() {
         return suggestedRemedy.renderWithoutArguments();
     }

@@ -1,6 +1,7 @@
 package io.stretchc.recovery.plan.diagnosis;
 
 import io.stretchc.cluster.status.DisplayedArgument;
+import io.stretchc.cluster.status.Instruction.Stretchc;
 import io.stretchc.cluster.status.NextStep;
 import io.stretchc.cluster.status.ServerPhrase;
 import io.stretchc.language.topology.ServerName;
@@ -9,7 +10,6 @@ import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Recommendation.LossQuestion;
 import io.stretchc.recovery.plan.Refusal;
-import io.stretchc.recovery.plan.context.SuggestedCommands;
 import io.stretchc.release.Technique;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,7 +92,8 @@ public record LossAdvice(LossQuestion question, PlanInput input, String commandA
                         + unreachable().with("returns:", "return:");
         return stepFor(
                 question.ifAway(),
-                NextStep.run(NextStep.Kind.PLAN_AWAY, instruction, command("--unavailable", "plan.yaml")));
+                NextStep.run(
+                        NextStep.Kind.PLAN_AWAY, instruction, command("--unavailable", "plan.yaml"), commandArguments));
     }
 
     /** Such a version needs stand-ins, which would take the names of the servers that are to return. */
@@ -111,7 +112,9 @@ public record LossAdvice(LossQuestion question, PlanInput input, String commandA
         String scope = question.unreachable().text();
         String file = PLAIN_FILE_NAME.matcher(scope).matches() ? "recover-" + scope + ".yaml" : "recover.yaml";
         String instruction = "Fence " + unreachable().with("so that it", "so that they") + " cannot restart, then run:";
-        return stepFor(question.ifLost(), NextStep.run(NextStep.Kind.PLAN_LOST, instruction, command("--lost", file)));
+        return stepFor(
+                question.ifLost(),
+                NextStep.run(NextStep.Kind.PLAN_LOST, instruction, command("--lost", file), commandArguments));
     }
 
     private NextStep stepFor(PlanResult result, NextStep ifPlanned) {
@@ -121,9 +124,10 @@ public record LossAdvice(LossQuestion question, PlanInput input, String commandA
         return result instanceof PlanResult.NothingToDo nothing ? NextStep.manual(nothing.why()) : ifPlanned;
     }
 
-    private String command(String option, String file) {
-        return SuggestedCommands.PLAN_COMMAND + option + " "
-                + DisplayedArgument.quote(question.unreachable().text()) + " " + commandArguments + " -o " + file;
+    private Stretchc command(String option, String file) {
+        return Stretchc.plan(
+                        option, DisplayedArgument.quote(question.unreachable().text()))
+                .withOutputFile(file);
     }
 
     private ServerPhrase unreachable() {
