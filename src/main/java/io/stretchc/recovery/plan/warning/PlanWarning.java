@@ -1,11 +1,14 @@
 package io.stretchc.recovery.plan.warning;
 
+import io.stretchc.language.diag.Issue;
+import io.stretchc.language.diag.Severity;
+
 /**
  * Something that the operator must know before approving a plan. A planner states the facts by creating one of the
  * records, and the record words them. A warning must be specific to its plan, and tell the operator what to do; what
  * holds for every plan belongs in the manual.
  */
-public sealed interface PlanWarning
+public sealed interface PlanWarning extends Issue
         permits AvailabilityWarning,
                 ConsumerWarning,
                 DataWarning,
@@ -18,5 +21,11 @@ public sealed interface PlanWarning
                 UnderReplicatedWarning,
                 VersionWarning {
     /** Returns the sentences for the operator. A plan stores only these. */
+    @Override
     String text();
+
+    @Override
+    default Severity severity() {
+        return Severity.WARNING;
+    }
 }
