@@ -2,6 +2,7 @@ package io.stretchc.application.drill;
 
 import static io.stretchc.recovery.steps.Trait.CHANGES_REPLICAS;
 
+import io.stretchc.release.Quorum;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.drill.report.ApplicationResult;
@@ -137,7 +138,7 @@ final class DrillResults {
                 .filter(member -> member.keepsUp() && !member.isAnyOf(lostServers))
                 .count();
         return stream.members().stream().anyMatch(member -> member.isAnyOf(lostServers))
-                && currentSurvivors * 2 <= stream.members().size();
+                && !Quorum.isReached(currentSurvivors, stream.members().size());
     }
 
     private static long lastSurvivingSequence(

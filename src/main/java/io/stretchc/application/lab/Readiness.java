@@ -1,5 +1,6 @@
 package io.stretchc.application.lab;
 
+import io.stretchc.release.Quorum;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LiveCluster;
 import io.stretchc.cluster.observe.ExpectedCluster;
@@ -170,7 +171,7 @@ public final class Readiness {
     private static boolean lacksMetaQuorum(ClusterSnapshot snapshot) {
         return snapshot.meta().live().leader() == null
                 && snapshot.meta().size() > 0
-                && snapshot.ownClusterServers().size() < snapshot.meta().majority();
+                && !Quorum.isReached(snapshot.ownClusterServers().size(), snapshot.meta().size());
     }
 
     private Observation observe(LabState.Cluster cluster, List<LocalServer> servers) {
@@ -258,11 +259,7 @@ public final class Readiness {
     }
 
     private static boolean hasReachableQuorum(StreamState stream, ClusterSnapshot snapshot) {
-        long reachable = stream.members().stream()
-                .filter(member ->
-                        member.name() != null && snapshot.server(member.name()).isPresent())
-                .count();
-        return reachable > stream.members().size() / 2;
+        return Quorum.isReachedAmong(stream.members(), member -> member.name() != null && snapshot.server(member.name()).isPresent());
     }
 
     private void checkStillRunning(List<LocalServer> servers) throws LocalServerException {

@@ -53,7 +53,7 @@ public record StopQuestion(ResolvedTopology topology, List<ClusterSnapshot> snap
         long remaining = peers.stream()
                 .filter(peer -> peer.keepsUp() && !peer.isAnyOf(stopped))
                 .count();
-        return Math.max(0, (int) remaining - Quorum.of(size));
+        return Math.max(0, Quorum.margin(remaining, size));
     }
 
     /** Adds the servers one by one, in the given order, and skips each that causes an obstacle. */

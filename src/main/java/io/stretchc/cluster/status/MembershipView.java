@@ -143,8 +143,7 @@ public final class MembershipView {
 
     /** Returns whether enough members of a stream are alive to elect a leader. */
     boolean hasQuorum(StreamState stream) {
-        return stream.members().stream().filter(this::isAlive).count()
-                >= Quorum.of(stream.members().size());
+        return Quorum.isReachedAmong(stream.members(), this::isAlive);
     }
 
     /** Returns a member's name, from the topology if servers know only its peer id. */

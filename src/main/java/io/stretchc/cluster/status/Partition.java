@@ -44,7 +44,7 @@ public record Partition(ClusterSnapshot snapshot) {
     /** Returns whether a stream has a leader and a quorum in this partition. */
     boolean acceptsWrites(StreamState stream) {
         return stream.live().leader() != null
-                && countRunning(stream.members()) >= Quorum.of(stream.members().size());
+                && Quorum.isReached(countRunning(stream.members()), stream.members().size());
     }
 
     boolean isRescueActive() {

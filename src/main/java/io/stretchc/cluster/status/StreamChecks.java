@@ -326,7 +326,7 @@ final class StreamChecks {
                     ? text("JetStream is disabled on %s", unreachable)
                     : text("%s [is|are] unreachable", unreachable);
             String tolerance =
-                    remaining < Quorum.of(total) ? "no quorum" : "fault tolerance " + (remaining - Quorum.of(total));
+                    Quorum.isReached(remaining, total) ? "fault tolerance " + Quorum.margin(remaining, total) : "no quorum";
             findings.addStreamProblem(
                     IV203,
                     REPLICA_UNREACHABLE,

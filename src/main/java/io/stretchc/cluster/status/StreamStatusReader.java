@@ -130,7 +130,7 @@ record StreamStatusReader(CheckContext context) {
 
     /** Returns how many more peers the stream can lose; negative if it has no quorum. */
     private int faultTolerance(StreamState stream) {
-        return countRunningPeers(stream) - Quorum.of(stream.members().size());
+        return Quorum.margin(countRunningPeers(stream), stream.members().size());
     }
 
     private int countRunningPeers(StreamState stream) {

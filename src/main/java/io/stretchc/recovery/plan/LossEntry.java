@@ -142,7 +142,7 @@ public record LossEntry(
             if (survivingReplicas == 0) {
                 return NONE_ALIVE;
             }
-            if (survivingReplicas >= Quorum.of(groupSize)) {
+            if (Quorum.isReached(survivingReplicas, groupSize)) {
                 return MAJORITY_ALIVE;
             }
             return survivingReplicas == 1 ? ONE_COPY_ALIVE : MINORITY_ALIVE;

@@ -139,7 +139,7 @@ final class ChainQueue {
     }
 
     private static Health healthOf(StreamState stream, ClusterSnapshot snapshot) {
-        if (!WriteAvailability.hasLeaderAndQuorum(stream, new RestartSafety(snapshot, List.of()).impactOn(stream))) {
+        if (!new RestartSafety(snapshot, List.of()).impactOn(stream).hasLeaderAndQuorum()) {
             return Health.UNAVAILABLE;
         }
         var fullyReplicated =

@@ -137,7 +137,7 @@ record MovingStream(StreamState state, List<Member> leaving, List<Member> stayin
         boolean keepsLeader = live != null && stayingServers().contains(live.leader());
         return !consumer.durable()
                 || keepsLeader
-                || consumer.members().stream().filter(peer -> !isLeaving(peer)).count() >= Quorum.of(staying.size());
+                || Quorum.isReached(consumer.members().stream().filter(peer -> !isLeaving(peer)).count(), staying.size());
     }
 
     boolean isLeaving(Member peer) {

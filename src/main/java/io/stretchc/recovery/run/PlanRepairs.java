@@ -3,6 +3,7 @@ package io.stretchc.recovery.run;
 import static io.stretchc.recovery.steps.Trait.EXPIRES;
 import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
 
+import io.stretchc.release.Quorum;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.RepairKind;
@@ -172,7 +173,7 @@ final class PlanRepairs {
         @Override
         public Optional<Request> findRepair(ClusterSnapshot snapshot) {
             boolean lacksQuorum = snapshot.meta().size() == 0
-                    || snapshot.ownClusterServers().size() < snapshot.meta().majority();
+                    || !Quorum.isReached(snapshot.ownClusterServers().size(), snapshot.meta().size());
             if (!lacksQuorum || !new NoMetaLeaderKnown().holds(snapshot)) {
                 return Optional.empty();
             }

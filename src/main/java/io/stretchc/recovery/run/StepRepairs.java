@@ -281,7 +281,7 @@ final class StepRepairs {
                             !Tag.matches(server.tags(), stream.config().placementTags()))
                     .filter(server -> Tag.matches(server.tags(), move.tags()))
                     .count();
-            return isMovingToUnreachablePeers && matchingOldPeers >= Quorum.of(replicas);
+            return isMovingToUnreachablePeers && Quorum.isReached(matchingOldPeers, replicas);
         }
 
         /** Another cancellation needs another rejected update. */
@@ -434,10 +434,7 @@ final class StepRepairs {
         }
 
         private boolean hasReachableQuorum(StreamState state, ClusterSnapshot snapshot) {
-            long reachable = state.members().stream()
-                    .filter(peer -> isReachable(peer, snapshot))
-                    .count();
-            return reachable >= Quorum.of(state.members().size());
+            return Quorum.isReachedAmong(state.members(), peer -> isReachable(peer, snapshot));
         }
     }
 

@@ -102,8 +102,7 @@ final class UnplannedLosses {
      */
     private static boolean hasLostQuorum(ClusterSnapshot snapshot, StreamState stream) {
         return stream.live().leader() == null
-                && countReachablePeers(snapshot, stream)
-                        < Quorum.of(Math.max(1, stream.members().size()));
+                && !Quorum.isReached(countReachablePeers(snapshot, stream), stream.members().size());
     }
 
     private static long countReachablePeers(ClusterSnapshot snapshot, StreamState stream) {

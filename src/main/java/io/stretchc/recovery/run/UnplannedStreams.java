@@ -83,6 +83,6 @@ final class UnplannedStreams {
     /** A stream with two replicas loses its quorum with either, so it only needs the other one for its messages. */
     private static int countNeeded(StreamState stream) {
         int peers = stream.members().size();
-        return peers == 2 ? 1 : Quorum.of(Math.max(1, peers));
+        return peers == 2 ? 1 : Quorum.of(peers);
     }
 }

@@ -81,7 +81,7 @@ final class WriteAvailability {
                 .filter(loss -> loss.impact().hasNoSurvivor())
                 .forEach(loss -> unavailableAtStart.add(loss.id()));
         first.streams().forEach(stream -> unavailableAtStart.add(StreamId.of(stream)));
-        unavailableAtStart.removeAll(findStreams(first, WriteAvailability::hasLeaderAndQuorum));
+        unavailableAtStart.removeAll(findStreams(first, (stream, group) -> group.hasLeaderAndQuorum()));
     }
 
     /** Returns the recovery if this is the first snapshot that shows it; always empty unless the plan is a failover. */
@@ -89,7 +89,7 @@ final class WriteAvailability {
         if (isAnnounced || !isFailover || !new MetaLeaderElected().holds(snapshot)) {
             return Optional.empty();
         }
-        Set<StreamId> withQuorum = findStreams(snapshot, WriteAvailability::hasLeaderAndQuorum);
+        Set<StreamId> withQuorum = findStreams(snapshot, (stream, group) -> group.hasLeaderAndQuorum());
         Set<StreamId> confirmed = findStreams(snapshot, WriteAvailability::acceptsWrites);
         Set<StreamId> withStepsLeft = streamsOfPendingSteps(action -> true);
         Set<StreamId> toBeRecreated = streamsOfPendingSteps(action -> action.is(RECREATES_STREAM));
@@ -132,10 +132,7 @@ final class WriteAvailability {
                 .collect(Collectors.toSet());
     }
 
-    /** A leader that has lost its followers still claims to lead for some seconds. */
-    static boolean hasLeaderAndQuorum(StreamState stream, QuorumImpact group) {
-        return stream.live().leader() != null && group.reachablePeers() >= group.quorum();
-    }
+    
 
     /**
      * Replicas that are catching up acknowledge nothing, and a leader that lacks messages is no recovery. A leader
@@ -143,10 +140,10 @@ final class WriteAvailability {
      */
     private static boolean acceptsWrites(StreamState stream, QuorumImpact group) {
         boolean countsRemovedPeers = stream.live().pendingChange() != null
-                && group.size() < Quorum.of(stream.config().replicas());
+                && !Quorum.isReached(group.size(), stream.config().replicas());
         return stream.live().leader() != null
                 && !countsRemovedPeers
-                && group.remainingCurrentPeers() >= group.quorum()
+                && Quorum.isReached(group.remainingCurrentPeers(), group.size())
                 && stream.findReplicaAheadOfLeader().isEmpty();
     }
 }

@@ -31,7 +31,7 @@ final class LossReportCheck extends SafetyCheck {
             LossEntry entry = trace.losses().get(stream.id());
             // A reachable peer without a replica holds nothing, although it can vote.
             SortedMap<ServerName, Replica> survivingReplicas = stream.replicasWithData(reachable);
-            if (entry == null && survivingReplicas.size() < Quorum.of(Math.max(1, groupSize(stream)))) {
+            if (entry == null && !Quorum.isReached(survivingReplicas.size(), groupSize(stream))) {
                 report(
                         ViolationCause.LOSS_NOT_REPORTED,
                         stream.id() + " lost its quorum, but is not listed as data at risk");

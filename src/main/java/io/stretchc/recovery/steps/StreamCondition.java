@@ -290,7 +290,7 @@ public sealed interface StreamCondition extends Condition
             long reachable = state.members().stream()
                     .filter(member -> mayRunJetStream(snapshot, member))
                     .count();
-            return reachable < Quorum.of(state.config().replicas())
+            return !Quorum.isReached(reachable, state.config().replicas())
                     || new StreamCurrent(stream, 1, lastSequence).holds(snapshot, state);
         }
 

@@ -56,7 +56,7 @@ public record QuorumChoice(
                 %s/%s peers of the meta group are up. That is a quorum, so they elect a leader without help.""", reachableVotes, groupSize));
         }
         List<ServerName> unreachable = context.unreachableMembersOutsideSite();
-        if (unreachable.size() >= Quorum.of(groupSize)) {
+        if (Quorum.isReached(unreachable.size(), groupSize)) {
             return refused(Refusal.of(Reason.SURVIVORS_MISSING, """
                 A failover could cause split-brain. Apart from %s, a majority of the meta group is unreachable:
                 %s. If these servers are only partitioned, both sides would accept writes.

@@ -186,7 +186,7 @@ public final class Readmission {
         // Stopped members count, because the plan starts them before the restart.
         int votes = context.countVotes(context.reachableMembers())
                 + stoppedMembers().size();
-        if (votes - 1 < Quorum.of(context.snapshot().meta().size())) {
+        if (!Quorum.isReached(votes - 1, context.snapshot().meta().size())) {
             return null;
         }
         Comparator<ServerName> leastDisruptiveFirst = Comparator.comparing(this::countMessagesOnlyInMemory)

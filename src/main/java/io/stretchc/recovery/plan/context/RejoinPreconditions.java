@@ -232,7 +232,7 @@ final class RejoinPreconditions {
         voters.retainAll(context.metaMembers());
         int groupSize = context.snapshot().meta().size();
         int votes = context.countVotes(voters);
-        if (!context.isMembershipKnown() || votes >= Quorum.of(groupSize)) {
+        if (!context.isMembershipKnown() || Quorum.isReached(votes, groupSize)) {
             return List.of();
         }
         return List.of(Refusal.of(Reason.SURVIVORS_MISSING, """

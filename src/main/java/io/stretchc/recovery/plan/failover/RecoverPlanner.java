@@ -108,7 +108,7 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
                 - context.lostMembers().size()
                 - arbiters;
         int reachable = context.countVotes(context.reachableMembers()) - arbiters;
-        if (order != RecoveryOrder.STAND_INS && reachable < Quorum.of(remaining)) {
+        if (order != RecoveryOrder.STAND_INS && !Quorum.isReached(reachable, remaining)) {
             findings.refuse(Reason.SURVIVORS_MISSING, """
                 The meta group would have no quorum after the failover. Only %s of the remaining %s peers are
                 up.

@@ -279,7 +279,7 @@ final class StreamRecoveryDecisions {
             if (stream.isBehind()) {
                 systemAccountRecovery.add(stream, NEEDS_CREDENTIALS);
             }
-        } else if (!stream.isMoving() && surviving > 0 && surviving < Quorum.of(stream.groupSize())) {
+        } else if (!stream.isMoving() && surviving > 0 && !Quorum.isReached(surviving, stream.groupSize())) {
             placements
                     .findFallbackTags(stream)
                     .filter(tags -> !Tag.areEquivalent(tags, stream.tags()))
@@ -419,7 +419,7 @@ final class StreamRecoveryDecisions {
     }
 
     private boolean canHoldQuorum(List<String> tags, int replicas) {
-        return placements.canHold(tags, Quorum.of(Math.max(1, replicas)));
+        return placements.canHold(tags, Quorum.of(replicas));
     }
 
     /**

@@ -128,7 +128,7 @@ final class SystemAccountRecovery {
     }
 
     private boolean regainsQuorum(StreamAssessment stream) {
-        return finalReplicas(stream) >= Quorum.of(stream.groupSize());
+        return Quorum.isReached(finalReplicas(stream), stream.groupSize());
     }
 
     private boolean dropsLostPeers(StreamAssessment stream) {

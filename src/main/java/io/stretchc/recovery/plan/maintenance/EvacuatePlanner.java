@@ -106,7 +106,7 @@ public final class EvacuatePlanner extends AbstractScenarioPlanner {
         List<ServerName> stayingHolders = Lists.without(holdersOf(stream), drainedServers).stream()
                 .sorted()
                 .toList();
-        if (stream.replicas() > 2 && stayingHolders.size() >= Quorum.of(stream.replicas())) {
+        if (stream.replicas() > 2 && Quorum.isReached(stayingHolders.size(), stream.replicas())) {
             // Without credentials, the leader stays. It steps down when its server stops.
             if (context.hasCredentialsFor(stream.id())) {
                 leaderMoves.put(stream, placements.preferredLeaders(stream, stayingHolders));

@@ -78,9 +78,9 @@ public final class RefillPlanner extends AbstractScenarioPlanner {
     private void checkMetaQuorumRemains() {
         int remainingVotes = context.countVotes(Lists.without(context.reachableMembers(), laggingServers));
         int groupSize = context.snapshot().meta().size();
-        if (groupSize - laggingServers.size() < Quorum.of(groupSize)) {
+        if (laggingServers.size() > Quorum.faultTolerance(groupSize)) {
             refuseForTooFewPeers(groupSize);
-        } else if (remainingVotes < Quorum.of(groupSize) || !context.hasMetaLeader()) {
+        } else if (!Quorum.isReached(remainingVotes, groupSize) || !context.hasMetaLeader()) {
             findings.refuse(Reason.SURVIVORS_MISSING, """
                 The repair would cost the meta group its quorum. %s must be stopped, which leaves %s/%s peers
                 up.
