@@ -27,7 +27,7 @@ public record ChangeReview(List<Finding> findings, List<String> acknowledgedIds,
      *
      * @param lines the lines of the new topology file that are its likely cause; at least one
      */
-    public record Finding(CriticalCause cause, String id, List<Integer> lines) {}
+    public record Finding(CriticalWarning warning, String id, List<Integer> lines) {}
 
     /** Identifies and locates the critical findings of a diff between two valid topologies. */
     public static ChangeReview of(TopologyDiff diff, CheckedTopology before, CheckedTopology after) {
@@ -38,10 +38,10 @@ public record ChangeReview(List<Finding> findings, List<String> acknowledgedIds,
         String baseline = before.hash();
         var findings = new ArrayList<Finding>();
         for (Warning warning : diff.warnings()) {
-            if (warning.cause() instanceof CriticalCause cause) {
-                String hash = Sha256.hex(baseline + "\n" + cause.facts());
+            if (warning instanceof CriticalWarning critical) {
+                String hash = Sha256.hex(baseline + "\n" + critical.facts());
                 findings.add(new Finding(
-                        cause, cause.idPrefix() + "-" + hash.substring(0, ID_DIGITS), edits.linesOf(cause)));
+                        critical, critical.idPrefix() + "-" + hash.substring(0, ID_DIGITS), edits.linesOf(critical)));
             }
         }
         return new ChangeReview(findings, List.of(), /* isEnforced= */ false);
@@ -52,9 +52,9 @@ public record ChangeReview(List<Finding> findings, List<String> acknowledgedIds,
         return new ChangeReview(findings, ids, /* isEnforced= */ true);
     }
 
-    public Optional<Finding> find(WarningCause cause) {
+    public Optional<Finding> find(Warning warning) {
         return findings.stream()
-                .filter(finding -> finding.cause().equals(cause))
+                .filter(finding -> finding.warning().equals(warning))
                 .findFirst();
     }
 

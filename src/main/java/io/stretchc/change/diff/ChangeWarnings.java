@@ -49,7 +49,7 @@ final class ChangeWarnings {
         Warning.ofNewSecretFiles(before.backbone(), after.backbone()).ifPresent(collector.warnings::add);
         if (!before.backbone().routes().equals(after.backbone().routes())) {
             RouteAuthorization.findRoutesVariable(after.backbone())
-                    .map(FileCause.RoutesVariableOutdated::new)
+                    .map(FileWarning.RoutesVariableOutdated::new)
                     .ifPresent(collector::add);
         }
         collector.checkAddresses(servers);
@@ -83,7 +83,7 @@ final class ChangeWarnings {
                         .computeIfAbsent(c.name(), k -> new ArrayList<>())
                         .add(s.path())));
         streamsByImmutableSetting.forEach(
-                (setting, names) -> add(new LimitCause.ImmutableStreamSetting(version, setting, names)));
+                (setting, names) -> add(new LimitWarning.ImmutableStreamSetting(version, setting, names)));
         Map<List<SettingChange>, List<String>> streamsByDeletingChanges = new LinkedHashMap<>();
         for (StreamChange stream : streams) {
             List<SettingChange> deleting = stream.settings().stream()
@@ -143,17 +143,17 @@ final class ChangeWarnings {
         String domain = Objects.requireNonNullElse(before.backbone().domain(), "");
         String newDomain = Objects.requireNonNullElse(after.backbone().domain(), "");
         if (!domain.equals(newDomain)) {
-            add(new SettingCause.DomainChanged(domain, newDomain));
+            add(new SettingWarning.DomainChanged(domain, newDomain));
         }
         String tag = before.backbone().uniqueTag().prefix();
         String newTag = after.backbone().uniqueTag().prefix();
         if (!tag.equals(newTag)) {
-            add(new SettingCause.UniqueTagChanged(tag, newTag));
+            add(new SettingWarning.UniqueTagChanged(tag, newTag));
         }
         ServerVersion version = before.backbone().version();
         ServerVersion newVersion = after.backbone().version();
         if (version != null && newVersion != null && !version.equals(newVersion)) {
-            add(new SettingCause.VersionChanged(version, newVersion));
+            add(new SettingWarning.VersionChanged(version, newVersion));
         }
     }
 
@@ -165,21 +165,21 @@ final class ChangeWarnings {
                 && servers.stream()
                         .filter(s -> s.effect() == Effect.RENAMED)
                         .allMatch(ServerChange::isNextGeneration)) {
-            add(new MembershipCause.NextGeneration());
+            add(new MembershipWarning.NextGeneration());
         } else if (renamed > 0) {
             boolean shared =
                     servers.stream().anyMatch(s -> s.sharesAddressWith().isPresent());
-            add(new MembershipCause.ServersRenamed(renamed, shared));
+            add(new MembershipWarning.ServersRenamed(renamed, shared));
         } else if (joining + leaving > 1) {
-            add(new MembershipCause.SeveralMembersChange(joining, leaving));
+            add(new MembershipWarning.SeveralMembersChange(joining, leaving));
         }
         List<ServerChange> rerouted = servers.stream()
                 .filter(s -> s.effect() == Effect.RELOAD && s.changesSetting("cluster.routes"))
                 .toList();
         if (leaving > 0 && !rerouted.stream().allMatch(ServerChange::changesOnlyRoutes)) {
-            add(new MembershipCause.RoutesDroppedWithOtherSettings());
+            add(new MembershipWarning.RoutesDroppedWithOtherSettings());
         } else if (leaving > 0 && !rerouted.isEmpty()) {
-            add(new MembershipCause.RoutesDropped());
+            add(new MembershipWarning.RoutesDropped());
         }
     }
 
@@ -197,14 +197,14 @@ final class ChangeWarnings {
         servers.forEach(s -> s.settings().forEach(j -> changed.add(j.change().kind())));
         var warnings = new ArrayList<Warning>();
         if (changed.stream().anyMatch(k -> k.matches("cluster\\.authorization\\.(user|password|token)"))) {
-            warnings.add(new Warning(new RouteCause.RouteCredentialsChanged()));
+            warnings.add(new RouteWarning.RouteCredentialsChanged());
         }
         if (changed.contains("cluster.tls.ca_file")
                 && (changed.contains("cluster.tls.cert_file") || changed.contains("cluster.tls.certs"))) {
-            warnings.add(new Warning(new RouteCause.RouteCertificatesChanged()));
+            warnings.add(new RouteWarning.RouteCertificatesChanged());
         }
         if (changed.contains("cluster.tls") && count(servers, Effect.RESTART) > 0) {
-            warnings.add(new Warning(new RouteCause.RouteTlsSwitched()));
+            warnings.add(new RouteWarning.RouteTlsSwitched());
         }
         return warnings;
     }
@@ -218,7 +218,7 @@ final class ChangeWarnings {
                 .anyMatch(server ->
                         server.cluster().equals(cluster.name()) && server.changesSetting("cluster.authorization"));
         return isSwitched && cluster.routes().size() < cluster.servers().size()
-                ? Optional.of(new Warning(new RouteCause.RouteAuthorizationWithSeeds()))
+                ? Optional.of(new RouteWarning.RouteAuthorizationWithSeeds())
                 : Optional.empty();
     }
 
@@ -233,7 +233,7 @@ final class ChangeWarnings {
                     .ifPresent(name -> affected.add(server.name()));
         }
         return affected.size() > 1 && affected.size() == cluster.servers().size()
-                ? Optional.of(new Warning(new RouteCause.RouteCredentialsChanged()))
+                ? Optional.of(new RouteWarning.RouteCredentialsChanged())
                 : Optional.empty();
     }
 
@@ -245,7 +245,7 @@ final class ChangeWarnings {
                 .map(ServerChange::name)
                 .toList();
         if (!readdressed.isEmpty()) {
-            add(new SettingCause.AddressesChanged(readdressed));
+            add(new SettingWarning.AddressesChanged(readdressed));
         }
     }
 
@@ -256,7 +256,7 @@ final class ChangeWarnings {
                 .distinct()
                 .toList();
         if (!changed.isEmpty()) {
-            add(new SettingCause.PermissionsChanged(changed));
+            add(new SettingWarning.PermissionsChanged(changed));
         }
     }
 
@@ -269,18 +269,18 @@ final class ChangeWarnings {
                     .forEach(c ->
                             lowered.computeIfAbsent(c, k -> new ArrayList<>()).add(server.name()));
         }
-        lowered.forEach((c, names) -> add(new LimitCause.ServerLimitLowered(c, names)));
+        lowered.forEach((c, names) -> add(new LimitWarning.ServerLimitLowered(c, names)));
         accounts.forEach(a -> a.settings().stream()
                 .map(ClassifiedChange::change)
                 .filter(ChangeWarnings::isLoweredLimit)
-                .forEach(c -> add(new LimitCause.AccountLimitLowered(c, a.cluster()))));
+                .forEach(c -> add(new LimitWarning.AccountLimitLowered(c, a.cluster()))));
     }
 
     private static boolean isLoweredLimit(SettingChange change) {
         return change.how() == SettingChange.How.LOWERED && change.name().contains("max_");
     }
 
-    private void add(WarningCause cause) {
-        warnings.add(new Warning(cause));
+    private void add(Warning warning) {
+        warnings.add(warning);
     }
 }

@@ -147,14 +147,14 @@ public final class ConfComparison {
     List<Warning> warnings() {
         var warnings = new ArrayList<>(variableWarnings);
         if (!newFiles.isEmpty()) {
-            warnings.add(0, new Warning(new FileCause.NewReferencedFiles(List.copyOf(newFiles))));
+            warnings.add(0, new FileWarning.NewReferencedFiles(List.copyOf(newFiles)));
         }
         return warnings;
     }
 
     static List<Warning> variableWarnings(ConfReader reader) {
         return reader.unreadableVariables().stream()
-                .map(variable -> new Warning(new IncompleteComparison.VariableUnreadable(variable)))
+                .<Warning>map(IncompleteComparison.VariableUnreadable::new)
                 .toList();
     }
 

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** A change that deletes data, or makes it unavailable. */
-public sealed interface DataLoss extends CriticalCause {
+public sealed interface DataLoss extends CriticalWarning {
     /** nats-server would delete streams, or no longer serve them. */
     record StreamsEndangered(StreamsAtRisk risk) implements DataLoss {
         @Override

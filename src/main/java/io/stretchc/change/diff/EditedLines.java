@@ -45,7 +45,7 @@ final class EditedLines {
     }
 
     /** Returns the lines of the new file, in ascending order. There is at least one. */
-    List<Integer> linesOf(CriticalCause cause) {
+    List<Integer> linesOf(CriticalWarning cause) {
         Set<String> keys = cause.causingKeys();
         Stream<Path> causes = cause.streams().isEmpty()
                 ? Stream.of(findCause(edits, keys).orElse(Path.ROOT))

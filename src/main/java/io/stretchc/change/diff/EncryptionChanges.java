@@ -52,11 +52,11 @@ final class EncryptionChanges {
         var warnings = new ArrayList<Warning>();
         List<ServerName> lost = affectedServers(servers, KEY_LOST);
         if (!lost.isEmpty()) {
-            warnings.add(new Warning(new DataLoss.EncryptionKeyLost(lost)));
+            warnings.add(new DataLoss.EncryptionKeyLost(lost));
         }
         List<ServerName> unverified = affectedServers(servers, KEY_UNVERIFIED);
         if (!unverified.isEmpty()) {
-            warnings.add(new Warning(new IncompleteComparison.EncryptionKeyUnverified(unverified)));
+            warnings.add(new IncompleteComparison.EncryptionKeyUnverified(unverified));
         }
         return warnings;
     }

@@ -8,7 +8,7 @@ import io.stretchc.platform.text.Messages;
 import java.util.List;
 
 /** Something that could not be compared. */
-public sealed interface IncompleteComparison extends WarningCause {
+public sealed interface IncompleteComparison extends Warning {
     /** Encrypted servers differ in an unknown setting, which may be the key. */
     record EncryptionKeyUnverified(List<ServerName> servers) implements IncompleteComparison {
         @Override
@@ -17,7 +17,7 @@ public sealed interface IncompleteComparison extends WarningCause {
         }
 
         @Override
-        public String describe() {
+        public String text() {
             return Messages.format("""
                     The encrypted data on %s may be unreadable after a restart. The configuration differs in a
                     setting that servers do not report, which may be the JetStream encryption key. Create the plan
@@ -33,7 +33,7 @@ public sealed interface IncompleteComparison extends WarningCause {
         }
 
         @Override
-        public String describe() {
+        public String text() {
             return variable.describe();
         }
     }
@@ -51,7 +51,7 @@ public sealed interface IncompleteComparison extends WarningCause {
         }
 
         @Override
-        public String describe() {
+        public String text() {
             return Messages.format("""
                     Only the reported settings of %s were compared. Other settings may differ too, and may need a
                     restart. To compare all settings, run `stretchc verify TOPOLOGY --config FILE`.""", Messages.quoteAfterNoun("server", servers));

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 
 /** A change after which a failure does more harm than before. */
-public sealed interface ReducedTolerance extends CriticalCause {
+public sealed interface ReducedTolerance extends CriticalWarning {
     @Override
     default Kind kind() {
         return Kind.FAULT_TOLERANCE;

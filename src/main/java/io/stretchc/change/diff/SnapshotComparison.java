@@ -223,7 +223,7 @@ final class SnapshotComparison {
     List<Warning> warnings() {
         var warnings = new ArrayList<>(variableWarnings);
         if (!partiallyCompared.isEmpty()) {
-            warnings.add(new Warning(new IncompleteComparison.PartlyCompared(List.copyOf(partiallyCompared))));
+            warnings.add(new IncompleteComparison.PartlyCompared(List.copyOf(partiallyCompared)));
         }
         return warnings;
     }

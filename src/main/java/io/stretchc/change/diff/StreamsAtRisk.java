@@ -137,6 +137,6 @@ public record StreamsAtRisk(DestructiveChange change, List<String> affected) {
     }
 
     Warning toWarning() {
-        return new Warning(new DataLoss.StreamsEndangered(this));
+        return new DataLoss.StreamsEndangered(this);
     }
 }

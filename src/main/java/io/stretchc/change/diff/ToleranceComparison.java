@@ -29,26 +29,26 @@ final class ToleranceComparison {
     /** Compares two tables that have one row for each site. */
     static List<Warning> warnings(SurvivalTable before, SurvivalTable after) {
         var comparison = new ToleranceComparison(before, after);
-        var causes = new ArrayList<>(comparison.compareRecoveries());
-        causes.addAll(comparison.compareGroups());
-        return causes.stream().map(Warning::new).toList();
+        var warnings = new ArrayList<>(comparison.compareRecoveries());
+        warnings.addAll(comparison.compareGroups());
+        return warnings;
     }
 
-    private List<WarningCause> compareRecoveries() {
-        var causes = new ArrayList<WarningCause>();
+    private List<Warning> compareRecoveries() {
+        var warnings = new ArrayList<Warning>();
         for (SurvivalTable.Row row : after.losses()) {
             boolean wasRecoverable = counterpartsOf(row).stream()
                     .allMatch(old -> old.recoveryObstacle().isEmpty());
             if (wasRecoverable) {
                 row.recoveryObstacle()
-                        .ifPresent(obstacle -> causes.add(new ReducedTolerance.RecoveryLost(siteOf(row), obstacle)));
+                        .ifPresent(obstacle -> warnings.add(new ReducedTolerance.RecoveryLost(siteOf(row), obstacle)));
             }
         }
-        return causes;
+        return warnings;
     }
 
-    private List<WarningCause> compareGroups() {
-        var causes = new ArrayList<WarningCause>();
+    private List<Warning> compareGroups() {
+        var warnings = new ArrayList<Warning>();
         Map<String, RaftGroup> oldGroups = groupsByPath(before);
         Map<List<ToleranceLoss>, List<String>> streamsByLosses = new LinkedHashMap<>();
         groupsByPath(after).forEach((path, group) -> {
@@ -58,14 +58,14 @@ final class ToleranceComparison {
                 return;
             }
             if (group.kind() == RaftGroup.Kind.META) {
-                causes.add(new ReducedTolerance.MetaToleranceLost(losses));
+                warnings.add(new ReducedTolerance.MetaToleranceLost(losses));
             } else {
                 streamsByLosses.computeIfAbsent(losses, k -> new ArrayList<>()).add(path);
             }
         });
         streamsByLosses.forEach(
-                (losses, streams) -> causes.add(new ReducedTolerance.StreamToleranceLost(streams, losses)));
-        return causes;
+                (losses, streams) -> warnings.add(new ReducedTolerance.StreamToleranceLost(streams, losses)));
+        return warnings;
     }
 
     private List<ToleranceLoss> findLosses(RaftGroup old, RaftGroup group) {

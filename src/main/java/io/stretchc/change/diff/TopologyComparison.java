@@ -72,7 +72,7 @@ public record TopologyComparison(
                 before.source().lifecycle(), after.source().lifecycle());
         if (!lifecycle.isEmpty()) {
             List<String> keys = lifecycle.stream().map(LifecycleChange::key).toList();
-            warnings.add(new Warning(new SettingCause.LifecycleChanged(keys)));
+            warnings.add(new SettingWarning.LifecycleChanged(keys));
         }
         ServerVersion runningVersion = before.backbone().version();
         return new TopologyDiff(

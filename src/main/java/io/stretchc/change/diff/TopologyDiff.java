@@ -64,7 +64,7 @@ public record TopologyDiff(
                 servers,
                 findings.stream()
                         .filter(f -> !known.contains(f.code() + f.message()))
-                        .map(f -> new Warning(new SettingCause.NewFinding(f))));
+                        .map(f -> new SettingWarning.NewFinding(f)));
     }
 
     /** Leaves out unreachable servers, which cannot be compared, and warns of them. */
@@ -74,14 +74,14 @@ public record TopologyDiff(
         }
         List<ServerChange> others =
                 servers.stream().filter(s -> !unreachable.contains(s.name())).toList();
-        return with(others, Stream.of(new Warning(new MembershipCause.ServersUnreachable(unreachable))));
+        return with(others, Stream.of(new MembershipWarning.ServersUnreachable(unreachable)));
     }
 
     /** Adds that hosts have not installed, adopted or fenced these servers as the topology requires. */
     public TopologyDiff withUnpreparedHosts(List<ServerLocation> unprepared) {
         return unprepared.isEmpty()
                 ? this
-                : with(servers, Stream.of(new Warning(new MembershipCause.HostsUnprepared(unprepared))));
+                : with(servers, Stream.of(new MembershipWarning.HostsUnprepared(unprepared)));
     }
 
     /**
@@ -92,12 +92,12 @@ public record TopologyDiff(
     public TopologyDiff withInspectedServers(List<ServerChange> changes, Set<ServerName> fullyCompared) {
         var remaining = new ArrayList<Warning>();
         for (Warning warning : warnings) {
-            if (warning.cause() instanceof IncompleteComparison.PartlyCompared partly) {
+            if (warning instanceof IncompleteComparison.PartlyCompared partly) {
                 List<ServerName> others = partly.servers().stream()
                         .filter(server -> !fullyCompared.contains(server))
                         .toList();
                 if (!others.isEmpty()) {
-                    remaining.add(new Warning(new IncompleteComparison.PartlyCompared(others)));
+                    remaining.add(new IncompleteComparison.PartlyCompared(others));
                 }
             } else {
                 remaining.add(warning);

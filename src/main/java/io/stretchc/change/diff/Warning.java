@@ -8,39 +8,35 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 
-/** Something that a reviewer must know before a change is applied. */
-public record Warning(WarningCause cause) implements Issue {
-
-    public Kind kind() {
-        return cause.kind();
-    }
+/** Something that a reviewer must know before a change is applied. Each kind has the values that its text is derived from. */
+public sealed interface Warning extends Issue
+        permits CriticalWarning, FileWarning, IncompleteComparison, LimitWarning, MembershipWarning, RouteWarning, SettingWarning {
+    Kind kind();
 
     /**
      * It is an error if the change destroys data or loses fault tolerance, and a warning if it can disrupt clients or
      * needs a manual step.
      */
     @Override
-    public Severity severity() {
-        return cause.severity();
+    default Severity severity() {
+        return Severity.WARNING;
     }
 
     /** Returns what happens, and what to do about it. */
     @Override
-    public String text() {
-        return cause.describe();
-    }
+    String text();
 
     /** Warns of the files with secrets that only the new configurations include; empty if there are none. */
-    public static Optional<Warning> ofNewSecretFiles(ClusterModel before, ClusterModel after) {
+    static Optional<Warning> ofNewSecretFiles(ClusterModel before, ClusterModel after) {
         SortedSet<String> files = after.secretFiles();
         files.removeAll(before.secretFiles());
         return files.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Warning(new FileCause.NewSecretFiles(List.copyOf(files))));
+                : Optional.of(new FileWarning.NewSecretFiles(List.copyOf(files)));
     }
 
     /** What a warning is about. */
-    public enum Kind {
+    enum Kind {
         /** nats-server would delete existing streams, or no longer serve them. */
         @JsonProperty("streams")
         STREAMS,

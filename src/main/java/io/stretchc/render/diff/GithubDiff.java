@@ -15,7 +15,7 @@ public final class GithubDiff {
         var text = new TextLines();
         for (ChangeReview.Finding finding : review.findings()) {
             boolean isAcknowledged = review.isAcknowledged(finding);
-            String message = finding.cause().describe();
+            String message = finding.warning().text();
             if (review.isEnforced() && !isAcknowledged) {
                 message += "\nTo accept the risk, add this line to the pull request description:\n"
                         + Acknowledgements.format(finding.id());

@@ -117,7 +117,7 @@ public final class JsonDiff {
     }
 
     private static WarningJson toWarning(Warning warning, ChangeReview review) {
-        Optional<ChangeReview.Finding> finding = review.find(warning.cause());
+        Optional<ChangeReview.Finding> finding = review.find(warning);
         return new WarningJson(
                 warning.kind(),
                 toWireName(warning.severity()),

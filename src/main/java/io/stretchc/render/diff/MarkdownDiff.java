@@ -2,11 +2,10 @@ package io.stretchc.render.diff;
 
 import io.stretchc.change.diff.Acknowledgements;
 import io.stretchc.change.diff.ChangeReview;
-import io.stretchc.change.diff.CriticalCause;
+import io.stretchc.change.diff.CriticalWarning;
 import io.stretchc.change.diff.ServerChange.Effect;
 import io.stretchc.change.diff.TopologyDiff;
 import io.stretchc.change.diff.Warning;
-import io.stretchc.change.diff.WarningCause;
 import io.stretchc.language.diag.Severity;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.render.Markdown;
@@ -88,29 +87,29 @@ public final class MarkdownDiff {
 
     /** Findings that fail the review come first, so that truncation never hides one behind an acknowledged one. */
     private String renderCriticalFindings() {
-        List<CriticalCause> causes = diff.warnings(Severity.ERROR).stream()
-                .map(warning -> (CriticalCause) warning.cause())
+        List<CriticalWarning> warnings = diff.warnings(Severity.ERROR).stream()
+                .map(warning -> (CriticalWarning) warning)
                 .sorted(Comparator.comparing(this::isAcknowledged))
                 .toList();
-        return causes.stream()
+        return warnings.stream()
                         .limit(MAX_FINDINGS)
                         .map(this::renderCriticalFinding)
                         .collect(Collectors.joining())
-                + describeOmitted(causes.size() - MAX_FINDINGS);
+                + describeOmitted(warnings.size() - MAX_FINDINGS);
     }
 
-    private boolean isAcknowledged(WarningCause cause) {
-        return review.find(cause).filter(review::isAcknowledged).isPresent();
+    private boolean isAcknowledged(Warning warning) {
+        return review.find(warning).filter(review::isAcknowledged).isPresent();
     }
 
-    private String renderCriticalFinding(CriticalCause cause) {
-        String label = isAcknowledged(cause) ? "Critical, acknowledged" : "Critical";
-        String source = review.find(cause)
+    private String renderCriticalFinding(CriticalWarning warning) {
+        String label = isAcknowledged(warning) ? "Critical, acknowledged" : "Critical";
+        String source = review.find(warning)
                 .map(finding -> ">\n> " + Markdown.escapeName(file) + ", line "
                         + finding.lines().get(0) + " · `" + finding.id() + "`\n")
                 .orElse("");
-        return "\n> [!CAUTION]\n> **" + label + ": " + Markdown.escapeSentence(cause.impact()) + "**\n>\n> "
-                + Markdown.escapeSentence(cause.detail()) + "\n" + source;
+        return "\n> [!CAUTION]\n> **" + label + ": " + Markdown.escapeSentence(warning.impact()) + "**\n>\n> "
+                + Markdown.escapeSentence(warning.detail()) + "\n" + source;
     }
 
     private String renderAcknowledgementRequest() {

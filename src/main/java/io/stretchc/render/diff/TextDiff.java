@@ -79,7 +79,7 @@ public final class TextDiff {
                 case HINT -> "Note";
             };
             for (Warning warning : diff.warnings(severity)) {
-                String id = review.find(warning.cause())
+                String id = review.find(warning)
                         .filter(finding -> review.isEnforced())
                         .map(finding ->
                                 " (" + finding.id() + (review.isAcknowledged(finding) ? ", acknowledged)" : ")"))

@@ -34,10 +34,9 @@ public final class Diffs {
     }
 
     /** Returns the causes of the warnings of one kind. */
-    static List<WarningCause> causes(TopologyDiff diff, Warning.Kind kind) {
+    static List<Warning> causes(TopologyDiff diff, Warning.Kind kind) {
         return diff.warnings().stream()
                 .filter(w -> w.kind() == kind)
-                .map(Warning::cause)
                 .toList();
     }
 }

@@ -28,8 +28,8 @@ class EncryptionChangesTest {
             EK: { env: A }  | key: { env: B }, prev_key: { env: C }
             """)
     void losingTheKeyIsRefused(String before, String after) {
-        var lost = new Warning(new DataLoss.EncryptionKeyLost(
-                List.of(new ServerName("a1"), new ServerName("a2"), new ServerName("a3"))));
+        var lost = new DataLoss.EncryptionKeyLost(
+                List.of(new ServerName("a1"), new ServerName("a2"), new ServerName("a3")));
 
         assertThat(obstacles(before, after)).containsExactly(lost.text());
         assertThat(Diffs.of(TOPOLOGY.formatted(before), TOPOLOGY.formatted(after), null)
@@ -60,7 +60,6 @@ class EncryptionChangesTest {
                 name -> "b");
 
         assertThat(TopologyComparison.rolloutWarnings(comparison.servers(world.snapshot(), topology)))
-                .extracting(Warning::cause)
                 .containsExactly(new IncompleteComparison.EncryptionKeyUnverified(List.of(new ServerName("a1"))));
     }
 

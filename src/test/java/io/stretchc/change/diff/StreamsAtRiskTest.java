@@ -39,11 +39,11 @@ final class StreamsAtRiskTest {
     private static final String GATEWAY =
             TOPOLOGY + "gateway: { clusters: [{ name: B, hosts: [\"10.1.0.1:7222\"] }] }\n";
 
-    private static List<WarningCause> streamWarnings(String before, String after) {
+    private static List<Warning> streamWarnings(String before, String after) {
         return Diffs.causes(Diffs.of(before, after, null), Warning.Kind.STREAMS);
     }
 
-    private static WarningCause risk(DestructiveChange change, String... affected) {
+    private static Warning risk(DestructiveChange change, String... affected) {
         return new DataLoss.StreamsEndangered(new StreamsAtRisk(change, List.of(affected)));
     }
 

@@ -72,16 +72,16 @@ class TopologyComparisonTest {
         String tls = "tls: { cluster: { cert_file: a.crt, key_file: a.key, ca_file: ca.crt } }\nsites:";
 
         assertThat(routeWarnings("defaults:", credentials, "user: a", "user: b"))
-                .containsExactly(new RouteCause.RouteCredentialsChanged());
+                .containsExactly(new RouteWarning.RouteCredentialsChanged());
         assertThat(routeWarnings(
                         "sites:", tls, "a.crt, key_file: a.key, ca_file: ca.crt", "b.crt, key_file: b.key, ca_file: b"))
-                .containsExactly(new RouteCause.RouteCertificatesChanged());
+                .containsExactly(new RouteWarning.RouteCertificatesChanged());
         assertThat(routeWarnings(
                         "sites:",
                         "sites:",
                         "defaults:",
                         "  unique_tag: \"rack:\"\n" + tls.replace("sites", "defaults")))
-                .containsExactly(new RouteCause.RouteTlsSwitched());
+                .containsExactly(new RouteWarning.RouteTlsSwitched());
 
         assertThat(routeWarnings("defaults:", "defaults:", "defaults:", credentials))
                 .isEmpty();
@@ -93,7 +93,7 @@ class TopologyComparisonTest {
     }
 
     /** Returns the route warnings when a text is added to the topology, and a part of the result is then replaced. */
-    private static List<WarningCause> routeWarnings(String where, String addition, String from, String to) {
+    private static List<Warning> routeWarnings(String where, String addition, String from, String to) {
         String before = Topologies.STRETCH.replaceFirst("(?m)^" + where, Matcher.quoteReplacement(addition));
         return Diffs.causes(Diffs.of(before, before.replace(from, to), null), Warning.Kind.ROUTES);
     }
@@ -104,8 +104,8 @@ class TopologyComparisonTest {
         String fewer = Topologies.STRETCH.replaceFirst(" *- \\{ name: us_3,.*\n", "");
         String also = fewer.replaceFirst("(?m)^defaults:", "defaults:\n  extra: { debug: true }");
 
-        assertThat(membershipWarnings(fewer)).containsExactly(new MembershipCause.RoutesDropped());
-        assertThat(membershipWarnings(also)).containsExactly(new MembershipCause.RoutesDroppedWithOtherSettings());
+        assertThat(membershipWarnings(fewer)).containsExactly(new MembershipWarning.RoutesDropped());
+        assertThat(membershipWarnings(also)).containsExactly(new MembershipWarning.RoutesDroppedWithOtherSettings());
     }
 
     /** Routes with credentials are in a variable. A server can reload one from a file, but not from the environment. */
@@ -123,7 +123,7 @@ class TopologyComparisonTest {
                     .isEqualTo(before.equals(included) ? List.of("cluster.routes nats://127.0.0.1:4292") : List.of());
             assertThat(diff.configurationProblems()).singleElement().asString().contains("`P_ROUTES`");
             assertThat(Diffs.causes(diff, Warning.Kind.FILES))
-                    .containsExactly(new FileCause.RoutesVariableOutdated("P_ROUTES"));
+                    .containsExactly(new FileWarning.RoutesVariableOutdated("P_ROUTES"));
         }
     }
 
@@ -142,7 +142,7 @@ class TopologyComparisonTest {
         assertThat(Diffs.of(after, before, null).configurationProblems()).isEmpty();
     }
 
-    private static List<WarningCause> membershipWarnings(String after) {
+    private static List<Warning> membershipWarnings(String after) {
         return Diffs.causes(Diffs.of(Topologies.STRETCH, after, null), Warning.Kind.MEMBERSHIP);
     }
 
@@ -166,9 +166,8 @@ class TopologyComparisonTest {
         assertThat(Diffs.of(Topologies.STRETCH, text, null).with(after, before).warnings())
                 .filteredOn(w -> w.kind() == Warning.Kind.FINDING)
                 .singleElement()
-                .extracting(Warning::cause)
                 .isInstanceOfSatisfying(
-                        SettingCause.NewFinding.class,
+                        SettingWarning.NewFinding.class,
                         c -> assertThat(c.finding().code()).isEqualTo(Code.DU101));
     }
 
@@ -201,20 +200,20 @@ class TopologyComparisonTest {
         String from = "subjects: [\"foo.>\"]";
 
         assertThat(Diffs.causes(diff(from, from + ", storage: memory", null), Warning.Kind.LIMITS))
-                .containsExactly(new LimitCause.ImmutableStreamSetting(
+                .containsExactly(new LimitWarning.ImmutableStreamSetting(
                         new ServerVersion(2, 10, 27), "storage", List.of("APP/foo")));
     }
 
     @Test
     void warningsOfClusterSettingsHaveTheOldAndTheNewValue() {
         assertThat(Diffs.causes(diff("domain: hub", "domain: core", null), Warning.Kind.DOMAIN))
-                .containsExactly(new SettingCause.DomainChanged("hub", "core"));
+                .containsExactly(new SettingWarning.DomainChanged("hub", "core"));
         assertThat(Diffs.causes(
                         diff("  domain: hub", "  domain: hub\n  unique_tag: \"rack:\"", null), Warning.Kind.UNIQUE_TAG))
-                .containsExactly(new SettingCause.UniqueTagChanged("unique:", "rack:"));
+                .containsExactly(new SettingWarning.UniqueTagChanged("unique:", "rack:"));
         assertThat(Diffs.causes(diff("2.10.27", "2.12.15", null), Warning.Kind.RELEASE))
                 .containsExactly(
-                        new SettingCause.VersionChanged(new ServerVersion(2, 10, 27), new ServerVersion(2, 12, 15)));
+                        new SettingWarning.VersionChanged(new ServerVersion(2, 10, 27), new ServerVersion(2, 12, 15)));
     }
 
     @Test

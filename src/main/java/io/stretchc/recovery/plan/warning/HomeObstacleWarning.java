@@ -10,14 +10,14 @@ public sealed interface HomeObstacleWarning extends PlanWarning {
     record NoQuorum(StreamId stream) implements HomeObstacleWarning {
         @Override
         public String text() {
-            return describe(stream, "it has no quorum");
+            return explain(stream, "it has no quorum");
         }
     }
 
     record TooFewServers(StreamId stream, List<String> tags, int servers, int replicas) implements HomeObstacleWarning {
         @Override
         public String text() {
-            return describe(
+            return explain(
                     stream,
                     Messages.format(
                             "its placement %s has %s reachable [server|servers] for %s replicas",
@@ -28,7 +28,7 @@ public sealed interface HomeObstacleWarning extends PlanWarning {
     record UnreachableCandidate(StreamId stream, List<String> tags) implements HomeObstacleWarning {
         @Override
         public String text() {
-            return describe(
+            return explain(
                     stream,
                     Messages.format("a replica could be assigned to an unreachable server of its placement %s", tags));
         }
@@ -37,21 +37,21 @@ public sealed interface HomeObstacleWarning extends PlanWarning {
     record UnreachableReplicas(StreamId stream) implements HomeObstacleWarning {
         @Override
         public String text() {
-            return describe(stream, "some of its replicas are unreachable");
+            return explain(stream, "some of its replicas are unreachable");
         }
     }
 
     record CandidateWithTemporaryTags(StreamId stream, List<ServerName> servers) implements HomeObstacleWarning {
         @Override
         public String text() {
-            return describe(
+            return explain(
                     stream,
                     Messages.format(
                             "a replica could be assigned to a server that still has temporary tags (%s)", servers));
         }
     }
 
-    private static String describe(StreamId stream, String cause) {
+    private static String explain(StreamId stream, String cause) {
         return Messages.format("Stream `%s` cannot return to its preferred placement yet: %s.", stream, cause);
     }
 }

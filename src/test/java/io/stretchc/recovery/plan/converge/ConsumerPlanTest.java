@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.stretchc.Topologies;
-import io.stretchc.change.diff.CriticalCause;
+import io.stretchc.change.diff.CriticalWarning;
 import io.stretchc.change.diff.Diffs;
 import io.stretchc.change.diff.TopologyDiff;
 import io.stretchc.cluster.status.World;
@@ -272,7 +272,7 @@ class ConsumerPlanTest {
 
         assertThat(diff.hasDifferences()).isTrue();
         assertThat(diff.warnings(Severity.ERROR).stream()
-                        .map(warning -> ((CriticalCause) warning.cause()).idPrefix())
+                        .map(warning -> ((CriticalWarning) warning).idPrefix())
                         .collect(Collectors.joining(" ")))
                 .isEqualTo(findings);
         assertThat(Diffs.of(topologyWith(settings), topologyWith(settings), null)

@@ -6,16 +6,16 @@ import io.stretchc.platform.text.Messages;
 import java.util.List;
 
 /** A file or variable that the operator must provide before the change. */
-public sealed interface FileCause extends WarningCause {
+public sealed interface FileWarning extends Warning {
     @Override
     default Kind kind() {
         return Kind.FILES;
     }
 
     /** The new topology includes files with secrets that the former one does not. */
-    record NewSecretFiles(List<String> files) implements FileCause {
+    record NewSecretFiles(List<String> files) implements FileWarning {
         @Override
-        public String describe() {
+        public String text() {
             return Messages.format("""
                     Servers will fail to reload or start without these new secret files: %s. Copy them next to
                     `accounts.conf` on each host first.""", files);
@@ -23,9 +23,9 @@ public sealed interface FileCause extends WarningCause {
     }
 
     /** The compiled configurations read files that the running ones do not. */
-    record NewReferencedFiles(List<String> files) implements FileCause {
+    record NewReferencedFiles(List<String> files) implements FileWarning {
         @Override
-        public String describe() {
+        public String text() {
             return Messages.format("""
                     Servers will fail to reload or start without these files, which only the compiled configurations
                     use: %s. Copy them to each host first.""", files);
@@ -33,9 +33,9 @@ public sealed interface FileCause extends WarningCause {
     }
 
     /** The routes change, and servers read them from a variable that the operator must update. */
-    record RoutesVariableOutdated(String variable) implements FileCause {
+    record RoutesVariableOutdated(String variable) implements FileWarning {
         @Override
-        public String describe() {
+        public String text() {
             return RouteAuthorization.describeVariableUpdate(variable);
         }
     }

@@ -11,16 +11,16 @@ import io.stretchc.release.Upgrades;
 import java.util.List;
 
 /** A changed setting that affects clients or needs a manual step. */
-public sealed interface SettingCause extends WarningCause {
+public sealed interface SettingWarning extends Warning {
     /** The JetStream domain changes; an empty value stands for none. */
-    record DomainChanged(String before, String after) implements SettingCause {
+    record DomainChanged(String before, String after) implements SettingWarning {
         @Override
         public Kind kind() {
             return Kind.DOMAIN;
         }
 
         @Override
-        public String describe() {
+        public String text() {
             return Messages.format("""
                     Mirrors, sources and clients that use the old JetStream domain will lose access to the streams, so
                     update them in the same maintenance window. The domain changes from %s to %s.""", quoteOrNone(before), quoteOrNone(after));
@@ -28,14 +28,14 @@ public sealed interface SettingCause extends WarningCause {
     }
 
     /** The prefix of the unique tag changes; an empty value stands for none. */
-    record UniqueTagChanged(String before, String after) implements SettingCause {
+    record UniqueTagChanged(String before, String after) implements SettingWarning {
         @Override
         public Kind kind() {
             return Kind.UNIQUE_TAG;
         }
 
         @Override
-        public String describe() {
+        public String text() {
             return Messages.format("""
                     Streams may be placed by the wrong rule during the rolling restart. The unique tag changes from
                     %s to %s, and placement uses only the meta leader's value. Restart the meta leader last, and do
@@ -44,14 +44,14 @@ public sealed interface SettingCause extends WarningCause {
     }
 
     /** Servers are upgraded or downgraded. */
-    record VersionChanged(ServerVersion before, ServerVersion after) implements SettingCause {
+    record VersionChanged(ServerVersion before, ServerVersion after) implements SettingWarning {
         @Override
         public Kind kind() {
             return Kind.RELEASE;
         }
 
         @Override
-        public String describe() {
+        public String text() {
             String procedure = Upgrades.isUpgrade(before, after) ? describeUpgrade() : describeDowngrade();
             return Messages.format("""
                     %s Do not create, scale or move streams until all servers run %s.""", procedure, after);
@@ -78,14 +78,14 @@ public sealed interface SettingCause extends WarningCause {
     }
 
     /** Servers listen on, or advertise, other addresses. */
-    record AddressesChanged(List<ServerName> servers) implements SettingCause {
+    record AddressesChanged(List<ServerName> servers) implements SettingWarning {
         @Override
         public Kind kind() {
             return Kind.ADDRESSES;
         }
 
         @Override
-        public String describe() {
+        public String text() {
             return Messages.format("""
                     Connections to the old addresses of %s will fail. Give the new addresses to clients, contexts,
                     leaf nodes and gateways before you apply this change.""", Messages.quoteAfterNoun("server", servers));
@@ -93,14 +93,14 @@ public sealed interface SettingCause extends WarningCause {
     }
 
     /** Settings of {@code lifecycle} change. */
-    record LifecycleChanged(List<String> keys) implements SettingCause {
+    record LifecycleChanged(List<String> keys) implements SettingWarning {
         @Override
         public Kind kind() {
             return Kind.LIFECYCLE;
         }
 
         @Override
-        public String describe() {
+        public String text() {
             return Messages.format("""
                     `apply` will operate servers differently: %s [changes|change] under `lifecycle`. These commands
                     run with your production credentials, so review them like code.""", keys);
@@ -108,14 +108,14 @@ public sealed interface SettingCause extends WarningCause {
     }
 
     /** Permissions, exports or imports change in these accounts. */
-    record PermissionsChanged(List<String> accounts) implements SettingCause {
+    record PermissionsChanged(List<String> accounts) implements SettingWarning {
         @Override
         public Kind kind() {
             return Kind.PERMISSIONS;
         }
 
         @Override
-        public String describe() {
+        public String text() {
             return Messages.format("""
                     Clients of %s can gain or lose access to subjects. Check the old and new permissions, and note
                     that removing a rule usually widens the access.""", Messages.quoteAfterNoun("account", accounts));
@@ -123,7 +123,7 @@ public sealed interface SettingCause extends WarningCause {
     }
 
     /** The topology has a finding that it did not have before. */
-    record NewFinding(Diagnostic finding) implements SettingCause {
+    record NewFinding(Diagnostic finding) implements SettingWarning {
         @Override
         public Kind kind() {
             return Kind.FINDING;
@@ -137,7 +137,7 @@ public sealed interface SettingCause extends WarningCause {
         }
 
         @Override
-        public String describe() {
+        public String text() {
             return finding.code() + ": " + finding.message() + " " + finding.fix();
         }
     }

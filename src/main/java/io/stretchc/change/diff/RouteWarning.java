@@ -4,16 +4,16 @@ import io.stretchc.change.diff.Warning.Kind;
 import io.stretchc.platform.text.Messages;
 
 /** A change of the routes that would partition the servers. */
-public sealed interface RouteCause extends WarningCause {
+public sealed interface RouteWarning extends Warning {
     @Override
     default Kind kind() {
         return Kind.ROUTES;
     }
 
     /** The credentials of the routes are replaced in one step. */
-    record RouteCredentialsChanged() implements RouteCause {
+    record RouteCredentialsChanged() implements RouteWarning {
         @Override
-        public String describe() {
+        public String text() {
             return Messages.joinLines("""
                     The route credentials cannot be changed in one step. The first server with the new credentials
                     would be partitioned from the others. Apply two separate changes: first remove `authorization`,
@@ -22,9 +22,9 @@ public sealed interface RouteCause extends WarningCause {
     }
 
     /** Route authorization is added or removed, while the servers list only seed routes. */
-    record RouteAuthorizationWithSeeds() implements RouteCause {
+    record RouteAuthorizationWithSeeds() implements RouteWarning {
         @Override
-        public String describe() {
+        public String text() {
             return Messages.joinLines("""
                     Route authorization cannot be added or removed with seed routes. An updated server would be
                     partitioned, because only servers that have the credentials can open a route to one that requires
@@ -33,9 +33,9 @@ public sealed interface RouteCause extends WarningCause {
     }
 
     /** The CA and the certificates of the routes are replaced in one step. */
-    record RouteCertificatesChanged() implements RouteCause {
+    record RouteCertificatesChanged() implements RouteWarning {
         @Override
-        public String describe() {
+        public String text() {
             return Messages.joinLines("""
                     The CA and the certificates of the routes cannot be changed in one step. Updated servers and the
                     others would reject each other's connections. Apply three separate changes: a `ca_file` with
@@ -44,9 +44,9 @@ public sealed interface RouteCause extends WarningCause {
     }
 
     /** TLS of the routes is switched on or off while servers restart. */
-    record RouteTlsSwitched() implements RouteCause {
+    record RouteTlsSwitched() implements RouteWarning {
         @Override
-        public String describe() {
+        public String text() {
             return Messages.joinLines("""
                     Route TLS cannot be turned on or off in a change that also restarts servers. A restarted server
                     would be partitioned from the others. Apply the change of `tls` on its own first: it only needs

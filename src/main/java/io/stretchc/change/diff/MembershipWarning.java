@@ -8,21 +8,21 @@ import io.stretchc.platform.text.Messages;
 import java.util.List;
 
 /** A warning about the servers that join, leave or are missing. */
-public sealed interface MembershipCause extends WarningCause {
+public sealed interface MembershipWarning extends Warning {
     @Override
     default Kind kind() {
         return Kind.MEMBERSHIP;
     }
 
     /** All renamed servers have the names of replacements, such as {@code us_1.1}. */
-    record NextGeneration() implements MembershipCause {
+    record NextGeneration() implements MembershipWarning {
         @Override
         public Severity severity() {
             return Severity.HINT;
         }
 
         @Override
-        public String describe() {
+        public String text() {
             return Messages.joinLines("""
                     The new server names are those of replacements, which a plan starts when it rebuilds a lost
                     site. If that plan was applied, these servers already run and nothing else changes.""");
@@ -30,9 +30,9 @@ public sealed interface MembershipCause extends WarningCause {
     }
 
     /** Servers get new names, possibly at the address of the old ones. */
-    record ServersRenamed(long count, boolean sharesAddress) implements MembershipCause {
+    record ServersRenamed(long count, boolean sharesAddress) implements MembershipWarning {
         @Override
-        public String describe() {
+        public String text() {
             String ports =
                     sharesAddress ? " Both run at the same time, so the new server needs its own host or ports." : "";
             return Messages.format("""
@@ -42,14 +42,14 @@ public sealed interface MembershipCause extends WarningCause {
     }
 
     /** More than one server joins or leaves. */
-    record SeveralMembersChange(long joining, long leaving) implements MembershipCause {
+    record SeveralMembersChange(long joining, long leaving) implements MembershipWarning {
         @Override
         public Severity severity() {
             return Severity.HINT;
         }
 
         @Override
-        public String describe() {
+        public String text() {
             return Messages.format("""
                     %s [server joins|servers join] and %s [leaves|leave] the cluster. The plan changes one server at
                     a time, and waits until all peers are current.""", joining, leaving);
@@ -57,14 +57,14 @@ public sealed interface MembershipCause extends WarningCause {
     }
 
     /** Servers reload only a list of routes that lacks the leaving servers. */
-    record RoutesDropped() implements MembershipCause {
+    record RoutesDropped() implements MembershipWarning {
         @Override
         public Severity severity() {
             return Severity.HINT;
         }
 
         @Override
-        public String describe() {
+        public String text() {
             return Messages.joinLines("""
                     If you remove servers manually, reload the others only afterwards. A reload closes the routes
                     that are no longer listed, even to running servers. A plan already uses this order.""");
@@ -72,9 +72,9 @@ public sealed interface MembershipCause extends WarningCause {
     }
 
     /** Servers reload a shorter list of routes with other settings, so it cannot wait until servers have left. */
-    record RoutesDroppedWithOtherSettings() implements MembershipCause {
+    record RoutesDroppedWithOtherSettings() implements MembershipWarning {
         @Override
-        public String describe() {
+        public String text() {
             return Messages.joinLines("""
                     Streams may pause for a few seconds. Servers reload other settings together with a shorter route
                     list, which closes their routes to the leaving servers too early. To avoid this, apply two
@@ -83,18 +83,18 @@ public sealed interface MembershipCause extends WarningCause {
     }
 
     /** Servers do not respond, and are not compared. */
-    record ServersUnreachable(List<ServerName> servers) implements MembershipCause {
+    record ServersUnreachable(List<ServerName> servers) implements MembershipWarning {
         @Override
-        public String describe() {
+        public String text() {
             return Messages.format("""
                     Unreachable servers were not compared: %s.""", servers);
         }
     }
 
     /** Hosts have not installed, adopted or fenced these servers as the topology requires. */
-    record HostsUnprepared(List<ServerLocation> servers) implements MembershipCause {
+    record HostsUnprepared(List<ServerLocation> servers) implements MembershipWarning {
         @Override
-        public String describe() {
+        public String text() {
             List<String> labels = servers.stream()
                     .map(server -> server.describe() + " on " + Messages.quote(server.host()))
                     .toList();

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 
 /** A change that destroys data or loses fault tolerance. A review fails until it is acknowledged. */
-public sealed interface CriticalCause extends WarningCause permits DataLoss, ReducedTolerance {
+public sealed interface CriticalWarning extends Warning permits DataLoss, ReducedTolerance {
     /** Returns the harm, in one sentence. */
     String impact();
 
@@ -32,7 +32,7 @@ public sealed interface CriticalCause extends WarningCause permits DataLoss, Red
     }
 
     @Override
-    default String describe() {
+    default String text() {
         return impact() + " " + detail();
     }
 }

@@ -20,37 +20,37 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-class WarningCauseTest {
+class WarningTest {
     @Test
-    void textOfEveryCauseMatchesTheGolden() {
+    void textOfEveryWarningMatchesTheGolden() {
         String text = examples().stream()
-                .map(cause -> cause.getClass().getSimpleName() + " (" + cause.kind() + ", " + severityOf(cause) + ")\n"
-                        + cause.describe() + "\n")
+                .map(warning -> warning.getClass().getSimpleName() + " (" + warning.kind() + ", " + severityOf(warning) + ")\n"
+                        + warning.describe() + "\n")
                 .collect(Collectors.joining("\n"));
 
         new GoldenFile(Path.of("src/test/golden/compiler/change-warnings.txt")).assertMatches(text);
     }
 
-    private static String severityOf(WarningCause cause) {
-        return switch (cause.severity()) {
+    private static String severityOf(Warning warning) {
+        return switch (warning.severity()) {
             case ERROR -> "CRITICAL";
             case WARNING -> "WARNING";
             case HINT -> "INFO";
         };
     }
 
-    private static List<WarningCause> examples() {
+    private static List<Warning> examples() {
         List<ServerName> servers = List.of(new ServerName("n1"), new ServerName("n2"));
         var older = new ServerVersion(2, 9, 25);
         var newer = new ServerVersion(2, 15, 3);
         var limit = new SettingChange("max_payload", "max_payload", SettingChange.How.LOWERED, "2097152", "1048576");
         var location = new ConfBlock.Location("nats.conf", 2, null, /* fromEnvironment= */ false);
         var site = new ToleranceLoss.OfSite(new SiteName("us"));
-        var causes = new ArrayList<WarningCause>();
+        var warnings = new ArrayList<Warning>();
         for (DestructiveChange change : DestructiveChange.values()) {
-            causes.add(new DataLoss.StreamsEndangered(new StreamsAtRisk(change, List.of("n1"))));
+            warnings.add(new DataLoss.StreamsEndangered(new StreamsAtRisk(change, List.of("n1"))));
         }
-        causes.addAll(List.of(
+        warnings.addAll(List.of(
                 new DataLoss.EncryptionKeyLost(servers),
                 new DataLoss.StreamsDeleted(List.of("APP/foo")),
                 new DataLoss.ConsumerPositionsLost(
@@ -63,25 +63,25 @@ class WarningCauseTest {
                                 "billing", ConsumerDifference.Kind.UPDATE, List.of(), /* narrowsFilter= */ true))),
                 new IncompleteComparison.EncryptionKeyUnverified(servers),
                 new DataLoss.ClusterRenamed("A", "B"),
-                new SettingCause.DomainChanged("", "hub"),
-                new SettingCause.UniqueTagChanged("unique:", "rack:"),
-                new SettingCause.VersionChanged(older, newer),
-                new SettingCause.VersionChanged(newer, older),
-                new MembershipCause.NextGeneration(),
-                new MembershipCause.ServersRenamed(1, /* sharesAddress= */ true),
-                new MembershipCause.ServersRenamed(2, /* sharesAddress= */ false),
-                new MembershipCause.SeveralMembersChange(2, 3),
-                new MembershipCause.RoutesDropped(),
-                new MembershipCause.RoutesDroppedWithOtherSettings(),
-                new MembershipCause.ServersUnreachable(servers),
-                new MembershipCause.HostsUnprepared(List.of(new ServerLocation(servers.get(0), Role.STAND_IN, "h4"))),
-                new RouteCause.RouteCredentialsChanged(),
-                new RouteCause.RouteAuthorizationWithSeeds(),
-                new RouteCause.RouteCertificatesChanged(),
-                new RouteCause.RouteTlsSwitched(),
-                new SettingCause.AddressesChanged(servers),
-                new LimitCause.ServerLimitLowered(limit, servers),
-                new LimitCause.AccountLimitLowered(limit, "A"),
+                new SettingWarning.DomainChanged("", "hub"),
+                new SettingWarning.UniqueTagChanged("unique:", "rack:"),
+                new SettingWarning.VersionChanged(older, newer),
+                new SettingWarning.VersionChanged(newer, older),
+                new MembershipWarning.NextGeneration(),
+                new MembershipWarning.ServersRenamed(1, /* sharesAddress= */ true),
+                new MembershipWarning.ServersRenamed(2, /* sharesAddress= */ false),
+                new MembershipWarning.SeveralMembersChange(2, 3),
+                new MembershipWarning.RoutesDropped(),
+                new MembershipWarning.RoutesDroppedWithOtherSettings(),
+                new MembershipWarning.ServersUnreachable(servers),
+                new MembershipWarning.HostsUnprepared(List.of(new ServerLocation(servers.get(0), Role.STAND_IN, "h4"))),
+                new RouteWarning.RouteCredentialsChanged(),
+                new RouteWarning.RouteAuthorizationWithSeeds(),
+                new RouteWarning.RouteCertificatesChanged(),
+                new RouteWarning.RouteTlsSwitched(),
+                new SettingWarning.AddressesChanged(servers),
+                new LimitWarning.ServerLimitLowered(limit, servers),
+                new LimitWarning.AccountLimitLowered(limit, "A"),
                 new DataLoss.StreamLimitsLowered(
                         List.of("APP/foo"), List.of(SettingChange.changed("max_msgs", "100", "10"))),
                 new ReducedTolerance.StreamToleranceLost(
@@ -93,16 +93,16 @@ class WarningCauseTest {
                 new ReducedTolerance.MetaToleranceLost(
                         List.of(new ToleranceLoss(site, GroupOutcome.SURVIVES, GroupOutcome.NO_QUORUM))),
                 new ReducedTolerance.RecoveryLost(site.site(), "Obstacle."),
-                new SettingCause.LifecycleChanged(List.of("stop")),
-                new SettingCause.PermissionsChanged(List.of("APP")),
-                new LimitCause.ImmutableStreamSetting(newer, "storage", List.of("APP/foo")),
-                new SettingCause.NewFinding(
+                new SettingWarning.LifecycleChanged(List.of("stop")),
+                new SettingWarning.PermissionsChanged(List.of("APP")),
+                new LimitWarning.ImmutableStreamSetting(newer, "storage", List.of("APP/foo")),
+                new SettingWarning.NewFinding(
                         Diagnostic.of(Code.DU101, "t.yaml", Span.START, List.of(), "Message.\n\nFix.")),
-                new FileCause.NewSecretFiles(List.of("secrets/a.conf")),
-                new FileCause.NewReferencedFiles(List.of("accounts.conf")),
-                new FileCause.RoutesVariableOutdated("P_ROUTES"),
+                new FileWarning.NewSecretFiles(List.of("secrets/a.conf")),
+                new FileWarning.NewReferencedFiles(List.of("accounts.conf")),
+                new FileWarning.RoutesVariableOutdated("P_ROUTES"),
                 new IncompleteComparison.VariableUnreadable(new UnreadableVariable("PW", location)),
                 new IncompleteComparison.PartlyCompared(servers)));
-        return causes;
+        return warnings;
     }
 }

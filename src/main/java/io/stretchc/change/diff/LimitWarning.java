@@ -8,32 +8,32 @@ import io.stretchc.platform.text.Messages;
 import java.util.List;
 
 /** A limit that is lowered, or a setting that cannot change. */
-public sealed interface LimitCause extends WarningCause {
+public sealed interface LimitWarning extends Warning {
     @Override
     default Kind kind() {
         return Kind.LIMITS;
     }
 
     /** A limit of servers is lowered. */
-    record ServerLimitLowered(SettingChange change, List<ServerName> servers) implements LimitCause {
+    record ServerLimitLowered(SettingChange change, List<ServerName> servers) implements LimitWarning {
         @Override
-        public String describe() {
+        public String text() {
             return describeLoweredLimit(change, "on " + Messages.quoteAfterNoun("server", servers));
         }
     }
 
     /** A limit of an account of a cluster is lowered. */
-    record AccountLimitLowered(SettingChange change, String cluster) implements LimitCause {
+    record AccountLimitLowered(SettingChange change, String cluster) implements LimitWarning {
         @Override
-        public String describe() {
+        public String text() {
             return describeLoweredLimit(change, "in cluster " + Messages.quote(cluster));
         }
     }
 
     /** This version cannot update a setting that changes for streams, each given as {@code account/name}. */
-    record ImmutableStreamSetting(ServerVersion version, String setting, List<String> streams) implements LimitCause {
+    record ImmutableStreamSetting(ServerVersion version, String setting, List<String> streams) implements LimitWarning {
         @Override
-        public String describe() {
+        public String text() {
             return Messages.format("""
                     This change of %s cannot be applied: nats-server %s cannot update `%s` of an existing stream.
                     Restore the previous value. Or add a stream with a new name, copy the messages with `sources`,
