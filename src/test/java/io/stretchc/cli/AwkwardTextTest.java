@@ -11,7 +11,7 @@ import io.stretchc.application.session.DiagnosticReporter;
 import io.stretchc.cli.plan.ShowCommand;
 import io.stretchc.cli.topology.DiffCommand;
 import io.stretchc.cluster.codec.SnapshotCodec;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.platform.process.ProcessRunner;
 import io.stretchc.platform.text.Secrets;
 import io.stretchc.recovery.steps.ShellWord;
@@ -160,7 +160,7 @@ class AwkwardTextTest {
     private String healthySnapshot() throws IOException {
         Path file = work.resolve("snapshot.json");
         try (OutputStream out = Files.newOutputStream(file)) {
-            new SnapshotCodec().write(World.healthy().snapshot(), out);
+            new SnapshotCodec().write(ClusterFixture.healthy().snapshot(), out);
         }
         return file.toString();
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.Topologies;
 import io.stretchc.cluster.codec.SnapshotCodec;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -45,7 +45,7 @@ class ConnectionLimitTest {
     private Invocation plan(String running, String declared, String option, String value) throws IOException {
         Path snapshot = work.resolve("snapshot.json");
         try (OutputStream out = Files.newOutputStream(snapshot)) {
-            new SnapshotCodec().write(World.of(Topologies.resolve(running)).snapshot(), out);
+            new SnapshotCodec().write(ClusterFixture.of(Topologies.resolve(running)).snapshot(), out);
         }
         Path topology = Files.writeString(work.resolve("topology.yaml"), declared);
         return Invocation.of("plan", topology.toString(), "--snapshot", snapshot.toString(), option, value);

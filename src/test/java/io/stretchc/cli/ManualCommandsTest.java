@@ -9,7 +9,7 @@ import io.stretchc.application.session.Console;
 import io.stretchc.application.session.Terminal;
 import io.stretchc.cli.common.SystemClock;
 import io.stretchc.cluster.codec.SnapshotCodec;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -94,8 +94,8 @@ class ManualCommandsTest {
     @Test
     void thePlanSummaryOfTheReadmeIsRealOutput() throws IOException {
         Path topology = writeReadmeTopology();
-        World world = World.of(Topologies.resolve(Files.readString(topology)))
-                .with("foo", new World.Stream("emea_1", "us_1", "us_2"));
+        ClusterFixture world = ClusterFixture.of(Topologies.resolve(Files.readString(topology)))
+                .with("foo", new ClusterFixture.Stream("emea_1", "us_1", "us_2"));
         Path snapshot = work.resolve("lost.json");
         try (OutputStream file = Files.newOutputStream(snapshot)) {
             new SnapshotCodec()

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stretchc.Topologies;
 import io.stretchc.application.session.Terminal;
 import io.stretchc.cluster.codec.SnapshotCodec;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.recovery.codec.PlanCodec;
 import java.io.BufferedWriter;
 import java.io.ByteArrayInputStream;
@@ -43,7 +43,7 @@ class OutputOrderTest {
         Path topology = Files.writeString(directory.resolve("t.yaml"), Topologies.STRETCH);
         Path snapshot = directory.resolve("s.json");
         try (OutputStream to = Files.newOutputStream(snapshot)) {
-            new SnapshotCodec().write(World.healthy().snapshot(), to);
+            new SnapshotCodec().write(ClusterFixture.healthy().snapshot(), to);
         }
         var out = new StringWriter();
         var err = new StringWriter();

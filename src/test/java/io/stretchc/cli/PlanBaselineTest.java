@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.Topologies;
 import io.stretchc.cluster.codec.SnapshotCodec;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.compiler.compile.ConfigDigest;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.golden.GoldenFile;
@@ -84,7 +84,7 @@ class PlanBaselineTest {
 
     @Test
     void withoutDigestsThePlanSaysWhatWasNotChecked() throws IOException {
-        World cluster = running("before");
+        ClusterFixture cluster = running("before");
         servers().forEach(server -> cluster.server(server).digest = null);
 
         Invocation plan = plan(cluster, "--from", after);
@@ -95,7 +95,7 @@ class PlanBaselineTest {
 
     @Test
     void anImpossibleChangeIsRefusedAlthoughALeaderCouldMove() throws IOException {
-        World cluster = running("after");
+        ClusterFixture cluster = running("after");
         cluster.stream("foo").storage = "memory";
         cluster.stream("foo").leader = "us_1";
 
@@ -104,10 +104,10 @@ class PlanBaselineTest {
 
     @Test
     void aPlacementWithoutEnoughServersIsRefusedAlthoughALeaderCouldMove() throws IOException {
-        World cluster = running("after");
+        ClusterFixture cluster = running("after");
         cluster.stream("foo").leader = "us_1";
         assertThat(plan(cluster).out()).contains("lead-APP-foo");
-        cluster.with("undeclared", new World.Stream("emea_2", "emea_3", "us_3")).stream("undeclared").placement =
+        cluster.with("undeclared", new ClusterFixture.Stream("emea_2", "emea_3", "us_3")).stream("undeclared").placement =
                 List.of("ha:2");
         Files.writeString(Path.of(after), AFTER.replace("monitor: 8222 }, tags: [\"ha:2\"]", "monitor: 8222 }"));
 
@@ -140,8 +140,8 @@ class PlanBaselineTest {
     }
 
     /** A healthy cluster whose servers report the digests of these compiled files. */
-    private World running(String name) throws IOException {
-        World cluster = World.healthy();
+    private ClusterFixture running(String name) throws IOException {
+        ClusterFixture cluster = ClusterFixture.healthy();
         Path compiled = work.resolve(name + "/STRETCH");
         for (String server : servers().toList()) {
             cluster.server(server).version = VERSION;
@@ -154,10 +154,10 @@ class PlanBaselineTest {
     }
 
     private static Stream<String> servers() {
-        return ServerModel.names(World.TOPOLOGY.backbone().servers()).stream().map(Object::toString);
+        return ServerModel.names(ClusterFixture.TOPOLOGY.backbone().servers()).stream().map(Object::toString);
     }
 
-    private Invocation plan(World cluster, String... options) throws IOException {
+    private Invocation plan(ClusterFixture cluster, String... options) throws IOException {
         Path snapshot = work.resolve("snapshot.json");
         try (OutputStream file = Files.newOutputStream(snapshot)) {
             new SnapshotCodec().write(cluster.snapshot(), file);

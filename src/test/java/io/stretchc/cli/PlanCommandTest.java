@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stretchc.Topologies;
 import io.stretchc.application.session.PlanFile;
 import io.stretchc.cluster.codec.SnapshotCodec;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.golden.GoldenFile;
 import io.stretchc.recovery.codec.JournalCodec;
 import io.stretchc.recovery.journal.Entry;
@@ -39,7 +39,7 @@ class PlanCommandTest {
     void writeTopologyAndSnapshot() throws IOException {
         Files.writeString(work.resolve("stretch.yaml"), Topologies.STRETCH);
         try (OutputStream file = Files.newOutputStream(work.resolve("snapshot.json"))) {
-            new SnapshotCodec().write(World.healthy().snapshot(), file);
+            new SnapshotCodec().write(ClusterFixture.healthy().snapshot(), file);
         }
     }
 

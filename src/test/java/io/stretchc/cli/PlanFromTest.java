@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.Topologies;
 import io.stretchc.cluster.codec.SnapshotCodec;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -29,7 +29,7 @@ class PlanFromTest {
                         "$1- { name: us_9, host: 10.1.1.9, ports: { client: 4229, cluster: 4249, monitor: 8229 } }\n$0"));
         Path snapshot = work.resolve("seen.json");
         try (OutputStream file = Files.newOutputStream(snapshot)) {
-            new SnapshotCodec().write(World.healthy().started("us_9").snapshot(), file);
+            new SnapshotCodec().write(ClusterFixture.healthy().started("us_9").snapshot(), file);
         }
 
         Invocation without = plan(topology, snapshot);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stretchc.Topologies;
 import io.stretchc.application.session.Terminal;
 import io.stretchc.cluster.codec.SnapshotCodec;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintWriter;
@@ -38,7 +38,7 @@ class ScreenTest {
         Files.writeString(home.resolve("new.yaml"), Topologies.STRETCH.replace("domain: hub", "domain: other"));
         try (OutputStream to = Files.newOutputStream(home.resolve("s.json"))) {
             new SnapshotCodec()
-                    .write(World.healthy().killed("us_1", "us_2", "us_3").snapshot(), to);
+                    .write(ClusterFixture.healthy().killed("us_1", "us_2", "us_3").snapshot(), to);
         }
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.Topologies;
 import io.stretchc.cluster.codec.SnapshotCodec;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -18,7 +18,7 @@ class TopologyElsewhereTest {
         try (var out = Files.newOutputStream(home.resolve("lost.json"))) {
             new SnapshotCodec()
                     .write(
-                            World.healthy()
+                            ClusterFixture.healthy()
                                     .killed("us_1", "us_2", "us_3")
                                     .leaderless()
                                     .snapshot(),

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import org.junit.jupiter.api.Test;
 
 /** Which streams {@code apply} takes for lost. */
 class ApplyClusterTest {
-    private final World world = World.healthy();
+    private final ClusterFixture world = ClusterFixture.healthy();
 
     @Test
     void aStreamWithoutAReplicaIsLostIfAllServersHaveReported() throws QueryFault {

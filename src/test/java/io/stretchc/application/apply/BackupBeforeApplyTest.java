@@ -9,7 +9,7 @@ import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LocalClusters;
 import io.stretchc.application.session.Terminal;
 import io.stretchc.backups.manifest.BackupManifest.Outcome;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.platform.system.Directories;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
@@ -29,7 +29,7 @@ class BackupBeforeApplyTest {
     private static final BackupView FAILED =
             new BackupView(List.of(new BackupView.StreamResult("APP", "foo", new Outcome.Failed("it failed"))));
 
-    private final World world = LostSite.of("2.10.27");
+    private final ClusterFixture world = LostSite.of("2.10.27");
 
     @Test
     void aStreamWithALeaderThatWasNotSavedStopsApply() {
@@ -56,7 +56,7 @@ class BackupBeforeApplyTest {
                 LocalClusters.NONE,
                 new SimulatedCluster(LostSite.world("2.10.27")));
 
-        new BackupBeforeApply(console, Connection.NONE, World.TOPOLOGY)
+        new BackupBeforeApply(console, Connection.NONE, ClusterFixture.TOPOLOGY)
                 .takeUnlessPresent(backups.toString(), world.snapshot());
 
         assertThat(Directories.list(backups)).containsExactly(earlier);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stretchc.change.diff.LiveMatch;
 import io.stretchc.change.diff.LiveMatch.Verdict;
 import io.stretchc.change.diff.ServerChange;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.ObservedConfiguration;
 import java.util.List;
@@ -41,7 +41,7 @@ class ConfigurationDriftTest {
     }
 
     private static List<String> drift(String digest, Verdict verdict, Set<ServerName> configuredEarlier) {
-        World cluster = World.healthy();
+        ClusterFixture cluster = ClusterFixture.healthy();
         cluster.server(SERVER.text()).digest = digest;
         var unchanged = new ServerChange(SERVER, "STRETCH", ServerChange.Effect.NONE, List.of(), List.of(), null);
         return new ConfigurationDrift(

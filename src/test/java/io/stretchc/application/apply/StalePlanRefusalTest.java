@@ -3,7 +3,7 @@ package io.stretchc.application.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.status.Remedy;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.golden.GoldenFile;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlannedScenario;
@@ -25,7 +25,7 @@ class StalePlanRefusalTest {
 
     @Test
     void anUnreachableServerIsTheOnlyCauseThatIsReported() {
-        StalePlanRefusal refusal = refusalIn(World.healthy().killed("us_2"));
+        StalePlanRefusal refusal = refusalIn(ClusterFixture.healthy().killed("us_2"));
 
         ApplyFailure failure = refusal.ofRefusals(REFUSALS);
 
@@ -37,7 +37,7 @@ class StalePlanRefusalTest {
 
     @Test
     void ofSeveralRefusalsOnlyTheFirstRemedyIsGiven() {
-        ApplyFailure failure = refusalIn(World.healthy()).ofRefusals(REFUSALS);
+        ApplyFailure failure = refusalIn(ClusterFixture.healthy()).ofRefusals(REFUSALS);
 
         assertThat(failure.failureReason()).contains(Reason.PLAN_NO_LONGER_POSSIBLE);
         assertThat(failure).hasMessageContaining("`stretchc plan prod.yaml`").hasMessageNotContaining("Second remedy");
@@ -46,13 +46,13 @@ class StalePlanRefusalTest {
 
     @Test
     void differencesAreListedIfAllServersAreUp() {
-        ApplyFailure failure = refusalIn(World.healthy()).ofDifferences(DIFFERENCES);
+        ApplyFailure failure = refusalIn(ClusterFixture.healthy()).ofDifferences(DIFFERENCES);
 
         assertThat(failure.failureReason()).contains(Reason.PLAN_STALE);
         assertMatchesGolden("stale-differences.txt", failure);
     }
 
-    private static StalePlanRefusal refusalIn(World world) {
+    private static StalePlanRefusal refusalIn(ClusterFixture world) {
         return new StalePlanRefusal(UPGRADE, world.snapshot(), "prod.yaml");
     }
 

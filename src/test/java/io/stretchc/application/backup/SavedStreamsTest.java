@@ -2,7 +2,7 @@ package io.stretchc.application.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.recovery.steps.StreamId;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,9 +26,9 @@ final class SavedStreamsTest {
      */
     @Test
     void streamIsSavedUntilItsNewestBackupOrUntilNowIfUnchanged() throws Exception {
-        World world = World.healthy()
-                .with("bar", new World.Stream("us_1", "us_2", "emea_1"))
-                .with("passing", new World.Stream("us_1", "us_2", "emea_1"));
+        ClusterFixture world = ClusterFixture.healthy()
+                .with("bar", new ClusterFixture.Stream("us_1", "us_2", "emea_1"))
+                .with("passing", new ClusterFixture.Stream("us_1", "us_2", "emea_1"));
         world.stream("passing").storage = "memory";
         StreamId foo = new StreamId("APP", "foo");
         StreamId bar = new StreamId("APP", "bar");

@@ -8,7 +8,7 @@ import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.Terminal;
 import io.stretchc.cli.Main;
 import io.stretchc.cluster.codec.SnapshotCodec;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.drill.codec.CommandOutput;
 import java.io.IOException;
 import java.io.InputStream;
@@ -42,7 +42,7 @@ class SuggestedPlansTest {
         try (OutputStream out = Files.newOutputStream(snapshot)) {
             new SnapshotCodec()
                     .write(
-                            World.healthy()
+                            ClusterFixture.healthy()
                                     .killed("us_1", "us_2", "us_3")
                                     .leaderless()
                                     .snapshot(),

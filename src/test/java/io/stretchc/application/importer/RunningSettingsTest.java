@@ -8,7 +8,7 @@ import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.LocalClusters;
 import io.stretchc.application.session.Terminal;
 import io.stretchc.cluster.status.ConfigComparison;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.LostSite;
@@ -56,7 +56,7 @@ class RunningSettingsTest {
     }
 
     private static List<String> differences(String settings) {
-        World world = World.of(TOPOLOGY);
+        ClusterFixture world = ClusterFixture.of(TOPOLOGY);
         world.server("f1").tags = List.of("!jetstream");
         world.server("f1").settings = settings;
         var nowhere = new PrintWriter(Writer.nullWriter());

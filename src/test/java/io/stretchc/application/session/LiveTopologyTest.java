@@ -3,7 +3,7 @@ package io.stretchc.application.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.GoldenTexts;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.language.topology.ServerVersion;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +17,7 @@ class LiveTopologyTest {
 
     @Test
     void versionAdviceSuggestsUpgradingOlderServersAndDeclaringNewerOnes() {
-        World world = World.healthy(); // on 2.10.27
+        ClusterFixture world = ClusterFixture.healthy(); // on 2.10.27
 
         assertThat(advice("2.10.27", world)).isEmpty();
         String older = advice("2.12.15", world).orElseThrow();
@@ -31,9 +31,9 @@ class LiveTopologyTest {
         List.of(older, newer, mixed).forEach(wording::expect);
     }
 
-    private static Optional<String> advice(String declared, World world) {
+    private static Optional<String> advice(String declared, ClusterFixture world) {
         return new LiveTopology(
-                        World.TOPOLOGY, ServerVersion.parse(declared).orElseThrow(), "", List.of(), Optional.empty())
+                        ClusterFixture.TOPOLOGY, ServerVersion.parse(declared).orElseThrow(), "", List.of(), Optional.empty())
                 .findVersionAdvice(world.snapshot(), "t.yaml");
     }
 }

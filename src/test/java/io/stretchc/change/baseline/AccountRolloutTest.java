@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.stretchc.Topologies;
 import io.stretchc.change.diff.Diffs;
 import io.stretchc.cluster.snapshot.ServerState;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.compiler.compile.SettingChanges;
 import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.resolve.ResolvedTopology;
@@ -190,7 +190,7 @@ class AccountRolloutTest {
         ResolvedTopology before = Topologies.resolve(topology(oldAccounts));
         ResolvedTopology after = Topologies.resolve(topology(newAccounts));
         Map<String, String> compiled = Topologies.compile(topology(oldAccounts));
-        World world = World.of(before);
+        ClusterFixture world = ClusterFixture.of(before);
         var files = new ArrayList<ServerConf>();
         for (String name : SERVERS) {
             ConfBlock configuration = SettingChanges.read(
@@ -198,7 +198,7 @@ class AccountRolloutTest {
                     Objects.requireNonNull(compiled.get("C/accounts.conf")));
             ServerConf file = ServerConf.of(name + ".conf", configuration);
             files.add(file);
-            World.Server server = world.server(name);
+            ClusterFixture.Server server = world.server(name);
             server.settings = new ObjectMapper()
                     .valueToTree(ComparableSettings.of(file.settings(), file.settings()))
                     .toString();

@@ -3,7 +3,7 @@ package io.stretchc.change.diff;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.Topologies;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.compiler.compile.ConfigCompiler;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;
@@ -51,7 +51,7 @@ class EncryptionChangesTest {
     @Test
     void anUnexplainedDifferenceOnAnEncryptedServerIsRefused() {
         ResolvedTopology topology = topology("key: { env: B }");
-        World world = World.of(topology);
+        ClusterFixture world = ClusterFixture.of(topology);
         world.server("a1").digest = "sha256:" + "0".repeat(64);
         var comparison = new TopologyComparison(
                 new ConfigCompiler(Topologies.templates()),

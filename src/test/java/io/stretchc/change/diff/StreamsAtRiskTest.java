@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stretchc.Topologies;
 import io.stretchc.change.survival.SimulatedLoss;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerVersion;
 import java.util.List;
@@ -106,7 +106,7 @@ final class StreamsAtRiskTest {
         ResolvedTopology lower =
                 Topologies.resolve(before.replace("10GB", "9GB").replace("2GB", "1MB"));
         List<ServerChange> changes = Diffs.comparison().servers(topology, lower);
-        World world = World.of(topology).with("THREE", new World.Stream("n1", "n2", "n3"));
+        ClusterFixture world = ClusterFixture.of(topology).with("THREE", new ClusterFixture.Stream("n1", "n2", "n3"));
         assertThat(StreamsAtRisk.of(world.snapshot(), lower, changes)).isEmpty();
 
         world.server("n2").memory = 2_000_000;
@@ -119,7 +119,7 @@ final class StreamsAtRiskTest {
     void aNewLimitBelowTheUsageIsARisk() {
         ResolvedTopology topology = Topologies.resolve(TOPOLOGY);
         ResolvedTopology limited = Topologies.resolve(TOPOLOGY.replace("10GB", "10GB, max_memory_store: 1MB"));
-        World world = World.of(topology).with("THREE", new World.Stream("n1", "n2", "n3"));
+        ClusterFixture world = ClusterFixture.of(topology).with("THREE", new ClusterFixture.Stream("n1", "n2", "n3"));
         world.server("n2").memory = 2_000_000;
 
         assertThat(StreamsAtRisk.of(

@@ -13,7 +13,7 @@ import io.stretchc.cluster.snapshot.MetaGroup;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamConfig;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.compiler.compile.ConfigCompiler;
 import io.stretchc.compiler.compile.ConfigDigest;
 import io.stretchc.compiler.compile.SettingChange;
@@ -260,9 +260,9 @@ class TopologyComparisonTest {
     /** Most streams of a cluster are in no topology, and yet they move when their server leaves. */
     @Test
     void undeclaredStreamsLeaveARenamedServer() {
-        ClusterSnapshot snapshot = World.healthy()
-                .with("a", new World.Stream("emea_1", "us_1", "us_3"))
-                .with("b", new World.Stream("emea_1", "us_1", "us_2"))
+        ClusterSnapshot snapshot = ClusterFixture.healthy()
+                .with("a", new ClusterFixture.Stream("emea_1", "us_1", "us_3"))
+                .with("b", new ClusterFixture.Stream("emea_1", "us_1", "us_2"))
                 .snapshot();
 
         assertThat(diff("name: us_3,", "name: us_9,", snapshot).streams())
@@ -307,16 +307,16 @@ class TopologyComparisonTest {
                 Diffs.RELOADS,
                 SiteLossTables::ofDeclared,
                 variable -> "[hunter2");
-        ClusterSnapshot snapshot = World.healthy().snapshot();
+        ClusterSnapshot snapshot = ClusterFixture.healthy().snapshot();
         ServerConf running = ServerConf.of("us_1.conf", ConfReader.standalone().read("us_1.conf", "server_name: us_1"));
 
-        TopologyDiff ofFile = comparison.of(List.of(running), World.TOPOLOGY);
+        TopologyDiff ofFile = comparison.of(List.of(running), ClusterFixture.TOPOLOGY);
         TopologyDiff ofSnapshot = comparison.of(
                 snapshot,
                 null,
-                World.TOPOLOGY,
-                World.TOPOLOGY.backbone().version(),
-                SiteLossTables.ofObserved(World.TOPOLOGY, snapshot));
+                ClusterFixture.TOPOLOGY,
+                ClusterFixture.TOPOLOGY.backbone().version(),
+                SiteLossTables.ofObserved(ClusterFixture.TOPOLOGY, snapshot));
 
         assertThat(List.of(ofFile, ofSnapshot)).allSatisfy(diff -> {
             assertThat(diff.servers()).isNotEmpty();
@@ -359,7 +359,7 @@ class TopologyComparisonTest {
     private static ClusterSnapshot reporting(String topology) {
         Map<String, String> files = Topologies.compile(topology);
         String accounts = Objects.requireNonNull(files.get("STRETCH/accounts.conf"));
-        ClusterSnapshot snapshot = World.healthy().snapshot();
+        ClusterSnapshot snapshot = ClusterFixture.healthy().snapshot();
         List<ServerState> servers = snapshot.servers().stream()
                 .map(s -> {
                     String text = Objects.requireNonNull(files.get("STRETCH/servers/" + s.name() + ".conf"));
@@ -400,7 +400,7 @@ class TopologyComparisonTest {
     /** A lab keeps the topology that its servers run; an evacuation changes their tags, and starts arbiters. */
     @Test
     void aDrainIsADifferenceEvenIfTheRunningTopologyIsKnown() {
-        World world = World.healthy().joined("emea_4");
+        ClusterFixture world = ClusterFixture.healthy().joined("emea_4");
         world.server("us_1").tags = Stream.concat(world.server("us_1").tags.stream(), Stream.of("!jetstream"))
                 .toList();
         ClusterSnapshot snapshot = world.snapshot();
@@ -408,10 +408,10 @@ class TopologyComparisonTest {
         TopologyDiff diff = Diffs.comparison()
                 .of(
                         snapshot,
-                        World.TOPOLOGY,
-                        World.TOPOLOGY,
-                        World.TOPOLOGY.backbone().version(),
-                        SiteLossTables.ofObserved(World.TOPOLOGY, snapshot));
+                        ClusterFixture.TOPOLOGY,
+                        ClusterFixture.TOPOLOGY,
+                        ClusterFixture.TOPOLOGY.backbone().version(),
+                        SiteLossTables.ofObserved(ClusterFixture.TOPOLOGY, snapshot));
 
         assertThat(diff.servers())
                 .filteredOn(s -> s.effect() != ServerChange.Effect.NONE)
@@ -422,19 +422,19 @@ class TopologyComparisonTest {
     /** A topology is read for the release that a lab runs, so its file can declare another one. */
     @Test
     void anotherVersionIsADifferenceEvenIfTheRunningTopologyIsKnown() {
-        World world = World.healthy();
+        ClusterFixture world = ClusterFixture.healthy();
         ServerVersion declared =
-                Objects.requireNonNull(World.TOPOLOGY.backbone().version());
+                Objects.requireNonNull(ClusterFixture.TOPOLOGY.backbone().version());
         world.server("us_1").version = "2.15.3";
         ClusterSnapshot snapshot = world.snapshot();
 
         TopologyDiff diff = Diffs.comparison()
                 .of(
                         snapshot,
-                        World.TOPOLOGY,
-                        World.TOPOLOGY,
+                        ClusterFixture.TOPOLOGY,
+                        ClusterFixture.TOPOLOGY,
                         declared,
-                        SiteLossTables.ofObserved(World.TOPOLOGY, snapshot));
+                        SiteLossTables.ofObserved(ClusterFixture.TOPOLOGY, snapshot));
 
         assertThat(diff.servers())
                 .filteredOn(s -> s.effect() != ServerChange.Effect.NONE)

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.stretchc.change.stop.Obstacle.Kind;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.language.topology.ServerName;
 import java.util.List;
 import java.util.Set;
@@ -15,29 +15,29 @@ class StopCheckTest {
     @Test
     void aHealthyClusterCanSpareOneServer() {
         for (String server : List.of("us_1", "us_2", "us_3", "emea_1", "emea_2", "emea_3")) {
-            assertThat(obstacleKinds(World.healthy(), server)).as(server).isEmpty();
+            assertThat(obstacleKinds(ClusterFixture.healthy(), server)).as(server).isEmpty();
         }
     }
 
     @Test
     void twoServersOfOneStreamCannotBeStoppedAtOnce() {
-        assertThat(obstacles(World.healthy(), "us_1", "us_2"))
+        assertThat(obstacles(ClusterFixture.healthy(), "us_1", "us_2"))
                 .extracting(Obstacle::kind, Obstacle::subject)
                 .contains(tuple(Kind.NO_QUORUM, "stream APP/foo"));
-        assertThat(obstacleKinds(World.healthy(), "us_1", "us_3")).isEmpty();
+        assertThat(obstacleKinds(ClusterFixture.healthy(), "us_1", "us_3")).isEmpty();
     }
 
     @Test
     void serversCannotStopIfTheMetaGroupWouldLackAQuorumOrALeader() {
-        assertThat(obstacles(World.healthy(), "us_1", "us_3", "emea_2"))
+        assertThat(obstacles(ClusterFixture.healthy(), "us_1", "us_3", "emea_2"))
                 .extracting(Obstacle::subject)
                 .contains("meta group");
-        assertThat(obstacleKinds(World.healthy().leaderless(), "us_1")).contains(Kind.NO_META_LEADER);
+        assertThat(obstacleKinds(ClusterFixture.healthy().leaderless(), "us_1")).contains(Kind.NO_META_LEADER);
     }
 
     @Test
     void aServerThatIsDownDoesNotCountTowardsTheQuorum() {
-        World world = World.healthy().killed("us_1");
+        ClusterFixture world = ClusterFixture.healthy().killed("us_1");
         world.stream("foo").leader = "emea_1";
 
         assertThat(obstacleKinds(world, "us_2")).contains(Kind.NO_QUORUM);
@@ -49,7 +49,7 @@ class StopCheckTest {
 
     @Test
     void aLaggingReplicaDoesNotCountTowardsTheQuorum() {
-        World world = World.healthy();
+        ClusterFixture world = ClusterFixture.healthy();
         world.stream("foo").behind.add("us_1");
 
         assertThat(obstacleKinds(world, "us_2")).contains(Kind.NO_QUORUM);
@@ -59,19 +59,19 @@ class StopCheckTest {
 
     @Test
     void aReplicaThatKeepsUpCountsAlthoughEverySnapshotShowsALag() {
-        World world = World.healthy();
+        ClusterFixture world = ClusterFixture.healthy();
         world.stream("foo").following.addAll(List.of("us_1", "us_2"));
 
         assertThat(obstacleKinds(world, "us_2")).isEmpty();
-        assertThat(CatchUp.of(World.TOPOLOGY, world.snapshot(), List.of(new ServerName("us_1")))
+        assertThat(CatchUp.of(ClusterFixture.TOPOLOGY, world.snapshot(), List.of(new ServerName("us_1")))
                         .isComplete())
                 .isTrue();
     }
 
     @Test
     void aSingleReplicaIsAnObstacleUnlessItsPauseIsTolerated() {
-        World world = World.healthy();
-        var single = new World.Stream("us_3");
+        ClusterFixture world = ClusterFixture.healthy();
+        var single = new ClusterFixture.Stream("us_3");
         single.replicas = 1;
         single.placement = List.of();
         world.with("single", single);
@@ -80,7 +80,7 @@ class StopCheckTest {
                 .extracting(Obstacle::kind, Obstacle::subject)
                 .contains(tuple(Kind.SINGLE_REPLICA, "stream APP/single"));
         assertThat(StopCheck.findObstacles(
-                        World.TOPOLOGY,
+                        ClusterFixture.TOPOLOGY,
                         world.snapshot(),
                         List.of(new ServerName("us_3")),
                         Set.of(StopTolerance.SINGLE_REPLICA_PAUSE)))
@@ -90,14 +90,14 @@ class StopCheckTest {
 
     @Test
     void aSingleReplicaInMemoryIsAnObstacleEvenIfPausesAreTolerated() {
-        World world = World.healthy();
-        var cache = new World.Stream("us_3");
+        ClusterFixture world = ClusterFixture.healthy();
+        var cache = new ClusterFixture.Stream("us_3");
         cache.replicas = 1;
         cache.storage = "memory";
         world.with("cache", cache);
 
         assertThat(StopCheck.findObstacles(
-                        World.TOPOLOGY,
+                        ClusterFixture.TOPOLOGY,
                         world.snapshot(),
                         List.of(new ServerName("us_3")),
                         Set.of(StopTolerance.SINGLE_REPLICA_PAUSE)))
@@ -107,15 +107,15 @@ class StopCheckTest {
 
     @Test
     void aStreamMoveOnOtherServersIsAnObstacle() {
-        World world = World.healthy();
-        world.with("moving", new World.Stream("emea_1", "emea_2", "emea_3", "us_3"));
+        ClusterFixture world = ClusterFixture.healthy();
+        world.with("moving", new ClusterFixture.Stream("emea_1", "emea_2", "emea_3", "us_3"));
 
         assertThat(obstacleKinds(world, "us_1")).containsExactly(Kind.MOVE_IN_FLIGHT);
     }
 
     @Test
     void mixedVersionsAreAnObstacle() {
-        World world = World.healthy();
+        ClusterFixture world = ClusterFixture.healthy();
         world.server("us_3").version = "2.11.17";
 
         assertThat(obstacleKinds(world, "us_1")).containsExactly(Kind.MIXED_VERSIONS);
@@ -132,10 +132,10 @@ class StopCheckTest {
 
     @Test
     void aSubsetOfTheServersIsAcceptedIfItIsLargeEnough() {
-        World world = World.healthy();
+        ClusterFixture world = ClusterFixture.healthy();
         List<ServerName> site =
                 Stream.of("us_1", "us_2", "us_3").map(ServerName::new).toList();
-        var question = new StopQuestion(World.TOPOLOGY, List.of(world.snapshot()), Set.of());
+        var question = new StopQuestion(ClusterFixture.TOPOLOGY, List.of(world.snapshot()), Set.of());
 
         assertThat(question.answer(site, 3).isSafe()).isFalse();
         assertThat(question.answer(site, 3).servers()).isEqualTo(site);
@@ -145,31 +145,31 @@ class StopCheckTest {
 
     @Test
     void aServerHasCaughtUpWhenAllItsReplicasAreCurrent() {
-        World world = World.healthy();
+        ClusterFixture world = ClusterFixture.healthy();
         assertThat(catchUpOf(world, "us_1").isComplete()).isTrue();
 
         world.stream("foo").behind.add("us_1");
         assertThat(catchUpOf(world, "us_1").isComplete()).isFalse();
         assertThat(catchUpOf(world, "us_3").isComplete()).as("it has no copy").isTrue();
 
-        World down = World.healthy().killed("us_1");
+        ClusterFixture down = ClusterFixture.healthy().killed("us_1");
         assertThat(catchUpOf(down, "us_1").unreachable()).containsExactly(new ServerName("us_1"));
-        assertThat(catchUpOf(World.healthy().leaderless().withMetaMembers(6), "us_1")
+        assertThat(catchUpOf(ClusterFixture.healthy().leaderless().withMetaMembers(6), "us_1")
                         .notCurrentInMetaGroup())
                 .containsExactly(new ServerName("us_1"));
     }
 
-    private static CatchUp catchUpOf(World world, String server) {
-        return CatchUp.of(World.TOPOLOGY, world.snapshot(), List.of(new ServerName(server)));
+    private static CatchUp catchUpOf(ClusterFixture world, String server) {
+        return CatchUp.of(ClusterFixture.TOPOLOGY, world.snapshot(), List.of(new ServerName(server)));
     }
 
-    private static List<Kind> obstacleKinds(World world, String... servers) {
+    private static List<Kind> obstacleKinds(ClusterFixture world, String... servers) {
         return obstacles(world, servers).stream().map(Obstacle::kind).toList();
     }
 
-    private static List<Obstacle> obstacles(World world, String... servers) {
+    private static List<Obstacle> obstacles(ClusterFixture world, String... servers) {
         return StopCheck.findObstacles(
-                World.TOPOLOGY,
+                ClusterFixture.TOPOLOGY,
                 world.snapshot(),
                 Stream.of(servers).map(ServerName::new).toList(),
                 Set.of());

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.ServerState;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.steps.MetaCondition.MetaCurrent;
 import java.time.Duration;
@@ -41,7 +41,7 @@ class RestartedPeersTest {
 
     private static ClusterSnapshot withRestartedServer(Duration uptime, Duration sinceLastContact) {
         var reportedAsCurrent = new Member.Live(/* current= */ true, /* offline= */ false, 0, sinceLastContact);
-        ClusterSnapshot snapshot = World.healthy()
+        ClusterSnapshot snapshot = ClusterFixture.healthy()
                 .snapshot()
                 .withMappedMembers((group, member) ->
                         member.is(RESTARTED) ? new Member(member.name(), member.peer(), reportedAsCurrent) : member);

@@ -3,7 +3,7 @@ package io.stretchc.cluster.safety;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.language.topology.ServerName;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class RestartSafetyTest {
     private static final ServerName RESTARTING = new ServerName("us_1");
 
-    private final World world = World.healthy();
+    private final ClusterFixture world = ClusterFixture.healthy();
 
     @Test
     void aHealthyClusterAllowsARestart() {

@@ -5,7 +5,7 @@ import static io.stretchc.cluster.snapshot.AccountTier.UNLIMITED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.codec.SnapshotCodec;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.language.topology.ServerName;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -60,7 +60,7 @@ class AccountStateTest {
 
     @Test
     void displayedNameIsUniqueAndFallsBackToTheId() {
-        ClusterSnapshot snapshot = World.healthy()
+        ClusterSnapshot snapshot = ClusterFixture.healthy()
                 .snapshot()
                 .withAccounts(List.of(
                         account("AAAAAAAAAA", "SHOP"),
@@ -75,7 +75,7 @@ class AccountStateTest {
     @Test
     void accountsAreStoredButDoNotChangeTheFingerprint() throws IOException {
         var codec = new SnapshotCodec();
-        ClusterSnapshot without = World.healthy().snapshot();
+        ClusterSnapshot without = ClusterFixture.healthy().snapshot();
         var deleted = new AccountState(
                 "B",
                 "OLD",

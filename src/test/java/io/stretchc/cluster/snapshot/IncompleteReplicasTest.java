@@ -2,13 +2,13 @@ package io.stretchc.cluster.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.language.topology.ServerName;
 import org.junit.jupiter.api.Test;
 
 class IncompleteReplicasTest {
-    private final World world = World.healthy();
-    private final World.Stream stream = world.stream("foo");
+    private final ClusterFixture world = ClusterFixture.healthy();
+    private final ClusterFixture.Stream stream = world.stream("foo");
 
     IncompleteReplicasTest() {
         stream.retention = "interest";

@@ -40,14 +40,14 @@ final class HealthChecksTest {
     @RegisterExtension
     final GoldenTexts wording = new GoldenTexts();
 
-    private static List<Finding> evaluate(World world) {
+    private static List<Finding> evaluate(ClusterFixture world) {
         return evaluate(world, null, null);
     }
 
     private static List<Finding> evaluate(
-            World world, @Nullable ClusterSnapshot previous, @Nullable ClusterSnapshot baseline) {
+            ClusterFixture world, @Nullable ClusterSnapshot previous, @Nullable ClusterSnapshot baseline) {
         return HealthChecks.evaluateInvariants(
-                new CheckContext(World.TOPOLOGY, world.snapshot(), previous, baseline, ConfigComparison.UNKNOWN));
+                new CheckContext(ClusterFixture.TOPOLOGY, world.snapshot(), previous, baseline, ConfigComparison.UNKNOWN));
     }
 
     /** Returns the invariant and the subject of each finding with the verdict. */
@@ -79,13 +79,13 @@ final class HealthChecksTest {
                 .toList();
     }
 
-    private static List<String> violations(World world) {
+    private static List<String> violations(ClusterFixture world) {
         return subjects(evaluate(world), Verdict.BROKEN);
     }
 
     @Test
     void healthyClusterSatisfiesAllInvariantsExceptTheUnknownConfiguration() {
-        List<Finding> findings = evaluate(World.healthy(), null, World.healthy().snapshot());
+        List<Finding> findings = evaluate(ClusterFixture.healthy(), null, ClusterFixture.healthy().snapshot());
 
         assertThat(subjects(findings, Verdict.BROKEN)).isEmpty();
         assertThat(findings.stream().filter(f -> f.verdict() == Verdict.UNKNOWN))
@@ -101,14 +101,14 @@ final class HealthChecksTest {
 
     @Test
     void historyInvariantsAreOmittedWithoutABaseline() {
-        assertThat(evaluate(World.healthy())).noneMatch(f -> f.invariant().needsBaseline());
+        assertThat(evaluate(ClusterFixture.healthy())).noneMatch(f -> f.invariant().needsBaseline());
     }
 
     @Test
     void aClusterWithoutJetStreamNeedsNoMetaLeader() {
         ResolvedTopology core =
                 Topologies.resolve(Topologies.STRETCH.replace("defaults:\n", "defaults:\n  jetstream: false\n"));
-        World world = World.healthy().leaderless();
+        ClusterFixture world = ClusterFixture.healthy().leaderless();
 
         List<Finding> findings = HealthChecks.evaluateInvariants(
                 new CheckContext(core, world.snapshot(), null, null, ConfigComparison.UNKNOWN));
@@ -124,11 +124,11 @@ final class HealthChecksTest {
     @Test
     void clusterAndStreamInvariantsAreViolatedByTheirDefects() {
         var broken = new ArrayList<Invariant>();
-        for (World world : List.of(
-                World.healthy().leaderless(),
-                World.healthy().joined("emea_4"),
-                World.healthy().killed("us_1"),
-                World.healthy().rescued(3),
+        for (ClusterFixture world : List.of(
+                ClusterFixture.healthy().leaderless(),
+                ClusterFixture.healthy().joined("emea_4"),
+                ClusterFixture.healthy().killed("us_1"),
+                ClusterFixture.healthy().rescued(3),
                 healthyExcept(w -> w.stream("foo").members = List.of("us_1", "emea_1", "(abcdefgh)")),
                 healthyExcept(w -> w.server("us_1").version = "2.11.4"),
                 healthyExcept(w -> w.server("us_1").tags = List.of("unique:us_2")),
@@ -169,7 +169,7 @@ final class HealthChecksTest {
 
     @Test
     void offlineStreamIsReportedAsNotServed() {
-        World world = healthyExcept(w -> {
+        ClusterFixture world = healthyExcept(w -> {
             w.stream("foo").members.clear();
             w.stream("foo").messages.clear();
             w.stream("foo").leader = null;
@@ -181,7 +181,7 @@ final class HealthChecksTest {
 
     @Test
     void streamThatNeedsANewerApiLevelIsReportedWithItsOldServers() {
-        World world = healthyExcept(w -> {
+        ClusterFixture world = healthyExcept(w -> {
             w.stream("foo").more = NEEDS_4;
             w.server("us_1").version = "2.14.0";
         });
@@ -205,8 +205,8 @@ final class HealthChecksTest {
 
     @Test
     void serverInAFailureScopeKeepsItsSiteForLeaderPlacement() {
-        World world = World.healthy();
-        ResolvedTopology scattered = FailureScope.regroupIfKnown(World.TOPOLOGY, new SiteName("emea_1,us_1"));
+        ClusterFixture world = ClusterFixture.healthy();
+        ResolvedTopology scattered = FailureScope.regroupIfKnown(ClusterFixture.TOPOLOGY, new SiteName("emea_1,us_1"));
 
         assertThat(HealthChecks.evaluateInvariants(
                         new CheckContext(scattered, world.snapshot(), null, null, ConfigComparison.UNKNOWN)))
@@ -263,7 +263,7 @@ final class HealthChecksTest {
                 })));
     }
 
-    private static Consumer<World> defect(Consumer<World> defect) {
+    private static Consumer<ClusterFixture> defect(Consumer<ClusterFixture> defect) {
         return defect;
     }
 
@@ -275,8 +275,8 @@ final class HealthChecksTest {
     @ParameterizedTest(name = "impending failure {index}: {0}")
     @MethodSource("impendingFailures")
     void impendingFailureIsReportedByVerifyAndStatusWithARemedy(
-            ProblemKind kind, Invariant invariant, List<String> values, Consumer<World> defect) {
-        World world = World.healthy();
+            ProblemKind kind, Invariant invariant, List<String> values, Consumer<ClusterFixture> defect) {
+        ClusterFixture world = ClusterFixture.healthy();
         defect.accept(world);
         ClusterStatus status = world.status();
 
@@ -293,20 +293,20 @@ final class HealthChecksTest {
                 .containsExactly(kind);
         // Both commands give the remedy; neither just refers to the other.
         assertThat(status.nextSteps()).extracting(NextStep::command).containsOnlyNulls();
-        assertThat(HealthChecks.needsPlan(World.TOPOLOGY, world.snapshot())).isFalse();
+        assertThat(HealthChecks.needsPlan(ClusterFixture.TOPOLOGY, world.snapshot())).isFalse();
     }
 
     @Test
     void missingTagsNeedAPlan() {
-        World tagless = healthyExcept(w -> w.server("us_1").tags = List.of("unique:us_1"));
+        ClusterFixture tagless = healthyExcept(w -> w.server("us_1").tags = List.of("unique:us_1"));
 
-        assertThat(HealthChecks.needsPlan(World.TOPOLOGY, tagless.snapshot())).isTrue();
+        assertThat(HealthChecks.needsPlan(ClusterFixture.TOPOLOGY, tagless.snapshot())).isTrue();
     }
 
     /** Automatic renewal happens about then, so a scheduled {@code verify} must not fail. */
     @Test
     void certificateExpiringWithinAMonthIsOnlyAWarning() {
-        World world = World.healthy();
+        ClusterFixture world = ClusterFixture.healthy();
         world.server("us_1").links = links("2026-01-20T00:00:00Z");
 
         assertThat(violations(world)).isEmpty();
@@ -321,7 +321,7 @@ final class HealthChecksTest {
     @Test
     void disconnectedLeafClusterIsAViolation() throws IOException {
         ResolvedTopology linked = Topologies.resolve(Files.readString(Path.of("topologies/leaf.yaml")));
-        World world = World.of(linked);
+        ClusterFixture world = ClusterFixture.of(linked);
         linked.backbone()
                 .servers()
                 .forEach(s -> world.server(s.name().text()).links = new ServerState.Links(
@@ -348,7 +348,7 @@ final class HealthChecksTest {
     /** The origin was restored from an older copy. */
     @Test
     void mirrorAndConsumerThatWaitForTheirStartSequenceAreNotAhead() {
-        World world = World.healthy().with("copy", new World.Stream("us_1", "us_2", "emea_1"));
+        ClusterFixture world = ClusterFixture.healthy().with("copy", new ClusterFixture.Stream("us_1", "us_2", "emea_1"));
         world.stream("copy").more = ",\"mirror\":{\"name\":\"foo\",\"opt_start_seq\":6}";
         world.stream("foo").messages.replaceAll((s, n) -> 2L);
         world.stream("foo").consumerConfig = "{\"opt_start_seq\":6}";
@@ -362,7 +362,7 @@ final class HealthChecksTest {
 
     @Test
     void mirrorAheadOfAnIdleOriginIsAViolation() {
-        World world = World.healthy().with("copy", new World.Stream("us_1", "us_2", "emea_1"));
+        ClusterFixture world = ClusterFixture.healthy().with("copy", new ClusterFixture.Stream("us_1", "us_2", "emea_1"));
         world.stream("copy").more = ",\"mirror\":{\"name\":\"foo\"}";
         world.stream("foo").messages.replaceAll((s, n) -> 2L);
         world.stream("foo").delivered = 2;
@@ -376,7 +376,7 @@ final class HealthChecksTest {
 
     @Test
     void replicaWithoutProgressSinceTheBaselineIsReportedAsStuck() {
-        World world = healthyExcept(w -> {
+        ClusterFixture world = healthyExcept(w -> {
             w.stream("foo").behind.add("us_1");
             w.stream("foo").messages.put("us_1", 3L);
         });
@@ -388,8 +388,8 @@ final class HealthChecksTest {
         assertOnlyProblemSince(before, world, ProblemKind.CATCHING_UP);
     }
 
-    private void assertOnlyProblemSince(ClusterSnapshot baseline, World world, ProblemKind kind) {
-        var context = new CheckContext(World.TOPOLOGY, world.snapshot(), null, baseline, ConfigComparison.UNKNOWN);
+    private void assertOnlyProblemSince(ClusterSnapshot baseline, ClusterFixture world, ProblemKind kind) {
+        var context = new CheckContext(ClusterFixture.TOPOLOGY, world.snapshot(), null, baseline, ConfigComparison.UNKNOWN);
         List<Finding> findings = HealthChecks.evaluateInvariants(context);
 
         assertThat(HealthChecks.findProblems(context)).extracting(Problem::kind).containsExactly(kind);
@@ -397,8 +397,8 @@ final class HealthChecksTest {
         assertViolated(findings, Invariant.IV203, FOO, "`us_1`", "4000");
     }
 
-    private static World healthyExcept(Consumer<World> defect) {
-        World world = World.healthy();
+    private static ClusterFixture healthyExcept(Consumer<ClusterFixture> defect) {
+        ClusterFixture world = ClusterFixture.healthy();
         defect.accept(world);
         return world;
     }
@@ -419,7 +419,7 @@ final class HealthChecksTest {
 
     @Test
     void unreachableServerIsNamedByEachInvariantThatItViolates() {
-        List<Finding> findings = evaluate(World.healthy().killed("us_1"));
+        List<Finding> findings = evaluate(ClusterFixture.healthy().killed("us_1"));
 
         assertThat(invariants(findings, Verdict.BROKEN))
                 .containsExactly(Invariant.IV103, Invariant.IV106, Invariant.IV203);
@@ -446,8 +446,8 @@ final class HealthChecksTest {
 
     @Test
     void disabledJetStreamIsExplainedDifferentlyForAMemberAndARemovedServer() {
-        World member = healthyExcept(w -> w.server("us_3").jetstream = JetStream.DISABLED);
-        World removed = World.healthy().withMetaMembers(5, "emea_1", "emea_2", "emea_3", "us_1", "us_2");
+        ClusterFixture member = healthyExcept(w -> w.server("us_3").jetstream = JetStream.DISABLED);
+        ClusterFixture removed = ClusterFixture.healthy().withMetaMembers(5, "emea_1", "emea_2", "emea_3", "us_1", "us_2");
         removed.server("us_3").jetstream = JetStream.DISABLED;
 
         assertViolated(evaluate(member), Invariant.IV106, FindingCollector.SERVERS, "`us_3`");
@@ -459,14 +459,14 @@ final class HealthChecksTest {
 
     @Test
     void consumerWithoutReachableReplicaIsAViolation() {
-        World world = healthyExcept(w -> w.stream("foo").unseen.add("c1")).killed("us_1");
+        ClusterFixture world = healthyExcept(w -> w.stream("foo").unseen.add("c1")).killed("us_1");
 
         assertViolated(evaluate(world), Invariant.IV210, FOO, "`c1`", "`us_1`");
     }
 
     @Test
     void declaredServerRemovedFromTheMetaGroupIsAStaleStreamMember() {
-        World world = World.healthy().withMetaMembers(5, "emea_1", "emea_2", "emea_3", "us_2", "us_3");
+        ClusterFixture world = ClusterFixture.healthy().withMetaMembers(5, "emea_1", "emea_2", "emea_3", "us_2", "us_3");
 
         assertViolated(evaluate(world), Invariant.IV102, FindingCollector.META_GROUP, "`us_1`");
         assertViolated(evaluate(world), Invariant.IV105, FOO, "`us_1`");
@@ -474,7 +474,7 @@ final class HealthChecksTest {
 
     @Test
     void sharedUniqueTagIsAViolationUnlessThePlacementNamesIt() {
-        World world = healthyExcept(w -> w.server("us_1").tags = List.of("ha:1", "unique:us_2"));
+        ClusterFixture world = healthyExcept(w -> w.server("us_1").tags = List.of("ha:1", "unique:us_2"));
         assertViolated(evaluate(world), Invariant.IV206, FOO, "`unique:us_2`", "`us_1`, `us_2`");
 
         world.stream("foo").placement = List.of("unique:us_2");
@@ -483,11 +483,11 @@ final class HealthChecksTest {
 
     @Test
     void differingReplicasAreAViolationOnlyIfTheStreamIsIdle() {
-        World world = healthyExcept(w -> w.stream("foo").messages.put("us_1", 3L));
+        ClusterFixture world = healthyExcept(w -> w.stream("foo").messages.put("us_1", 3L));
 
         assertThat(subjects(evaluate(world), Verdict.BROKEN)).isEmpty();
         assertThat(subjects(evaluate(world), Verdict.UNKNOWN)).contains("IV209 " + FOO);
-        assertThat(subjects(evaluate(world, World.healthy().snapshot(), null), Verdict.BROKEN))
+        assertThat(subjects(evaluate(world, ClusterFixture.healthy().snapshot(), null), Verdict.BROKEN))
                 .as("they moved")
                 .isEmpty();
         List<Finding> idle = evaluate(world, world.snapshot(), null);
@@ -497,7 +497,7 @@ final class HealthChecksTest {
 
     @Test
     void emptyReplicasMatchWhateverTheirFirstSequence() {
-        World world = healthyExcept(w -> w.stream("foo").messages.replaceAll((s, n) -> 0L));
+        ClusterFixture world = healthyExcept(w -> w.stream("foo").messages.replaceAll((s, n) -> 0L));
         world.stream("foo").members = new ArrayList<>(List.of("emea_3", "us_1", "us_3"));
         world.stream("foo").leader = "us_3";
         world.stream("foo").messages.putAll(Map.of("emea_3", 0L, "us_3", 0L));
@@ -508,7 +508,7 @@ final class HealthChecksTest {
 
     @Test
     void laggingFollowerIsNotComparedWithOtherReplicas() {
-        World world = healthyExcept(w -> {
+        ClusterFixture world = healthyExcept(w -> {
             w.stream("foo").messages.put("us_1", 3L);
             w.stream("foo").behind.add("us_1");
         });
@@ -519,7 +519,7 @@ final class HealthChecksTest {
 
     @Test
     void leaderBehindAFollowerIsAViolation() {
-        World world = healthyExcept(w -> {
+        ClusterFixture world = healthyExcept(w -> {
             w.stream("foo").leader = "us_1";
             w.stream("foo").messages.putAll(Map.of("us_1", 0L, "us_2", 0L));
             w.stream("foo").behind.add("emea_1");
@@ -532,8 +532,8 @@ final class HealthChecksTest {
     @Test
     void lostStreamsMessagesAndAcksSinceTheBaselineAreViolations() {
         ClusterSnapshot baseline =
-                healthyExcept(w -> w.with("bar", new World.Stream("us_1"))).snapshot();
-        World world = healthyExcept(w -> {
+                healthyExcept(w -> w.with("bar", new ClusterFixture.Stream("us_1"))).snapshot();
+        ClusterFixture world = healthyExcept(w -> {
             w.stream("foo").messages.replaceAll((s, n) -> 2L);
             w.stream("foo").ackFloor = 1;
         });
@@ -549,28 +549,28 @@ final class HealthChecksTest {
 
     @Test
     void messagesAreNotLostWhileOneReplicaRemains() {
-        ClusterSnapshot baseline = World.healthy().snapshot();
+        ClusterSnapshot baseline = ClusterFixture.healthy().snapshot();
 
-        assertThat(invariants(evaluate(World.healthy().killed("us_1", "us_2", "us_3"), null, baseline), Verdict.BROKEN))
+        assertThat(invariants(evaluate(ClusterFixture.healthy().killed("us_1", "us_2", "us_3"), null, baseline), Verdict.BROKEN))
                 .noneMatch(Invariant::needsBaseline);
-        World gone = healthyExcept(w -> w.stream("foo").messages.clear());
+        ClusterFixture gone = healthyExcept(w -> w.stream("foo").messages.clear());
         assertViolated(evaluate(gone, null, baseline), Invariant.IV302, FOO, "5");
     }
 
     @Test
     void runningDigestsAreComparedWithTheCompiledOnes() {
-        World world = World.healthy();
-        World.TOPOLOGY.backbone().servers().forEach(s -> {
+        ClusterFixture world = ClusterFixture.healthy();
+        ClusterFixture.TOPOLOGY.backbone().servers().forEach(s -> {
             world.server(s.name().text()).version = "2.11.4";
             world.server(s.name().text()).digest = "sha256:1111111111111111";
         });
         var digests = new TreeMap<String, String>();
-        World.TOPOLOGY.backbone().servers().forEach(s -> digests.put(s.configPath(), "sha256:1111111111111111"));
+        ClusterFixture.TOPOLOGY.backbone().servers().forEach(s -> digests.put(s.configPath(), "sha256:1111111111111111"));
         digests.put("servers/us_1.conf", "sha256:2222222222222222");
         digests.remove("servers/us_2.conf");
 
         List<Finding> findings = HealthChecks.evaluateInvariants(new CheckContext(
-                World.TOPOLOGY,
+                ClusterFixture.TOPOLOGY,
                 world.snapshot(),
                 null,
                 null,
@@ -594,9 +594,9 @@ final class HealthChecksTest {
     /** Without digests, the settings are compared: those that servers report, or all of their files. */
     @Test
     void settingsThatDifferAreNamed() {
-        World world = World.healthy();
+        ClusterFixture world = ClusterFixture.healthy();
         var differences = new HashMap<ServerName, List<String>>();
-        World.TOPOLOGY.backbone().servers().forEach(s -> differences.put(s.name(), List.of()));
+        ClusterFixture.TOPOLOGY.backbone().servers().forEach(s -> differences.put(s.name(), List.of()));
         var same = new ConfigComparison(new TreeMap<>(), Map.copyOf(differences), /* coversAllSettings= */ false);
         differences.put(new ServerName("us_1"), List.of("max_payload", "cluster.pool_size"));
         var other = new ConfigComparison(new TreeMap<>(), differences, /* coversAllSettings= */ true);
@@ -611,14 +611,14 @@ final class HealthChecksTest {
                 "`max_payload`, `cluster.pool_size`");
     }
 
-    private static List<Finding> evaluate(World world, ConfigComparison running) {
-        return HealthChecks.evaluateInvariants(new CheckContext(World.TOPOLOGY, world.snapshot(), null, null, running));
+    private static List<Finding> evaluate(ClusterFixture world, ConfigComparison running) {
+        return HealthChecks.evaluateInvariants(new CheckContext(ClusterFixture.TOPOLOGY, world.snapshot(), null, null, running));
     }
 
     @Test
     void partiallyObservedServersMakeVerdictsUnknown() {
-        World world = World.healthy().leaderless();
-        World.TOPOLOGY.backbone().servers().forEach(s -> world.server(s.name().text()).jetstream = JetStream.UNKNOWN);
+        ClusterFixture world = ClusterFixture.healthy().leaderless();
+        ClusterFixture.TOPOLOGY.backbone().servers().forEach(s -> world.server(s.name().text()).jetstream = JetStream.UNKNOWN);
         world.stream("foo").account = "OTHER";
 
         assertThat(subjects(evaluate(world), Verdict.UNKNOWN))
@@ -640,8 +640,8 @@ final class HealthChecksTest {
 
     @Test
     void comparisonsWithTheBaselineAreUnknownWhileAReplicaIsOnlyPartiallyObserved() {
-        ClusterSnapshot baseline = World.healthy().snapshot();
-        World world = World.healthy().withoutJszReply("emea_1").claimedBy("emea_2");
+        ClusterSnapshot baseline = ClusterFixture.healthy().snapshot();
+        ClusterFixture world = ClusterFixture.healthy().withoutJszReply("emea_1").claimedBy("emea_2");
 
         List<Finding> findings = evaluate(world, null, baseline);
 

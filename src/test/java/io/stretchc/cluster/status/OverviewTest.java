@@ -18,26 +18,26 @@ final class OverviewTest {
     private static final List<ServerName> US_NAMES =
             Stream.of(US).map(ServerName::new).toList();
 
-    private static World failedOver() {
-        World world = World.healthy()
-                .with("foo", new World.Stream("emea_1", "emea_2", "emea_3"))
+    private static ClusterFixture failedOver() {
+        ClusterFixture world = ClusterFixture.healthy()
+                .with("foo", new ClusterFixture.Stream("emea_1", "emea_2", "emea_3"))
                 .killed(US)
                 .withMetaMembers(3, "emea_1", "emea_2", "emea_3");
         world.stream("foo").placement = List.of("dc:2");
         return world;
     }
 
-    private static ClusterStatus statusWith(World world, Guidance guidance) {
-        return StatusReader.read(World.TOPOLOGY, Survey.of(World.TOPOLOGY, world.snapshot()), null, "t.yaml", guidance);
+    private static ClusterStatus statusWith(ClusterFixture world, Guidance guidance) {
+        return StatusReader.read(ClusterFixture.TOPOLOGY, Survey.of(ClusterFixture.TOPOLOGY, world.snapshot()), null, "t.yaml", guidance);
     }
 
-    private static ClusterStatus withUsRemoved(World world) {
+    private static ClusterStatus withUsRemoved(ClusterFixture world) {
         return statusWith(world, new Guidance(List.of(), US_NAMES, List.of()));
     }
 
     @Test
     void streamWithoutQuorumRejectsWritesEvenIfItStillHasALeader() {
-        Overview overview = World.healthy().killed("us_1", "us_2").status().overview();
+        Overview overview = ClusterFixture.healthy().killed("us_1", "us_2").status().overview();
 
         assertThat(overview.health()).isEqualTo(Health.CRITICAL);
         assertThat(overview.streams())
@@ -48,7 +48,7 @@ final class OverviewTest {
 
     @Test
     void streamWithAQuorumIsDegradedAndWritable() {
-        Overview overview = World.healthy().killed("us_1").status().overview();
+        Overview overview = ClusterFixture.healthy().killed("us_1").status().overview();
 
         assertThat(overview.health()).isEqualTo(Health.DEGRADED);
         assertThat(overview.streams())
@@ -58,7 +58,7 @@ final class OverviewTest {
 
     @Test
     void streamWhoseLeaderHasNoStorageLeftRejectsWrites() {
-        World world = World.healthy();
+        ClusterFixture world = ClusterFixture.healthy();
         world.server("emea_1").storage = 100;
 
         assertThat(world.status().overview().streams())
@@ -68,7 +68,7 @@ final class OverviewTest {
 
     @Test
     void unobservedStreamIsNotReportedAsRejectingWrites() {
-        Overview overview = World.healthy()
+        Overview overview = ClusterFixture.healthy()
                 .withoutJszReply("emea_1")
                 .claimedBy("emea_2")
                 .status()
@@ -102,7 +102,7 @@ final class OverviewTest {
 
     @Test
     void changedSubjectsAreNotExplainedByAFailover() {
-        World world = failedOver();
+        ClusterFixture world = failedOver();
         world.stream("foo").subjects = List.of("other");
 
         assertThat(withUsRemoved(world).overview().streams())
@@ -121,7 +121,7 @@ final class OverviewTest {
 
     @Test
     void drainedServerMeansMaintenance() {
-        World world = World.healthy();
+        ClusterFixture world = ClusterFixture.healthy();
         world.server("us_3").tags = List.of("unique:us_3", "dc:1", "ha:2", Tag.NO_STREAMS);
 
         assertThat(world.status().overview().health()).isEqualTo(Health.MAINTENANCE);
@@ -130,7 +130,7 @@ final class OverviewTest {
     @Test
     void topologyEditIsTheNextStepOfAHealthyCluster() {
         ClusterStatus status =
-                statusWith(World.healthy(), Guidance.of(List.of()).withTopologyEdits(List.of("Edit.")));
+                statusWith(ClusterFixture.healthy(), Guidance.of(List.of()).withTopologyEdits(List.of("Edit.")));
 
         assertThat(status.overview().health()).isEqualTo(Health.HEALTHY);
         assertThat(status.nextSteps()).containsExactly(NextStep.manual("Edit."));

@@ -8,10 +8,10 @@ import org.junit.jupiter.api.Test;
 
 /** The status of a stream that the meta leader lists, and of which no server has reported a replica. */
 class PartialReportTest {
-    private final World world = World.healthy();
+    private final ClusterFixture world = ClusterFixture.healthy();
 
     PartialReportTest() {
-        World.Stream stream = world.stream("foo");
+        ClusterFixture.Stream stream = world.stream("foo");
         stream.leader = null;
         stream.members.clear();
         stream.messages.clear();

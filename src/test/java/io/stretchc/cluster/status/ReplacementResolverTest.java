@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 
 /** A site that was rebuilt under new server names. */
 class ReplacementResolverTest {
-    private static World replaced() {
-        World world = World.healthy();
+    private static ClusterFixture replaced() {
+        ClusterFixture world = ClusterFixture.healthy();
         world.killed("us_1", "us_2", "us_3");
         world.started("us_1.1").started("us_2.1").started("us_3.1");
         world.withMetaMembers(6, "emea_1", "emea_2", "emea_3", "us_1.1", "us_2.1", "us_3.1");
@@ -23,7 +23,7 @@ class ReplacementResolverTest {
     @Test
     void runningReplacementsTakeThePlaceOfLostServers() {
         ReplacementResolver resolved =
-                ReplacementResolver.of(World.TOPOLOGY, replaced().snapshot());
+                ReplacementResolver.of(ClusterFixture.TOPOLOGY, replaced().snapshot());
 
         assertThat(resolved.topology().backbone().voters().stream()
                         .map(ServerModel::name)
@@ -51,7 +51,7 @@ class ReplacementResolverTest {
         ResolvedTopology topology = Topologies.resolve(Topologies.STRETCH
                 .replace("{ name: us_1,", "{ name: us_1, generation: 1,")
                 .replace("{ name: us_2,", "{ name: us_2, generation: 1,"));
-        World world = World.healthy().killed("us_1", "us_2", "us_3");
+        ClusterFixture world = ClusterFixture.healthy().killed("us_1", "us_2", "us_3");
         world.started("us_1.2").started("us_2.2").started("us_3.1");
         world.withMetaMembers(6, "emea_1", "emea_2", "emea_3", "us_1.2", "us_2.2", "us_3.1");
 
@@ -67,8 +67,8 @@ class ReplacementResolverTest {
 
     @Test
     void gapsAboutReplacedServersAreNotWarnings() {
-        World world = replaced().gap("server us_1", "GAP_REASON").gap("server us_1.2", "GAP_REASON");
-        var topology = ReplacementResolver.of(World.TOPOLOGY, world.snapshot()).topology();
+        ClusterFixture world = replaced().gap("server us_1", "GAP_REASON").gap("server us_1.2", "GAP_REASON");
+        var topology = ReplacementResolver.of(ClusterFixture.TOPOLOGY, world.snapshot()).topology();
 
         assertThat(StatusReader.read(topology, world.snapshot(), null, "stretch.yaml", List.of())
                         .warnings())
@@ -80,25 +80,25 @@ class ReplacementResolverTest {
 
     @Test
     void topologyIsUnchangedWhileAnOriginalServerRuns() {
-        World world = replaced();
+        ClusterFixture world = replaced();
         world.started("us_2");
 
-        assertThat(ReplacementResolver.of(World.TOPOLOGY, world.snapshot()).topology())
-                .isEqualTo(World.TOPOLOGY);
-        assertThat(ReplacementResolver.of(World.TOPOLOGY, World.healthy().snapshot())
+        assertThat(ReplacementResolver.of(ClusterFixture.TOPOLOGY, world.snapshot()).topology())
+                .isEqualTo(ClusterFixture.TOPOLOGY);
+        assertThat(ReplacementResolver.of(ClusterFixture.TOPOLOGY, ClusterFixture.healthy().snapshot())
                         .topology())
-                .isEqualTo(World.TOPOLOGY);
-        assertThat(ReplacementResolver.of(World.TOPOLOGY, World.healthy().snapshot())
+                .isEqualTo(ClusterFixture.TOPOLOGY);
+        assertThat(ReplacementResolver.of(ClusterFixture.TOPOLOGY, ClusterFixture.healthy().snapshot())
                         .notes())
                 .isEmpty();
     }
 
     @Test
     void topologyIsUnchangedIfALostSiteHasNoRunningReplacements() {
-        World world = World.healthy();
+        ClusterFixture world = ClusterFixture.healthy();
         world.killed("us_1", "us_2", "us_3").leaderless();
 
-        assertThat(ReplacementResolver.of(World.TOPOLOGY, world.snapshot()).topology())
-                .isEqualTo(World.TOPOLOGY);
+        assertThat(ReplacementResolver.of(ClusterFixture.TOPOLOGY, world.snapshot()).topology())
+                .isEqualTo(ClusterFixture.TOPOLOGY);
     }
 }

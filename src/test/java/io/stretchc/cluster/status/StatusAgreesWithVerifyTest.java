@@ -26,9 +26,9 @@ final class StatusAgreesWithVerifyTest {
     private static final List<String> SERVERS = List.of("emea_1", "emea_2", "emea_3", "us_1", "us_2", "us_3");
 
     /** Returns defects that violate an invariant. A new invariant does not compile until it has one. */
-    static List<Consumer<World>> defectsOf(Invariant invariant) {
+    static List<Consumer<ClusterFixture>> defectsOf(Invariant invariant) {
         return switch (invariant) {
-            case IV101 -> List.of(World::leaderless);
+            case IV101 -> List.of(ClusterFixture::leaderless);
             case IV102 -> List.of(w -> w.joined("emea_4"));
             case IV103 -> List.of(w -> w.killed("us_3"));
             case IV104 -> List.of(w -> w.rescued(3));
@@ -84,7 +84,7 @@ final class StatusAgreesWithVerifyTest {
             case IV409 ->
                 Stream.of(AccountState.Status.values())
                         .filter(status -> status != AccountState.Status.ACTIVE)
-                        .<Consumer<World>>map(status -> w -> w.account("APP", "SHOP", status, null))
+                        .<Consumer<ClusterFixture>>map(status -> w -> w.account("APP", "SHOP", status, null))
                         .toList();
             case IV410 ->
                 List.of(w -> {
@@ -95,8 +95,8 @@ final class StatusAgreesWithVerifyTest {
         };
     }
 
-    private static World.Stream mirrorAhead() {
-        var mirror = new World.Stream("emea_1", "us_1", "us_2");
+    private static ClusterFixture.Stream mirrorAhead() {
+        var mirror = new ClusterFixture.Stream("emea_1", "us_1", "us_2");
         mirror.more = ",\"mirror\":{\"name\":\"foo\"}";
         mirror.messages.replaceAll((server, count) -> 7L);
         return mirror;
@@ -112,20 +112,20 @@ final class StatusAgreesWithVerifyTest {
             mode = Mode.EXCLUDE,
             names = {"IV108", "IV404", "IV408"})
     void statusReportsEveryViolationWithANextStep(Invariant invariant) {
-        ClusterSnapshot baseline = invariant.needsBaseline() ? World.healthy().snapshot() : null;
+        ClusterSnapshot baseline = invariant.needsBaseline() ? ClusterFixture.healthy().snapshot() : null;
         assertThat(defectsOf(invariant)).allSatisfy(defect -> {
-            World world = World.healthy();
+            ClusterFixture world = ClusterFixture.healthy();
             defect.accept(world);
             ClusterSnapshot idle = world.snapshot();
-            Survey survey = Survey.of(World.TOPOLOGY, idle).after(idle);
+            Survey survey = Survey.of(ClusterFixture.TOPOLOGY, idle).after(idle);
 
             List<Finding> violations = HealthChecks.evaluateInvariants(
-                            new CheckContext(World.TOPOLOGY, idle, idle, baseline, ConfigComparison.UNKNOWN))
+                            new CheckContext(ClusterFixture.TOPOLOGY, idle, idle, baseline, ConfigComparison.UNKNOWN))
                     .stream()
                     .filter(finding -> finding.invariant() == invariant && finding.verdict() == Verdict.BROKEN)
                     .toList();
             ClusterStatus status =
-                    StatusReader.read(World.TOPOLOGY, survey, baseline, "t.yaml", Guidance.of(List.of()));
+                    StatusReader.read(ClusterFixture.TOPOLOGY, survey, baseline, "t.yaml", Guidance.of(List.of()));
 
             assertThat(violations).isNotEmpty();
             assertThat(Stream.concat(status.streamProblems().stream(), status.clusterProblems().stream()))
@@ -148,22 +148,22 @@ final class StatusAgreesWithVerifyTest {
 
     @Test
     void onlyDifferencesThatLoadCanExplainNeedASecondSnapshot() {
-        World differing = World.healthy();
+        ClusterFixture differing = ClusterFixture.healthy();
         differing.stream("foo").messages.put("us_1", 4L);
 
-        assertThat(HealthChecks.needsSecondSnapshot(World.TOPOLOGY, differing.snapshot()))
+        assertThat(HealthChecks.needsSecondSnapshot(ClusterFixture.TOPOLOGY, differing.snapshot()))
                 .isTrue();
-        assertThat(List.of(World.healthy(), World.healthy().killed("us_1", "us_2")))
-                .noneMatch(world -> HealthChecks.needsSecondSnapshot(World.TOPOLOGY, world.snapshot()));
+        assertThat(List.of(ClusterFixture.healthy(), ClusterFixture.healthy().killed("us_1", "us_2")))
+                .noneMatch(world -> HealthChecks.needsSecondSnapshot(ClusterFixture.TOPOLOGY, world.snapshot()));
     }
 
     @Test
     void stalledMirrorWithoutCredentialsGetsACommandForItsOwner() {
-        var mirror = new World.Stream("emea_1", "us_1", "us_2");
+        var mirror = new ClusterFixture.Stream("emea_1", "us_1", "us_2");
         mirror.origins.add(new StreamState.Origin("foo", 0, null, null));
         Gap gap = Gap.ofMissingCredentials("APP", "so nothing is listed");
 
-        ClusterStatus status = World.healthy()
+        ClusterStatus status = ClusterFixture.healthy()
                 .with("copy", mirror)
                 .gap(gap.subject(), gap.reason())
                 .status();
@@ -176,10 +176,10 @@ final class StatusAgreesWithVerifyTest {
     @Test
     void streamWithoutARunningReplicaDoesNotPassAsCurrent() {
         ClusterSnapshot snapshot =
-                World.healthy().killed("emea_1", "us_1", "us_2").snapshot();
+                ClusterFixture.healthy().killed("emea_1", "us_1", "us_2").snapshot();
 
         assertThat(HealthChecks.evaluateInvariants(
-                        new CheckContext(World.TOPOLOGY, snapshot, null, null, ConfigComparison.UNKNOWN)))
+                        new CheckContext(ClusterFixture.TOPOLOGY, snapshot, null, null, ConfigComparison.UNKNOWN)))
                 .filteredOn(finding -> finding.invariant() == Invariant.IV203)
                 .extracting(Finding::verdict)
                 .containsExactly(Verdict.UNKNOWN);
@@ -187,14 +187,14 @@ final class StatusAgreesWithVerifyTest {
 
     @Test
     void verifyCallsExpectedOnlyWhatTheFailoverLeft() {
-        var moved = new World.Stream("emea_1", "emea_2", "emea_3");
+        var moved = new ClusterFixture.Stream("emea_1", "emea_2", "emea_3");
         moved.placement = List.of("dc:2");
         moved.ackFloor = 9;
-        World world = World.of(World.TOPOLOGY)
+        ClusterFixture world = ClusterFixture.of(ClusterFixture.TOPOLOGY)
                 .with("foo", moved)
                 .killed("us_1", "us_2", "us_3")
                 .withMetaMembers(3, "emea_1", "emea_2", "emea_3");
-        var context = new CheckContext(World.TOPOLOGY, world.snapshot(), null, null, ConfigComparison.UNKNOWN);
+        var context = new CheckContext(ClusterFixture.TOPOLOGY, world.snapshot(), null, null, ConfigComparison.UNKNOWN);
         List<Finding> findings = HealthChecks.evaluateInvariants(context);
 
         Set<Finding> expected = StatusReader.findExpected(
@@ -206,7 +206,7 @@ final class StatusAgreesWithVerifyTest {
                 .filteredOn(finding -> finding.verdict() == Verdict.BROKEN && !expected.contains(finding))
                 .extracting(Finding::invariant)
                 .containsExactly(Invariant.IV210);
-        assertThat(VerifyView.of(World.TOPOLOGY, findings)
+        assertThat(VerifyView.of(ClusterFixture.TOPOLOGY, findings)
                         .withExpected(expected, List.of())
                         .renderText(Screen.FILE, "t.yaml"))
                 .contains("expected until failback)")

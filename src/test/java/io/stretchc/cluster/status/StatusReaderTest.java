@@ -32,13 +32,13 @@ final class StatusReaderTest {
     }
 
     /** Returns the status with a recommended plan. */
-    private static ClusterStatus withPlan(World world) {
+    private static ClusterStatus withPlan(ClusterFixture world) {
         var recommended = NextStep.run(
                 NextStep.Kind.PLAN,
                 "To be done:",
                 Instruction.Stretchc.plan().withOutputFile("plan.yaml"),
                 "stretch.yaml");
-        return StatusReader.read(World.TOPOLOGY, world.snapshot(), null, "stretch.yaml", List.of(recommended));
+        return StatusReader.read(ClusterFixture.TOPOLOGY, world.snapshot(), null, "stretch.yaml", List.of(recommended));
     }
 
     private static List<ProblemKind> streamProblemKinds(ClusterStatus status) {
@@ -81,7 +81,7 @@ final class StatusReaderTest {
 
     @Test
     void healthyClusterHasNoProblemsOrWarnings() {
-        ClusterStatus status = World.healthy().status();
+        ClusterStatus status = ClusterFixture.healthy().status();
 
         assertThat(status.state()).isEqualTo(ClusterState.HEALTHY);
         assertThat(status.meta().leader()).isEqualTo(new ServerName("emea_1"));
@@ -120,7 +120,7 @@ final class StatusReaderTest {
                                 "placements:\n",
                                 "    stand_ins: [{ for: us_1, host: 10.2.0.1, ports: { client: 4230, cluster: 4250 } }]\nplacements:\n")
                 + lifecycle);
-        ClusterSnapshot snapshot = World.of(topology).snapshot();
+        ClusterSnapshot snapshot = ClusterFixture.of(topology).snapshot();
         ServerState booted = snapshot.server(new ServerName("us_1")).orElseThrow();
         List<String> tags = topology.backbone().standbys(Role.STAND_IN).get(0).tags();
         var standIn = new ServerState(
@@ -147,7 +147,7 @@ final class StatusReaderTest {
 
     @Test
     void consumerWithoutReachableReplicaIsAProblemOfItsStream() {
-        World world = World.healthy();
+        ClusterFixture world = ClusterFixture.healthy();
         world.stream("foo").unseen.addAll(List.of("c1", "c2"));
 
         ClusterStatus status = world.killed("us_1").status();
@@ -162,7 +162,7 @@ final class StatusReaderTest {
 
     @Test
     void leaderlessConsumerIsAProblemOfItsStream() {
-        World world = World.healthy();
+        ClusterFixture world = ClusterFixture.healthy();
         world.stream("foo").consumerLed = false;
 
         ClusterStatus status = world.status();
@@ -176,7 +176,7 @@ final class StatusReaderTest {
 
     @Test
     void aLeaderThatLacksMessagesIsTheWorstProblem() {
-        World world = World.healthy();
+        ClusterFixture world = ClusterFixture.healthy();
         world.stream("foo").leader = "us_1";
         world.stream("foo").messages.putAll(Map.of("us_1", 0L, "us_2", 0L));
         world.stream("foo").behind.add("emea_1");
@@ -194,7 +194,7 @@ final class StatusReaderTest {
 
     @Test
     void headlinePromisesNoElectionIfVotersHaveEmptyLogs() {
-        ClusterStatus status = World.healthy()
+        ClusterStatus status = ClusterFixture.healthy()
                 .killed("emea_1")
                 .leaderless()
                 .empty("us_1", "us_2")
@@ -207,7 +207,7 @@ final class StatusReaderTest {
 
     @Test
     void firstStepIsToCopyTheUnreachableStoreIfAllReachableReplicasAreEmpty() {
-        World world = World.healthy().killed("emea_1").claimedBy("emea_2");
+        ClusterFixture world = ClusterFixture.healthy().killed("emea_1").claimedBy("emea_2");
         world.stream("foo").leader = "us_1";
         world.stream("foo").messages.putAll(Map.of("us_1", 0L, "us_2", 0L));
 
@@ -220,7 +220,7 @@ final class StatusReaderTest {
     /** Members that restarted empty never heard from the unreachable one; those of a new stream have. */
     @Test
     void newStreamWithAnUnreachableMemberIsNotReportedAsEmptied() {
-        World world = World.healthy().killed("emea_1").claimedBy("emea_2");
+        ClusterFixture world = ClusterFixture.healthy().killed("emea_1").claimedBy("emea_2");
         world.stream("foo").leader = "us_1";
         world.stream("foo").messages.putAll(Map.of("us_1", 0L, "us_2", 0L));
         world.stream("foo").heard = Duration.ofSeconds(40);
@@ -232,11 +232,11 @@ final class StatusReaderTest {
 
     @Test
     void streamThatLostMessagesSinceTheBaselineIsReported() {
-        World world = World.healthy();
+        ClusterFixture world = ClusterFixture.healthy();
         var before = world.snapshot();
         world.stream("foo").messages.replaceAll((server, last) -> last - 2);
 
-        ClusterStatus status = StatusReader.read(World.TOPOLOGY, world.snapshot(), before, "stretch.yaml", List.of());
+        ClusterStatus status = StatusReader.read(ClusterFixture.TOPOLOGY, world.snapshot(), before, "stretch.yaml", List.of());
 
         assertThat(streamProblemKinds(status)).containsExactly(ProblemKind.MESSAGES_LOST);
         expectWordingOfStreamProblems(status);
@@ -245,7 +245,7 @@ final class StatusReaderTest {
 
     @Test
     void consumersOfALeaderlessStreamAreNotReportedSeparately() {
-        World world = World.healthy().killed(US).leaderless();
+        ClusterFixture world = ClusterFixture.healthy().killed(US).leaderless();
         world.stream("foo").leader = null;
 
         assertThat(world.status().streamProblems())
@@ -256,7 +256,7 @@ final class StatusReaderTest {
 
     @Test
     void losingHalfOfTheServersMeansNoMetaQuorum() {
-        ClusterStatus status = World.healthy().killed(US).leaderless().status();
+        ClusterStatus status = ClusterFixture.healthy().killed(US).leaderless().status();
 
         assertThat(status.state()).isEqualTo(ClusterState.NO_META_QUORUM);
         assertMetaMembers(status, /* live= */ 3, /* size= */ 6, /* quorum= */ 4);
@@ -266,7 +266,7 @@ final class StatusReaderTest {
 
     @Test
     void partitionedSiteIsReportedWithoutSuggestingAFailover() {
-        ClusterStatus status = World.healthy().partitioned(US).leaderless().status();
+        ClusterStatus status = ClusterFixture.healthy().partitioned(US).leaderless().status();
 
         assertThat(status.state()).isEqualTo(ClusterState.NO_META_QUORUM);
         assertMetaMembers(status, /* live= */ 3, /* size= */ 6, /* quorum= */ 4);
@@ -278,7 +278,7 @@ final class StatusReaderTest {
 
     @Test
     void staleMetaLeaderWithoutAMajorityMeansNoMetaQuorum() {
-        ClusterStatus status = World.healthy().killed(US).status();
+        ClusterStatus status = ClusterFixture.healthy().killed(US).status();
 
         assertThat(status.state()).isEqualTo(ClusterState.NO_META_QUORUM);
         assertMetaMembers(status, /* live= */ 3, /* size= */ 6, /* quorum= */ 4);
@@ -289,7 +289,7 @@ final class StatusReaderTest {
     @Test
     void isolatedMetaLeaderMeansNoMetaQuorumAlthoughAllServersRespond() {
         ClusterStatus status =
-                World.healthy().offline("us_1", "us_2", "us_3", "emea_2").status();
+                ClusterFixture.healthy().offline("us_1", "us_2", "us_3", "emea_2").status();
 
         assertThat(status.state()).isEqualTo(ClusterState.NO_META_QUORUM);
         assertThat(status.meta().isolated()).isTrue();
@@ -299,7 +299,7 @@ final class StatusReaderTest {
 
     @Test
     void metaElectionIsDegradedNotALossOfQuorum() {
-        ClusterStatus status = World.healthy().leaderless().status();
+        ClusterStatus status = ClusterFixture.healthy().leaderless().status();
 
         assertThat(status.state()).isEqualTo(ClusterState.DEGRADED);
         assertThat(status.meta().leader()).isNull();
@@ -309,7 +309,7 @@ final class StatusReaderTest {
 
     @Test
     void clusterWithARemovedSiteIsDegraded() {
-        ClusterStatus status = World.healthy()
+        ClusterStatus status = ClusterFixture.healthy()
                 .killed(US)
                 .withMetaMembers(3, "emea_1", "emea_2", "emea_3")
                 .status();
@@ -319,8 +319,8 @@ final class StatusReaderTest {
 
     @Test
     void noManualEditIsSuggestedForAStreamThatAFailoverMoved() {
-        World world = World.healthy()
-                .with("foo", new World.Stream("emea_1", "emea_2", "emea_3"))
+        ClusterFixture world = ClusterFixture.healthy()
+                .with("foo", new ClusterFixture.Stream("emea_1", "emea_2", "emea_3"))
                 .killed(US)
                 .withMetaMembers(3, "emea_1", "emea_2", "emea_3");
         world.stream("foo").placement = List.of("dc:1");
@@ -332,7 +332,7 @@ final class StatusReaderTest {
 
     @Test
     void twoMetaLeadersMeanSplitBrain() {
-        ClusterStatus status = World.healthy().claimedBy("emea_1", "us_1").status();
+        ClusterStatus status = ClusterFixture.healthy().claimedBy("emea_1", "us_1").status();
 
         assertThat(status.state()).isEqualTo(ClusterState.SPLIT);
         assertThat(status.headline()).contains("emea_1, us_1");
@@ -341,7 +341,7 @@ final class StatusReaderTest {
 
     @Test
     void activeRescueMeansRescuedState() {
-        ClusterStatus status = World.healthy().killed(US).rescued(3).status();
+        ClusterStatus status = ClusterFixture.healthy().killed(US).rescued(3).status();
 
         assertThat(status.state()).isEqualTo(ClusterState.RESCUED);
         assertMetaMembers(status, /* live= */ 3, /* size= */ 6, /* quorum= */ 3);
@@ -350,7 +350,7 @@ final class StatusReaderTest {
 
     @Test
     void runningArbiterMeansRestoringState() {
-        World world = World.healthy().killed(US).joined("emea_4");
+        ClusterFixture world = ClusterFixture.healthy().killed(US).joined("emea_4");
         world.stream("foo").leader = null;
         ClusterStatus status = world.status();
 
@@ -365,7 +365,7 @@ final class StatusReaderTest {
 
     @Test
     void mixedVersionsLeaveTheClusterHealthy() {
-        World world = World.healthy();
+        ClusterFixture world = ClusterFixture.healthy();
         world.server("us_1").version = "2.10.29";
 
         assertThat(world.status().state()).isEqualTo(ClusterState.HEALTHY);
@@ -378,7 +378,7 @@ final class StatusReaderTest {
                 stand_ins:
                   - { for: us_1, ports: { client: 4232, cluster: 4252, monitor: 8232 } }
             """));
-        World world = World.healthy().killed(US).joined("emea_4").started("us_1");
+        ClusterFixture world = ClusterFixture.healthy().killed(US).joined("emea_4").started("us_1");
         world.server("us_1").tags =
                 topology.backbone().standbys(Role.STAND_IN).get(0).tags();
 
@@ -389,7 +389,7 @@ final class StatusReaderTest {
 
     @Test
     void arbiterCountsAsAVoterWithoutALeaderOnlyOnOlderVersions() {
-        World world = World.healthy().killed(US).leaderless().started("emea_4");
+        ClusterFixture world = ClusterFixture.healthy().killed(US).leaderless().started("emea_4");
         assertThat(world.status().meta().liveMembers()).isEqualTo(4);
 
         world.server("emea_4").version = "2.12.15";
@@ -398,7 +398,7 @@ final class StatusReaderTest {
 
     @Test
     void laggingReplicaMeansRestoringState() {
-        World world = World.healthy();
+        ClusterFixture world = ClusterFixture.healthy();
         world.stream("foo").behind.add("us_1");
         ClusterStatus status = world.status();
 
@@ -411,7 +411,7 @@ final class StatusReaderTest {
     /** The replica falls further behind with every message, so the cluster is not recovering. */
     @Test
     void aServerWhoseStorageIsAtItsLimitDoesNotCatchUp() {
-        World world = World.healthy();
+        ClusterFixture world = ClusterFixture.healthy();
         world.stream("foo").behind.add("us_1");
         world.server("us_1").storage = 100;
         ClusterStatus status = world.status();
@@ -425,7 +425,7 @@ final class StatusReaderTest {
 
     @Test
     void oneUnreachableServerMeansDegradedState() {
-        ClusterStatus status = World.healthy().killed("us_1").status();
+        ClusterStatus status = ClusterFixture.healthy().killed("us_1").status();
 
         assertThat(status.state()).isEqualTo(ClusterState.DEGRADED);
         assertThat(serversWith(status, ProblemKind.SERVER_UNREACHABLE)).isEqualTo(names("us_1"));
@@ -437,14 +437,14 @@ final class StatusReaderTest {
 
     @Test
     void serverOutsideTheMetaGroupMeansDegradedState() {
-        ClusterStatus out = World.healthy()
+        ClusterStatus out = ClusterFixture.healthy()
                 .withMetaMembers(5, "emea_1", "emea_2", "emea_3", "us_1", "us_2")
                 .status();
         assertThat(out.state()).isEqualTo(ClusterState.DEGRADED);
         assertThat(out.meta().leftOut()).isEqualTo(names("us_3"));
         wording.expect(out.headline());
 
-        World world = World.healthy().withMetaMembers(5, "emea_1", "emea_2", "emea_3", "us_1", "us_2");
+        ClusterFixture world = ClusterFixture.healthy().withMetaMembers(5, "emea_1", "emea_2", "emea_3", "us_1", "us_2");
         world.server("us_3").jetstream = JetStream.DISABLED;
         assertThat(serversWith(world.status(), ProblemKind.JETSTREAM_OFF)).isEqualTo(names("us_3"));
         wording.expect(world.status().headline());
@@ -455,7 +455,7 @@ final class StatusReaderTest {
 
     @Test
     void deletingALeaderlessStreamIsNotSuggestedDuringAnElection() {
-        World world = World.healthy();
+        ClusterFixture world = ClusterFixture.healthy();
         world.stream("foo").leader = null;
         world.stream("foo").replicas = 1;
         ClusterStatus status = withPlan(world);
@@ -473,8 +473,8 @@ final class StatusReaderTest {
     /** nats-server switches its JetStream off when its disk is full (2.10.27, 2.15.1). */
     @Test
     void serverThatDisabledJetStreamIsReportedAsStillHoldingItsReplicas() {
-        World world = World.healthy();
-        var solo = new World.Stream("us_2");
+        ClusterFixture world = ClusterFixture.healthy();
+        var solo = new ClusterFixture.Stream("us_2");
         solo.members.clear();
         solo.messages.clear();
         solo.leader = null;
@@ -501,8 +501,8 @@ final class StatusReaderTest {
     /** As after a downgrade from 2.15.1 to 2.12.15. */
     @Test
     void restoringAnOfflineStreamIsNotSuggested() {
-        World world = World.healthy();
-        var fast = new World.Stream("us_2");
+        ClusterFixture world = ClusterFixture.healthy();
+        var fast = new ClusterFixture.Stream("us_2");
         fast.members.clear();
         fast.messages.clear();
         fast.leader = null;
@@ -519,7 +519,7 @@ final class StatusReaderTest {
 
     @Test
     void stoppedStandbyThatIsStillAMemberMeansDegradedState() {
-        ClusterStatus status = World.healthy().joined("emea_4").killed("emea_4").status();
+        ClusterStatus status = ClusterFixture.healthy().joined("emea_4").killed("emea_4").status();
 
         assertThat(status.state()).isEqualTo(ClusterState.DEGRADED);
         assertMetaMembers(status, /* live= */ 6, /* size= */ 7, /* quorum= */ 4);
@@ -528,23 +528,23 @@ final class StatusReaderTest {
 
     @Test
     void streamProblemsAreListedBySeverityWithTitleAndText() {
-        World world = World.healthy();
-        World.Stream gone = new World.Stream("us_1");
+        ClusterFixture world = ClusterFixture.healthy();
+        ClusterFixture.Stream gone = new ClusterFixture.Stream("us_1");
         gone.members.clear();
         gone.messages.clear();
         gone.leader = null;
         world.with("gone", gone);
-        World.Stream leaderless = new World.Stream("us_1", "us_2", "emea_1");
+        ClusterFixture.Stream leaderless = new ClusterFixture.Stream("us_1", "us_2", "emea_1");
         leaderless.leader = null;
         world.with("headless", leaderless);
-        World.Stream small = new World.Stream("us_1", "us_2");
+        ClusterFixture.Stream small = new ClusterFixture.Stream("us_1", "us_2");
         world.with("small", small);
-        World.Stream orphan = new World.Stream("us_1", "us_2", "emea_1");
+        ClusterFixture.Stream orphan = new ClusterFixture.Stream("us_1", "us_2", "emea_1");
         orphan.listed = false;
         world.with("orphan", orphan);
-        World.Stream misplaced = new World.Stream("us_1", "us_2", "us_3");
+        ClusterFixture.Stream misplaced = new ClusterFixture.Stream("us_1", "us_2", "us_3");
         world.with("misplaced", misplaced);
-        World.Stream withStalePeer = new World.Stream("us_1", "us_2", "(abcdefgh)");
+        ClusterFixture.Stream withStalePeer = new ClusterFixture.Stream("us_1", "us_2", "(abcdefgh)");
         world.with("haunted", withStalePeer);
         world.stream("foo").placement = List.of("dc:2");
         world.stream("foo").replicas = 1;
@@ -568,7 +568,7 @@ final class StatusReaderTest {
 
     @Test
     void declaredStreamIsMissingOnlyIfAllServersRespond() {
-        World world = World.healthy().with("foo", new World.Stream("us_1", "us_2", "emea_1"));
+        ClusterFixture world = ClusterFixture.healthy().with("foo", new ClusterFixture.Stream("us_1", "us_2", "emea_1"));
         world.stream("foo").account = "OTHER";
         assertThat(world.status().streamProblems())
                 .extracting(Problem::account, Problem::stream, Problem::kind)
@@ -583,8 +583,8 @@ final class StatusReaderTest {
     @Test
     void partiallyObservedServerMeansUnclearState() {
         ClusterStatus some =
-                World.healthy().withoutJszReply("emea_1").claimedBy("emea_2").status();
-        ClusterStatus all = World.healthy()
+                ClusterFixture.healthy().withoutJszReply("emea_1").claimedBy("emea_2").status();
+        ClusterStatus all = ClusterFixture.healthy()
                 .withoutJszReply("emea_1", "emea_2", "emea_3", "us_1", "us_2", "us_3")
                 .claimedBy("emea_2")
                 .status();
@@ -604,7 +604,7 @@ final class StatusReaderTest {
 
     @Test
     void declaredStreamIsNotMissingWhileAServerIsPartiallyObserved() {
-        World world = World.healthy().with("foo", new World.Stream("us_1", "us_2", "emea_1"));
+        ClusterFixture world = ClusterFixture.healthy().with("foo", new ClusterFixture.Stream("us_1", "us_2", "emea_1"));
         world.stream("foo").account = "OTHER";
 
         assertThat(streamProblemKinds(world.withoutJszReply("us_3").status()))
@@ -614,8 +614,8 @@ final class StatusReaderTest {
     /** Behind a busy link, replies to us are late while Raft heartbeats still arrive. */
     @Test
     void serverWithRecentHeartbeatIsNeitherUnreachableNorPartitioned() {
-        for (World world :
-                List.of(World.healthy().killed("us_3"), World.healthy().partitioned("us_3"))) {
+        for (ClusterFixture world :
+                List.of(ClusterFixture.healthy().killed("us_3"), ClusterFixture.healthy().partitioned("us_3"))) {
             ClusterStatus status = world.lastHeartbeat(Duration.ofSeconds(1)).status();
 
             assertThat(status.state()).isEqualTo(ClusterState.UNCLEAR);
@@ -629,7 +629,7 @@ final class StatusReaderTest {
 
     @Test
     void serverWithOldHeartbeatIsUnreachable() {
-        ClusterStatus status = World.healthy()
+        ClusterStatus status = ClusterFixture.healthy()
                 .killed("us_3")
                 .lastHeartbeat(Duration.ofSeconds(20))
                 .status();
@@ -640,9 +640,9 @@ final class StatusReaderTest {
     /** Its tags allow servers of both sites, and nats-server chose three of one. */
     @Test
     void streamInOneSiteIsReportedAndTheClusterStaysHealthy() {
-        var stream = new World.Stream("us_1", "us_2", "us_3");
+        var stream = new ClusterFixture.Stream("us_1", "us_2", "us_3");
         stream.placement = List.of();
-        ClusterStatus status = World.healthy().with("near", stream).status();
+        ClusterStatus status = ClusterFixture.healthy().with("near", stream).status();
 
         assertThat(status.state()).isEqualTo(ClusterState.HEALTHY);
         assertThat(streamProblemKinds(status)).containsExactly(ProblemKind.ONE_SITE);
@@ -667,10 +667,10 @@ final class StatusReaderTest {
         assertThat(status.warnings()).isEmpty();
     }
 
-    private static World withConfinedStreams(int count) {
-        World world = World.healthy();
+    private static ClusterFixture withConfinedStreams(int count) {
+        ClusterFixture world = ClusterFixture.healthy();
         for (int i = 0; i < count; i++) {
-            var stream = new World.Stream("us_1", "us_2", "us_3");
+            var stream = new ClusterFixture.Stream("us_1", "us_2", "us_3");
             stream.placement = List.of();
             world.with("near" + i, stream);
         }
@@ -679,19 +679,19 @@ final class StatusReaderTest {
 
     @Test
     void streamWhosePlacementAsksForOneSiteIsNotReported() {
-        var stream = new World.Stream("us_1", "us_2", "us_3");
+        var stream = new ClusterFixture.Stream("us_1", "us_2", "us_3");
         stream.placement = List.of("dc:1");
 
-        assertThat(World.healthy().with("near", stream).status().streamProblems())
+        assertThat(ClusterFixture.healthy().with("near", stream).status().streamProblems())
                 .isEmpty();
     }
 
     /** A failover may have placed the stream in one site, and 2.9 cannot record the original placement. */
     @Test
     void undeclaredStreamPlacedInOneSiteIsReportedWithoutStreamMetadata() {
-        var stream = new World.Stream("us_1", "us_2", "us_3");
+        var stream = new ClusterFixture.Stream("us_1", "us_2", "us_3");
         stream.placement = List.of("dc:1");
-        World world = World.healthy().with("near", stream);
+        ClusterFixture world = ClusterFixture.healthy().with("near", stream);
         world.server("us_1").version = "2.9.25";
         ClusterStatus status = world.status();
 
@@ -703,7 +703,7 @@ final class StatusReaderTest {
 
     @Test
     void leaderOutsideItsPreferredSiteLeavesTheClusterHealthy() {
-        World world = World.healthy();
+        ClusterFixture world = ClusterFixture.healthy();
         world.stream("foo").leader = "us_1";
         ClusterStatus status = world.status();
 
@@ -713,9 +713,9 @@ final class StatusReaderTest {
 
     @Test
     void streamOnTemporaryTagsIsReportedWithTheServer() {
-        World world = World.healthy();
+        ClusterFixture world = ClusterFixture.healthy();
         world.server("us_3").tags = List.of("unique:us_3", "dc:1", "ha:2", "ha:1");
-        world.with("foo", new World.Stream("emea_1", "us_1", "us_3"));
+        world.with("foo", new ClusterFixture.Stream("emea_1", "us_1", "us_3"));
         ClusterStatus status = world.status();
 
         assertThat(streamProblemKinds(status)).containsExactly(ProblemKind.ON_TEMPORARY_TAGS);
@@ -725,8 +725,8 @@ final class StatusReaderTest {
 
     @Test
     void streamOnAFallbackPlacementIsNotReportedAsConfigDrift() {
-        World world = World.healthy();
-        var away = new World.Stream("us_1", "us_2", "us_3");
+        ClusterFixture world = ClusterFixture.healthy();
+        var away = new ClusterFixture.Stream("us_1", "us_2", "us_3");
         away.placement = List.of("dc:1");
         world.with("foo", away);
         var status = StatusReader.read(
@@ -745,7 +745,7 @@ final class StatusReaderTest {
 
     @Test
     void undeclaredServersTagDriftVersionsAndGapsAreWarnings() {
-        World world = World.healthy().started("stranger").gap("account APP", "nobody lets me in");
+        ClusterFixture world = ClusterFixture.healthy().started("stranger").gap("account APP", "nobody lets me in");
         world.server("us_1").version = "2.11.4";
         world.server("us_2").version = "2.8.4";
         world.server("us_3").tags = List.of("dc:1", "unique:us_3", "odd:1");
@@ -772,13 +772,13 @@ final class StatusReaderTest {
 
     @Test
     void remedyThatARecommendedStepQuotesIsNotRepeated() {
-        World world = World.healthy();
+        ClusterFixture world = ClusterFixture.healthy();
         world.stream("foo").leader = null;
         Remedy remedy = Invariant.IV204.suggestedRemedy();
         NextStep refusal = NextStep.manual("No plan. " + remedy.render("stretch.yaml"), remedy);
 
         ClusterStatus status =
-                StatusReader.read(World.TOPOLOGY, world.snapshot(), null, "stretch.yaml", List.of(refusal));
+                StatusReader.read(ClusterFixture.TOPOLOGY, world.snapshot(), null, "stretch.yaml", List.of(refusal));
 
         assertThat(status.nextSteps()).containsExactly(refusal);
     }

@@ -40,7 +40,7 @@ final class SuggestedCommandsRunTest {
             Invariant.IV404,
             Invariant.IV408);
 
-    private record State(String name, String topology, World world) {
+    private record State(String name, String topology, ClusterFixture world) {
         @Override
         public String toString() {
             return name;
@@ -53,9 +53,9 @@ final class SuggestedCommandsRunTest {
     static List<State> damagedStates() {
         var states = new ArrayList<State>();
         for (Invariant invariant : EnumSet.complementOf(EXCLUDED)) {
-            List<Consumer<World>> defects = StatusAgreesWithVerifyTest.defectsOf(invariant);
+            List<Consumer<ClusterFixture>> defects = StatusAgreesWithVerifyTest.defectsOf(invariant);
             for (int i = 0; i < defects.size(); i++) {
-                World world = World.healthy();
+                ClusterFixture world = ClusterFixture.healthy();
                 defects.get(i).accept(world);
                 states.add(stretch(invariant + " defect " + (i + 1), world));
             }
@@ -65,23 +65,23 @@ final class SuggestedCommandsRunTest {
             states.add(new State("lost site on " + version, topology, LostSite.of(version)));
             states.add(new State("losses in both sites on " + version, topology, LostSite.scattered(version)));
         }
-        states.add(stretch("lost replica", World.healthy().killed("us_2")));
-        states.add(stretch("lost stream quorum", World.healthy().killed("us_1", "us_2")));
-        states.add(stretch("running replacement", World.healthy().killed("us_2").joined("us_2.1")));
-        states.add(stretch("partitioned site", World.healthy().partitioned(US).leaderless()));
-        states.add(stretch("two meta leaders", World.healthy().claimedBy("emea_1", "us_1")));
-        states.add(stretch("incomplete observation", World.healthy().withoutJszReply("us_1")));
-        states.add(stretch("unfinished failover", withoutUs(World.healthy())));
+        states.add(stretch("lost replica", ClusterFixture.healthy().killed("us_2")));
+        states.add(stretch("lost stream quorum", ClusterFixture.healthy().killed("us_1", "us_2")));
+        states.add(stretch("running replacement", ClusterFixture.healthy().killed("us_2").joined("us_2.1")));
+        states.add(stretch("partitioned site", ClusterFixture.healthy().partitioned(US).leaderless()));
+        states.add(stretch("two meta leaders", ClusterFixture.healthy().claimedBy("emea_1", "us_1")));
+        states.add(stretch("incomplete observation", ClusterFixture.healthy().withoutJszReply("us_1")));
+        states.add(stretch("unfinished failover", withoutUs(ClusterFixture.healthy())));
         states.add(stretch(
-                "failed over", withoutUs(World.healthy().with("foo", new World.Stream("emea_1", "emea_2", "emea_3")))));
+                "failed over", withoutUs(ClusterFixture.healthy().with("foo", new ClusterFixture.Stream("emea_1", "emea_2", "emea_3")))));
         return states;
     }
 
-    private static State stretch(String name, World world) {
+    private static State stretch(String name, ClusterFixture world) {
         return new State(name, Topologies.STRETCH, world);
     }
 
-    private static World withoutUs(World world) {
+    private static ClusterFixture withoutUs(ClusterFixture world) {
         return world.killed(US).withMetaMembers(3, "emea_1", "emea_2", "emea_3");
     }
 
@@ -101,7 +101,7 @@ final class SuggestedCommandsRunTest {
     @Test
     void bothAnswersToALostSiteAreAmongTheCommands() throws IOException {
         assertThat(commandsSuggestedFor(
-                        stretch("lost site", World.healthy().killed(US).leaderless())))
+                        stretch("lost site", ClusterFixture.healthy().killed(US).leaderless())))
                 .containsExactly(
                         Stretchc.plan("--unavailable", "us").withOutputFile("plan.yaml"),
                         Stretchc.plan("--lost", "us").withOutputFile("recover-us.yaml"));
@@ -110,7 +110,7 @@ final class SuggestedCommandsRunTest {
     /** The remedy of IV204 suggests a plan only for a stream without a quorum. With one, it says to wait. */
     @Test
     void planInTheRemedyForAMissingLeaderIsRefusedIfTheStreamHasAQuorum() throws IOException {
-        World world = World.healthy();
+        ClusterFixture world = ClusterFixture.healthy();
         world.stream("foo").leader = null;
 
         assertThat(commandsSuggestedFor(stretch("election", world))).containsExactly(Stretchc.plan());

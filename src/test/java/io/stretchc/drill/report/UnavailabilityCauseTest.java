@@ -2,7 +2,7 @@ package io.stretchc.drill.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.drill.random.TenantStream;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,10 +13,10 @@ class UnavailabilityCauseTest {
     @CsvSource({"2.10.27, NO_QUORUM_WITHOUT_CREDENTIALS", "2.15.3, NO_LEADER"})
     void theLastPeerOfAReplicatedStreamHasAQuorumOnlyWhereRemovalsShrinkItsGroup(
             String version, UnavailabilityCause cause) {
-        var lastPeer = new World.Stream("us_1");
+        var lastPeer = new ClusterFixture.Stream("us_1");
         lastPeer.leader = null;
-        World world = World.healthy().with("foo", lastPeer);
-        World.TOPOLOGY
+        ClusterFixture world = ClusterFixture.healthy().with("foo", lastPeer);
+        ClusterFixture.TOPOLOGY
                 .backbone()
                 .servers()
                 .forEach(server -> world.server(server.name().text()).version = version);

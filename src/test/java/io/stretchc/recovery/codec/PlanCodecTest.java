@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.stretchc.JsonOutput;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.golden.GoldenFile;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.codec.InvalidPlanException.Defect;
@@ -37,8 +37,8 @@ class PlanCodecTest {
     @Test
     void namesThatLookLikeYamlSurviveARoundTrip() throws IOException {
         for (String odd : new String[] {"no", "1.5", "- a: b", "#x", "\"'\\", "é😀", "a: b", "~", "*x", "$(id)`id`"}) {
-            World world = LostSite.of("2.10.27");
-            world.with(odd, new World.Stream("emea_1", "us_1", "us_2"));
+            ClusterFixture world = LostSite.of("2.10.27");
+            world.with(odd, new ClusterFixture.Stream("emea_1", "us_1", "us_2"));
             world.stream(odd).leader = null;
             world.stream(odd).messages.remove("us_1");
             world.stream(odd).messages.remove("us_2");

@@ -1,7 +1,7 @@
 package io.stretchc.recovery.plan;
 
 import io.stretchc.Topologies;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.steps.StreamId;
@@ -32,33 +32,33 @@ public final class ChangedTopology {
     private ChangedTopology() {}
 
     /** The cluster before the change, on this version. */
-    public static World cluster(String version) {
-        World world = World.healthy();
+    public static ClusterFixture cluster(String version) {
+        ClusterFixture world = ClusterFixture.healthy();
         UnreachableServerFixtures.TOPOLOGY
                 .backbone()
                 .servers()
                 .forEach(s -> world.server(s.name().text()).version = version);
-        var single = new World.Stream("us_2");
+        var single = new ClusterFixture.Stream("us_2");
         single.replicas = 1;
         single.placement = List.of("dc:1");
-        var moves = new World.Stream("us_1");
+        var moves = new ClusterFixture.Stream("us_1");
         moves.replicas = 1;
         moves.placement = List.of("dc:1");
         moves.subjects = List.of("moves.>");
         return world.with("single", single).with("moves", moves);
     }
 
-    public static PlanResult result(World world, String reload, String restart) {
+    public static PlanResult result(ClusterFixture world, String reload, String restart) {
         return result(world, LostSite.change(names(reload), names(restart)));
     }
 
-    public static PlanResult result(World world, Scenario.Converge converge) {
+    public static PlanResult result(ClusterFixture world, Scenario.Converge converge) {
         return Planner.plan(
                 new PlanInput(TOPOLOGY, Topologies.source(TEXT), world.snapshot(), "sha256:s", null), converge);
     }
 
     /** The change of these servers, which reload, and streams alone. */
-    public static PlanResult part(World world, @Nullable String servers, @Nullable String streams) {
+    public static PlanResult part(ClusterFixture world, @Nullable String servers, @Nullable String streams) {
         List<ServerName> only = names(Objects.requireNonNullElse(servers, ""));
         List<StreamId> moved = List.of();
         if (streams != null) {

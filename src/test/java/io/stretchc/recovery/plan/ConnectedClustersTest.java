@@ -2,6 +2,7 @@ package io.stretchc.recovery.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.recovery.simulate.World;
 import io.stretchc.change.stop.StopCheck;
 import io.stretchc.change.stop.StopTolerance;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
@@ -14,7 +15,7 @@ import io.stretchc.cluster.status.Finding;
 import io.stretchc.cluster.status.HealthChecks;
 import io.stretchc.cluster.status.Invariant;
 import io.stretchc.cluster.status.Verdict;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.warning.ObservationWarning;
@@ -30,17 +31,17 @@ import org.junit.jupiter.api.Test;
  * cluster.
  */
 final class ConnectedClustersTest {
-    private static World superCluster() {
-        return World.healthy()
+    private static ClusterFixture superCluster() {
+        return ClusterFixture.healthy()
                 .partner("apac_1", "APAC")
                 .partner("apac_2", "APAC")
                 .partner("apac_3", "APAC");
     }
 
-    private static PlanResult plan(World world, Scenario scenario) {
+    private static PlanResult plan(ClusterFixture world, Scenario scenario) {
         ClusterSnapshot seen = world.snapshot();
         return Planner.plan(
-                new PlanInput(World.TOPOLOGY, new Plan.Source("t.yaml", "sha256:t"), seen, "sha256:s", null), scenario);
+                new PlanInput(ClusterFixture.TOPOLOGY, new Plan.Source("t.yaml", "sha256:t"), seen, "sha256:s", null), scenario);
     }
 
     @Test
@@ -54,12 +55,12 @@ final class ConnectedClustersTest {
 
     @Test
     void sharedMetaLeaderHasNoPreferredSite() {
-        assertThat(misplacedLeaders(World.healthy().claimedBy("us_2"))).isNotEmpty();
+        assertThat(misplacedLeaders(ClusterFixture.healthy().claimedBy("us_2"))).isNotEmpty();
         assertThat(misplacedLeaders(superCluster().claimedBy("us_2"))).isEmpty();
     }
 
-    private static List<Finding> misplacedLeaders(World world) {
-        var context = new CheckContext(World.TOPOLOGY, world.snapshot(), null, null, ConfigComparison.UNKNOWN);
+    private static List<Finding> misplacedLeaders(ClusterFixture world) {
+        var context = new CheckContext(ClusterFixture.TOPOLOGY, world.snapshot(), null, null, ConfigComparison.UNKNOWN);
         return HealthChecks.evaluateInvariants(context).stream()
                 .filter(finding -> finding.invariant() == Invariant.IV208 && finding.verdict() == Verdict.BROKEN)
                 .toList();
@@ -67,10 +68,10 @@ final class ConnectedClustersTest {
 
     @Test
     void planWarnsThatItCannotSeeStreamsOfConnectedCluster() {
-        World world = superCluster().killed("apac_3");
+        ClusterFixture world = superCluster().killed("apac_3");
         var lost = new Scenario.Recover(new SiteName("apac_3"));
         PlanInput input = new PlanInput(
-                        World.TOPOLOGY, new Plan.Source("t.yaml", "sha256:t"), world.snapshot(), "sha256:s", null)
+                        ClusterFixture.TOPOLOGY, new Plan.Source("t.yaml", "sha256:t"), world.snapshot(), "sha256:s", null)
                 .withFailureScope(lost.site());
 
         PlanResult result = Planner.plan(input, lost);
@@ -84,10 +85,10 @@ final class ConnectedClustersTest {
         List<ServerName> three = List.of(name("us_1"), name("us_2"), name("us_3"));
 
         assertThat(StopCheck.findObstacles(
-                        World.TOPOLOGY, World.healthy().snapshot(), three, Set.of(StopTolerance.SINGLE_REPLICA_PAUSE)))
+                        ClusterFixture.TOPOLOGY, ClusterFixture.healthy().snapshot(), three, Set.of(StopTolerance.SINGLE_REPLICA_PAUSE)))
                 .anyMatch(o -> o.subject().equals("meta group"));
         assertThat(StopCheck.findObstacles(
-                        World.TOPOLOGY, superCluster().snapshot(), three, Set.of(StopTolerance.SINGLE_REPLICA_PAUSE)))
+                        ClusterFixture.TOPOLOGY, superCluster().snapshot(), three, Set.of(StopTolerance.SINGLE_REPLICA_PAUSE)))
                 .noneMatch(o -> o.subject().equals("meta group"));
     }
 
@@ -101,8 +102,8 @@ final class ConnectedClustersTest {
         Plan plan = ((PlanResult.Planned) result).plan();
         assertThat(plan.steps()).noneMatch(s -> s.id().text().contains("apac"));
         assertThat(Simulator.prove(
-                                io.stretchc.recovery.simulate.World.of(
-                                        superCluster().snapshot(), World.TOPOLOGY),
+                                World.of(
+                                        superCluster().snapshot(), ClusterFixture.TOPOLOGY),
                                 plan)
                         .violations())
                 .isEmpty();
@@ -112,14 +113,14 @@ final class ConnectedClustersTest {
     @Test
     void convergeIgnoresUnreachableServerOfConnectedCluster() {
         var change = LostSite.change(List.of(), List.of(name("us_1")));
-        World world = superCluster().killed("apac_3").claimedBy("apac_2");
+        ClusterFixture world = superCluster().killed("apac_3").claimedBy("apac_2");
 
         Plan plan = LostSite.planned(plan(world, change));
 
         assertThat(plan.steps()).noneMatch(s -> s.id().text().contains("apac"));
-        assertThat(new PlannedEnd(World.TOPOLOGY, plan).broken(world.snapshot(), null, null))
+        assertThat(new PlannedEnd(ClusterFixture.TOPOLOGY, plan).broken(world.snapshot(), null, null))
                 .isEmpty();
-        assertThat(new PlannedEnd(World.TOPOLOGY, plan)
+        assertThat(new PlannedEnd(ClusterFixture.TOPOLOGY, plan)
                         .broken(world.killed("us_3").snapshot(), null, null))
                 .anyMatch(b -> b.startsWith("IV103"));
         assertThat(plan(superCluster().killed("apac_1", "apac_2", "apac_3", "us_3"), change))
@@ -128,14 +129,14 @@ final class ConnectedClustersTest {
 
     @Test
     void purgeKeepsMemberThatMayBelongToConnectedCluster() {
-        World world = superCluster().killed("apac_3");
+        ClusterFixture world = superCluster().killed("apac_3");
 
         assertThat(plan(world, new Scenario.Purge())).isInstanceOf(PlanResult.NothingToDo.class);
     }
 
     @Test
     void leafClusterWithSameServerNamesHasItsOwnMetaGroup() {
-        ClusterSnapshot seen = World.healthy().killed("us_3").snapshot();
+        ClusterSnapshot seen = ClusterFixture.healthy().killed("us_3").snapshot();
         var servers = new ArrayList<>(seen.servers());
         ServerState like = servers.get(0);
         servers.add(new ServerState(

@@ -2,9 +2,10 @@ package io.stretchc.recovery.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.recovery.simulate.World;
 import io.stretchc.Topologies;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;
@@ -64,18 +65,18 @@ public final class LostSite {
     private LostSite() {}
 
     /** Returns a cluster with streams of every impact, after all servers of {@code us} were killed. */
-    public static World of(String version) {
+    public static ClusterFixture of(String version) {
         return beforeLoss(version).killed("us_1", "us_2", "us_3").leaderless();
     }
 
     /** Returns the cluster of {@link #of} before the loss. */
-    public static World beforeLoss(String version) {
-        World world = World.healthy();
-        var em2 = new World.Stream("emea_2", "emea_3", "us_3");
+    public static ClusterFixture beforeLoss(String version) {
+        ClusterFixture world = ClusterFixture.healthy();
+        var em2 = new ClusterFixture.Stream("emea_2", "emea_3", "us_3");
         em2.placement = List.of("ha:2");
-        var usr3 = new World.Stream("us_1", "us_2", "us_3");
+        var usr3 = new ClusterFixture.Stream("us_1", "us_2", "us_3");
         usr3.placement = List.of("dc:1");
-        var r1em = new World.Stream("emea_2");
+        var r1em = new ClusterFixture.Stream("emea_2");
         r1em.replicas = 1;
         r1em.placement = List.of();
         world.with("em2", em2).with("usr3", usr3).with("r1em", r1em);
@@ -84,18 +85,18 @@ public final class LostSite {
     }
 
     /** Returns the lost site with a stream {@code em2} that copies from {@code foo}, which must move. */
-    public static World copied(String version) {
-        World world = of(version);
+    public static ClusterFixture copied(String version) {
+        ClusterFixture world = of(version);
         world.stream("em2").more = ",\"sources\":[{\"name\":\"foo\"}]";
         return world;
     }
 
     /** Servers of both sites killed; each stream has a copy on one of the others. */
-    public static World scattered(String version) {
-        World world = World.healthy();
+    public static ClusterFixture scattered(String version) {
+        ClusterFixture world = ClusterFixture.healthy();
         world.stream("foo").members.clear();
         world.stream("foo").members.addAll(List.of("emea_1", "us_1", "us_3"));
-        var em2 = new World.Stream("emea_2", "emea_3", "us_3");
+        var em2 = new ClusterFixture.Stream("emea_2", "emea_3", "us_3");
         em2.placement = List.of("ha:2");
         world.with("em2", em2);
         world.killed("us_1", "us_2", "emea_1").leaderless();
@@ -105,12 +106,12 @@ public final class LostSite {
     }
 
     /** Returns a loss that leaves too few servers for two five-replica streams, one of which keeps its quorum. */
-    static World five(String version) {
-        World world = of(version);
+    static ClusterFixture five(String version) {
+        ClusterFixture world = of(version);
         for (String name : List.of("five", "most")) {
             var stream = name.equals("five")
-                    ? new World.Stream("us_1", "us_2", "us_3", "emea_2", "emea_3")
-                    : new World.Stream("emea_1", "emea_2", "emea_3", "us_1", "us_2");
+                    ? new ClusterFixture.Stream("us_1", "us_2", "us_3", "emea_2", "emea_3")
+                    : new ClusterFixture.Stream("emea_1", "emea_2", "emea_3", "us_1", "us_2");
             stream.replicas = 5;
             stream.placement = List.of();
             world.with(name, stream);
@@ -119,8 +120,8 @@ public final class LostSite {
     }
 
     /** Returns a loss that leaves no replica of the declared stream {@code foo}. */
-    static World withoutFoo(String version) {
-        World world = of(version);
+    static ClusterFixture withoutFoo(String version) {
+        ClusterFixture world = of(version);
         world.stream("foo").members.clear();
         world.stream("foo").members.addAll(List.of("us_1", "us_2", "us_3"));
         world.stream("foo").messages.clear();
@@ -129,11 +130,11 @@ public final class LostSite {
 
     /** Returns the cluster of {@link #of} as a state of the simulator. */
     public static io.stretchc.recovery.simulate.World world(String version) {
-        return io.stretchc.recovery.simulate.World.of(of(version).snapshot(), RICH);
+        return World.of(of(version).snapshot(), RICH);
     }
 
     public static PlanResult result(
-            World world, ResolvedTopology topology, Scenario scenario, @Nullable Technique technique) {
+            ClusterFixture world, ResolvedTopology topology, Scenario scenario, @Nullable Technique technique) {
         return Planner.plan(new PlanInput(topology, SOURCE, world.snapshot(), "sha256:s", technique), scenario);
     }
 
@@ -162,9 +163,9 @@ public final class LostSite {
 
     /** Plans a recovery with many more streams, each with one surviving replica and 1 MB larger than the last. */
     public static Plan recoverMany(int streams, String version) {
-        World world = of(version);
+        ClusterFixture world = of(version);
         for (int i = 0; i < streams; i++) {
-            var stream = new World.Stream("emea_" + (i % 3 + 1), "us_1", "us_2");
+            var stream = new ClusterFixture.Stream("emea_" + (i % 3 + 1), "us_1", "us_2");
             stream.leader = null;
             stream.messages.clear();
             stream.messages.put("emea_" + (i % 3 + 1), 100_000L * i);

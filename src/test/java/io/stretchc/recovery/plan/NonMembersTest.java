@@ -3,7 +3,7 @@ package io.stretchc.recovery.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.snapshot.ServerState.Links;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.recovery.plan.diagnosis.DecisionRule;
@@ -23,8 +23,8 @@ class NonMembersTest {
     private static final ServerName OUTSIDER = new ServerName("us_3");
     private static final Scenario.Converge NO_SERVER_CHANGES = LostSite.change(List.of(), List.of());
 
-    private final World world =
-            World.of(World.TOPOLOGY).withMetaMembers(5, "emea_1", "emea_2", "emea_3", "us_1", "us_2");
+    private final ClusterFixture world =
+            ClusterFixture.of(ClusterFixture.TOPOLOGY).withMetaMembers(5, "emea_1", "emea_2", "emea_3", "us_1", "us_2");
 
     NonMembersTest() {
         setUptime("emea_1", 12);
@@ -88,6 +88,6 @@ class NonMembersTest {
     }
 
     private PlanInput input() {
-        return new PlanInput(World.TOPOLOGY, LostSite.SOURCE, world.snapshot(), "sha256:s", null);
+        return new PlanInput(ClusterFixture.TOPOLOGY, LostSite.SOURCE, world.snapshot(), "sha256:s", null);
     }
 }

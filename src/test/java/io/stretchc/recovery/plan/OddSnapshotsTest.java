@@ -3,6 +3,7 @@ package io.stretchc.recovery.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.MetaGroup;
@@ -117,14 +118,14 @@ public class OddSnapshotsTest {
                 .doesNotContainPattern("`stretchc (plan|status)[^`]*(?<! prod\\.yaml)`");
     }
 
-    private static io.stretchc.cluster.status.World healthy(String version) {
-        var world = io.stretchc.cluster.status.World.healthy();
-        var em2 = new io.stretchc.cluster.status.World.Stream("emea_2", "emea_3", "us_3");
+    private static io.stretchc.cluster.status.ClusterFixture healthy(String version) {
+        var world = ClusterFixture.healthy();
+        var em2 = new ClusterFixture.Stream("emea_2", "emea_3", "us_3");
         em2.placement = List.of("ha:2");
-        var r1 = new io.stretchc.cluster.status.World.Stream("emea_2");
+        var r1 = new ClusterFixture.Stream("emea_2");
         r1.replicas = 1;
         r1.placement = List.of();
-        var usr3 = new io.stretchc.cluster.status.World.Stream("us_1", "us_2", "us_3");
+        var usr3 = new ClusterFixture.Stream("us_1", "us_2", "us_3");
         usr3.placement = List.of("dc:1");
         world.with("em2", em2).with("r1em", r1).with("usr3", usr3);
         for (String s : List.of("emea_1", "emea_2", "emea_3", "us_1", "us_2", "us_3")) {

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan;
 
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
@@ -137,7 +138,7 @@ public record PlannedScenario(String word, World start, ResolvedTopology topolog
         return new PlannedScenario(word, LostSite.world(version), LostSite.RICH, plan);
     }
 
-    private static PlannedScenario withTenants(String word, io.stretchc.cluster.status.World seen, Scenario scenario) {
+    private static PlannedScenario withTenants(String word, ClusterFixture seen, Scenario scenario) {
         return new PlannedScenario(
                 word, World.of(seen.snapshot(), LostSite.RICH), LostSite.RICH, Tenants.plan(seen, scenario));
     }

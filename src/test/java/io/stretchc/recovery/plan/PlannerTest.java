@@ -2,11 +2,12 @@ package io.stretchc.recovery.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.recovery.simulate.World;
 import io.stretchc.Topologies;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamConfig;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
@@ -171,7 +172,7 @@ class PlannerTest {
     /** A surviving leader keeps its claim for some seconds after it lost its followers. */
     @Test
     void metaLeaderWithoutQuorumDoesNotCount() {
-        World world = LostSite.of("2.10.27").claimedBy("emea_1");
+        ClusterFixture world = LostSite.of("2.10.27").claimedBy("emea_1");
 
         Plan plan = LostSite.planned(LostSite.result(world, LostSite.RICH, RECOVER, null));
 
@@ -209,8 +210,8 @@ class PlannerTest {
 
     @Test
     void lossReportBeginsWithTheLargestLoss() {
-        World world = LostSite.of("2.10.27");
-        var big = new World.Stream("emea_1", "us_1", "us_2");
+        ClusterFixture world = LostSite.of("2.10.27");
+        var big = new ClusterFixture.Stream("emea_1", "us_1", "us_2");
         big.leader = null;
         big.messages.put("emea_1", 500L);
 
@@ -228,7 +229,7 @@ class PlannerTest {
 
     @Test
     void largeMovesAreReportedWithTheirVolume() {
-        World world = LostSite.of("2.10.27");
+        ClusterFixture world = LostSite.of("2.10.27");
         world.stream("foo").messages.put("emea_1", 400_000_000L);
 
         assertThat(Warnings.only(
@@ -263,7 +264,7 @@ class PlannerTest {
 
     @Test
     void recoveryIsRefusedIfServerOfLostSiteIsReachable() {
-        World world = LostSite.of("2.10.27").started("us_2");
+        ClusterFixture world = LostSite.of("2.10.27").started("us_2");
 
         assertThat(reasons(world, RECOVER)).containsExactly(Reason.LOST_SERVER_RUNNING);
         assertThat(reasons(world, BRIDGE)).containsExactly(Reason.LOST_SERVER_RUNNING);
@@ -272,7 +273,7 @@ class PlannerTest {
     @Test
     void refusalForMissingStandbysNamesCommandThatCreatesThem() {
         List<Refusal> refusals =
-                LostSite.refused(LostSite.result(LostSite.of("2.12.15"), World.TOPOLOGY, RECOVER, null));
+                LostSite.refused(LostSite.result(LostSite.of("2.12.15"), ClusterFixture.TOPOLOGY, RECOVER, null));
 
         assertThat(refusals).singleElement().satisfies(r -> {
             assertThat(r.reason()).isEqualTo(Reason.STANDBYS_MISSING);
@@ -280,7 +281,7 @@ class PlannerTest {
             assertThat(r.problem()).contains("`us_1`, `us_2`, `us_3`");
             assertThat(r.remedy()).contains("stretchc arbiter TOPOLOGY --site emea");
         });
-        assertThat(LostSite.refused(LostSite.result(LostSite.of("2.12.8"), World.TOPOLOGY, RECOVER, null)))
+        assertThat(LostSite.refused(LostSite.result(LostSite.of("2.12.8"), ClusterFixture.TOPOLOGY, RECOVER, null)))
                 .singleElement()
                 .satisfies(r -> assertThat(r.reason()).isEqualTo(Reason.STANDBYS_MISSING));
     }
@@ -299,9 +300,9 @@ class PlannerTest {
 
     @Test
     void mixedVersionsAreRefusedOnlyIfTheirTechniquesDiffer() {
-        World world = LostSite.of("2.12.15");
+        ClusterFixture world = LostSite.of("2.12.15");
         world.server("emea_2").version = "2.11.17";
-        World near = LostSite.of("2.11.17");
+        ClusterFixture near = LostSite.of("2.11.17");
         near.server("emea_2").version = "2.10.27";
 
         assertThat(reasons(world, RECOVER)).containsExactly(Reason.MIXED_VERSIONS);
@@ -329,7 +330,7 @@ class PlannerTest {
 
     @Test
     void streamWithoutQuorumOrFallbackIsScaledDown() {
-        World world = LostSite.of("2.10.27");
+        ClusterFixture world = LostSite.of("2.10.27");
         world.stream("foo").replicas = 5;
 
         Plan plan = LostSite.planned(LostSite.result(world, LostSite.RICH, RECOVER, null));
@@ -363,11 +364,11 @@ class PlannerTest {
 
     @Test
     void bridgeHasNothingToDoIfMetaLeaderExists() {
-        World world = World.healthy().killed("us_1").claimedBy("emea_1");
+        ClusterFixture world = ClusterFixture.healthy().killed("us_1").claimedBy("emea_1");
 
         assertThat(LostSite.result(world, LostSite.RICH, new Scenario.Bridge(new SiteName("emea")), null))
                 .isInstanceOf(PlanResult.Refused.class);
-        World emea = LostSite.of("2.10.27")
+        ClusterFixture emea = LostSite.of("2.10.27")
                 .withMetaMembers(3, "emea_1", "emea_2", "emea_3")
                 .claimedBy("emea_1");
         assertThat(LostSite.result(emea, LostSite.RICH, BRIDGE, null)).isInstanceOf(PlanResult.NothingToDo.class);
@@ -375,7 +376,7 @@ class PlannerTest {
 
     @Test
     void interruptedRecoveryIsReplannedFromCurrentState() {
-        World world = LostSite.of("2.10.27")
+        ClusterFixture world = LostSite.of("2.10.27")
                 .started("emea_4")
                 .withMetaMembers(6, "emea_1", "emea_2", "emea_3", "emea_4", "us_2", "us_3")
                 .claimedBy("emea_4");
@@ -390,7 +391,7 @@ class PlannerTest {
 
     @Test
     void lostDeclaredStreamIsRecreatedUnlessUnreachableServerMayHoldIt() {
-        World world = LostSite.withoutFoo("2.11.17");
+        ClusterFixture world = LostSite.withoutFoo("2.11.17");
 
         Plan plan = LostSite.planned(LostSite.result(world, LostSite.RICH, RECOVER, null));
 
@@ -426,9 +427,9 @@ class PlannerTest {
     }
 
     /** Covers undeclared streams without a surviving replica, on all versions. */
-    private static World withOrders(String version, String... members) {
-        World world = LostSite.of(version);
-        var orders = new World.Stream(members[0], java.util.Arrays.copyOfRange(members, 1, members.length));
+    private static ClusterFixture withOrders(String version, String... members) {
+        ClusterFixture world = LostSite.of(version);
+        var orders = new ClusterFixture.Stream(members[0], java.util.Arrays.copyOfRange(members, 1, members.length));
         orders.placement = List.of();
         orders.leader = null;
         orders.messages.clear();
@@ -442,7 +443,7 @@ class PlannerTest {
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.11.17", "2.12.8", "2.14.0", "2.15.1"})
     void streamRevivedEmptyByRemovalsIsInLossReport(String version) {
-        World world = withOrders(version, "us_1", "us_2", "us_3");
+        ClusterFixture world = withOrders(version, "us_1", "us_2", "us_3");
 
         PlanResult result = LostSite.result(world, LostSite.RICH, RECOVER, null);
         Plan plan = LostSite.planned(result);
@@ -459,7 +460,7 @@ class PlannerTest {
 
     @Test
     void streamWhoseOnlyHolderIsUnreachableElsewhereIsNotRefilled() {
-        World world = withOrders("2.10.27", "us_1", "us_2", "emea_3").killed("emea_3");
+        ClusterFixture world = withOrders("2.10.27", "us_1", "us_2", "emea_3").killed("emea_3");
         world.withMetaMembers(3, "emea_1", "emea_2", "us_1").claimedBy("emea_1");
 
         assertThat(LostSite.refused(LostSite.result(world, LostSite.RICH, RECOVER, null)))
@@ -489,9 +490,9 @@ class PlannerTest {
     }
 
     private static void assertRecoveryHasAllSteps(int streams) {
-        World world = LostSite.of("2.10.27");
+        ClusterFixture world = LostSite.of("2.10.27");
         for (int i = 0; i < streams; i++) {
-            var stream = new World.Stream("emea_1", "us_1", "us_2");
+            var stream = new ClusterFixture.Stream("emea_1", "us_1", "us_2");
             stream.leader = null;
             stream.messages.remove("us_1");
             stream.messages.remove("us_2");
@@ -523,7 +524,7 @@ class PlannerTest {
                 .containsExactly(Reason.UNKNOWN_SITE);
     }
 
-    private static List<Reason> reasons(World world, Scenario scenario) {
+    private static List<Reason> reasons(ClusterFixture world, Scenario scenario) {
         return LostSite.refused(LostSite.result(world, LostSite.RICH, scenario, null)).stream()
                 .map(Refusal::reason)
                 .toList();
@@ -556,7 +557,7 @@ class PlannerTest {
         ResolvedTopology one = Topologies.resolve(elsewhere);
         ResolvedTopology two = Topologies.resolve(
                 elsewhere.replace("    arbiters:\n      - { name: us_4", more.formatted("us", "us")));
-        World world = World.healthy()
+        ClusterFixture world = ClusterFixture.healthy()
                 .killed("us_1", "us_2", "us_3")
                 .leaderless()
                 .withMetaMembers(6); // as in earlier snapshots
@@ -583,9 +584,9 @@ class PlannerTest {
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.11.17"})
     void arbiterThatHoldsMessagesLeavesLast(String version) {
-        World world = LostSite.beforeLoss(version).joined("emea_4");
+        ClusterFixture world = LostSite.beforeLoss(version).joined("emea_4");
         world.server("emea_4").version = version;
-        var made = new World.Stream("emea_4", "emea_2", "us_1");
+        var made = new ClusterFixture.Stream("emea_4", "emea_2", "us_1");
         made.placement = List.of();
         world.with("made", made).killed("us_1", "us_2", "us_3").offline("us_1", "us_2", "us_3");
 
@@ -593,7 +594,7 @@ class PlannerTest {
                 LostSite.planned(LostSite.result(world, LostSite.RICH, new Scenario.Recover(new SiteName("us")), null));
 
         assertThat(LostSite.ids(plan)).containsSubsequence("remove-us_3", "await-APP-made", "remove-emea_4");
-        assertThat(Simulator.prove(io.stretchc.recovery.simulate.World.of(world.snapshot(), LostSite.RICH), plan)
+        assertThat(Simulator.prove(World.of(world.snapshot(), LostSite.RICH), plan)
                         .violations())
                 .isEmpty();
     }
@@ -601,8 +602,8 @@ class PlannerTest {
     /** A former member leads no more, and the new ones have not learned of each other (2.12.15). */
     @Test
     void stalledMoveWithOrphanedReplicaIsAwaited() {
-        World world = LostSite.of("2.10.27");
-        var moved = new World.Stream("emea_2", "emea_3");
+        ClusterFixture world = LostSite.of("2.10.27");
+        var moved = new ClusterFixture.Stream("emea_2", "emea_3");
         moved.replicas = 2;
         moved.placement = List.of("dc:2");
         moved.leader = null;

@@ -2,7 +2,8 @@ package io.stretchc.recovery.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stretchc.cluster.status.World;
+import io.stretchc.recovery.simulate.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.simulate.StreamGroup;
@@ -34,7 +35,7 @@ class RandomTenantsTest {
     @ParameterizedTest
     @MethodSource("seeds")
     void streamsThatCanSpanSitesDoSoAfterTheFailback(int seed) {
-        World seen = randomCluster(seed).killed("us_1", "us_2", "us_3").leaderless();
+        ClusterFixture seen = randomCluster(seed).killed("us_1", "us_2", "us_3").leaderless();
         Plan failover = Tenants.plan(seen, new Scenario.Recover(Tenants.US));
         var recovered = AfterRecovery.after(simulated(seen), failover);
 
@@ -63,7 +64,7 @@ class RandomTenantsTest {
     @ParameterizedTest
     @MethodSource("seeds")
     void aSecondRebalanceMovesNoReplica(int seed) {
-        World seen = randomCluster(seed);
+        ClusterFixture seen = randomCluster(seed);
         Plan first = Tenants.plan(seen, new Scenario.Rebalance());
 
         PlanResult second = Tenants.result(
@@ -75,8 +76,8 @@ class RandomTenantsTest {
         assertThat(steps).noneMatch(step -> step.action().is(Trait.CHANGES_REPLICAS));
     }
 
-    private static io.stretchc.recovery.simulate.World simulated(World seen) {
-        return io.stretchc.recovery.simulate.World.of(seen.snapshot(), LostSite.RICH);
+    private static io.stretchc.recovery.simulate.World simulated(ClusterFixture seen) {
+        return World.of(seen.snapshot(), LostSite.RICH);
     }
 
     private static Set<String> sitesOf(StreamGroup stream) {
@@ -86,9 +87,9 @@ class RandomTenantsTest {
     }
 
     /** Every stream has a replica in {@code emea}, and one is confined to it. */
-    private static World randomCluster(int seed) {
+    private static ClusterFixture randomCluster(int seed) {
         var random = new Random(seed);
-        World world = Tenants.healthy(VERSIONS.get(seed % VERSIONS.size()));
+        ClusterFixture world = Tenants.healthy(VERSIONS.get(seed % VERSIONS.size()));
         Tenants.add(world, "confined", "emea_1", "emea_2", "emea_3");
         for (int i = 0; i < STREAMS; i++) {
             List<String> tags = PLACEMENTS.get(random.nextInt(PLACEMENTS.size()));
@@ -99,7 +100,7 @@ class RandomTenantsTest {
             String[] peers =
                     servers.stream().limit(replicas).map(ServerName::text).toArray(String[]::new);
             if (Stream.of(peers).anyMatch(peer -> peer.startsWith("emea"))) {
-                World.Stream stream = Tenants.add(world, "s" + i, peers);
+                ClusterFixture.Stream stream = Tenants.add(world, "s" + i, peers);
                 stream.placement = tags;
                 stream.account = tags.isEmpty() && replicas < 5 && random.nextInt(4) == 0 ? "APP" : Tenants.SHOP;
             }

@@ -2,12 +2,13 @@ package io.stretchc.recovery.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.recovery.simulate.World;
 import io.stretchc.Topologies;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.CheckContext;
 import io.stretchc.cluster.status.ConfigComparison;
 import io.stretchc.cluster.status.Expectation;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;
@@ -69,8 +70,8 @@ class ScaledStreamsTest {
     @ParameterizedTest
     @ValueSource(strings = {"2.9.25", "2.10.27", "2.11.17"})
     void streamMovingOutOfLostSiteKeepsItsDestination(String version) {
-        World world = LostSite.of(version);
-        var one = new World.Stream("emea_2", "us_2");
+        ClusterFixture world = LostSite.of(version);
+        var one = new ClusterFixture.Stream("emea_2", "us_2");
         one.replicas = 1;
         one.placement = List.of("dc:2");
         world.with("one", one).killed("us_1", "us_2", "us_3").leaderless();
@@ -78,7 +79,7 @@ class ScaledStreamsTest {
         Plan plan = LostSite.planned(LostSite.result(world, LostSite.RICH, new Scenario.Recover(US), null));
 
         assertThat(scalings(plan, "one")).containsExactly(2, 1);
-        assertThat(Simulator.prove(io.stretchc.recovery.simulate.World.of(world.snapshot(), LostSite.RICH), plan)
+        assertThat(Simulator.prove(World.of(world.snapshot(), LostSite.RICH), plan)
                         .violations())
                 .isEmpty();
     }
@@ -87,29 +88,29 @@ class ScaledStreamsTest {
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.12.15", "2.14.10", "2.15.3"})
     void siteBeingEvacuatedTakesOverWhenOtherSiteIsLost(String version) {
-        World world = LostSite.of(version);
-        var one = new World.Stream("emea_2", "us_2");
+        ClusterFixture world = LostSite.of(version);
+        var one = new ClusterFixture.Stream("emea_2", "us_2");
         one.replicas = 1;
         one.leader = null;
         one.placement = List.of("dc:1");
         world.with("one", one).killed("us_1", "us_2", "us_3").leaderless();
         for (String name : List.of("emea_1", "emea_2", "emea_3")) {
-            World.Server server = world.server(name);
+            ClusterFixture.Server server = world.server(name);
             server.tags =
                     Stream.concat(server.tags.stream(), Stream.of("!jetstream")).toList();
         }
 
         Plan plan = LostSite.planned(LostSite.result(world, LostSite.RICH, new Scenario.Recover(US), null));
 
-        assertThat(Simulator.prove(io.stretchc.recovery.simulate.World.of(world.snapshot(), LostSite.RICH), plan)
+        assertThat(Simulator.prove(World.of(world.snapshot(), LostSite.RICH), plan)
                         .violations())
                 .isEmpty();
     }
 
     @Test
     void drainedServerStaysDrainedWhileOthersCanTakeStreams() {
-        World world = LostSite.of("2.10.27");
-        World.Server relieved = world.server("emea_1");
+        ClusterFixture world = LostSite.of("2.10.27");
+        ClusterFixture.Server relieved = world.server("emea_1");
         relieved.tags =
                 Stream.concat(relieved.tags.stream(), Stream.of("!jetstream")).toList();
 
@@ -125,27 +126,27 @@ class ScaledStreamsTest {
         ResolvedTopology topology = Topologies.resolve(LostSite.TEXT.replace(
                 "  - { for: us_3,",
                 "  - { for: us_4, ports: { client: 4240, cluster: 4260, monitor: 8240 } }\n      - { for: us_3,"));
-        World lost = LostSite.beforeLoss(version)
+        ClusterFixture lost = LostSite.beforeLoss(version)
                 .joined("us_4")
                 .killed("us_1", "us_2", "us_3", "us_4")
                 .leaderless();
         Plan recover = LostSite.planned(LostSite.result(lost, topology, new Scenario.Recover(US), null));
         assertThat(LostSite.ids(recover)).contains("start-us_4");
-        var after = AfterRecovery.after(io.stretchc.recovery.simulate.World.of(lost.snapshot(), topology), recover);
+        var after = AfterRecovery.after(World.of(lost.snapshot(), topology), recover);
         ClusterSnapshot seen = AfterRecovery.observe(after);
 
         Plan back = LostSite.planned(Planner.plan(
                 new PlanInput(topology, LostSite.SOURCE, seen, "sha256:s", null), new Scenario.Restore(US, true)));
 
         assertThat(LostSite.ids(back)).containsSubsequence("start-us_1", "remove-us_4", "stop-us_4");
-        assertThat(Simulator.prove(io.stretchc.recovery.simulate.World.of(seen, topology), back)
+        assertThat(Simulator.prove(World.of(seen, topology), back)
                         .violations())
                 .isEmpty();
     }
 
     @Test
     void scaledDownStreamIsScaledBackByRestore() {
-        World world = StalePeerFixtures.removed("2.10.27", "us_1", "us_2", "us_3");
+        ClusterFixture world = StalePeerFixtures.removed("2.10.27", "us_1", "us_2", "us_3");
         world.stream("foo").replicas = 1;
 
         Plan plan = LostSite.planned(LostSite.result(world, LostSite.RICH, new Scenario.Restore(US), null));
@@ -156,11 +157,11 @@ class ScaledStreamsTest {
     /** The earlier plan recorded the number of replicas in the stream's metadata, because no topology declares it. */
     @Test
     void undeclaredStreamIsReportedUntilItsReplicasAreRestored() {
-        var bar = new World.Stream("emea_1", "us_1");
+        var bar = new ClusterFixture.Stream("emea_1", "us_1");
         bar.replicas = 2;
         bar.more =
                 ",\"metadata\":{\"stretchc.former_replicas\":\"3\",\"stretchc.given_replicas\":\"2\"},\"num_replicas\":2";
-        World world = World.healthy().with("bar", bar);
+        ClusterFixture world = ClusterFixture.healthy().with("bar", bar);
 
         assertThat(Expectation.FULLY_CONVERGED.describeViolations(
                         new CheckContext(LostSite.RICH, world.snapshot(), null, null, ConfigComparison.UNKNOWN)))
@@ -170,14 +171,14 @@ class ScaledStreamsTest {
         Plan plan =
                 LostSite.planned(LostSite.result(world, LostSite.RICH, LostSite.change(List.of(), List.of()), null));
         assertThat(scaleActions(plan)).containsExactly(scale("bar", 3));
-        assertThat(Simulator.prove(io.stretchc.recovery.simulate.World.of(world.snapshot(), LostSite.RICH), plan)
+        assertThat(Simulator.prove(World.of(world.snapshot(), LostSite.RICH), plan)
                         .violations())
                 .isEmpty();
     }
 
     @Test
     void manualScaleCommandRecordsFormerReplicas() {
-        World world = LostSite.five("2.10.27");
+        ClusterFixture world = LostSite.five("2.10.27");
         world.stream("five").more = ",\"num_replicas\":5";
         PlanResult result = LostSite.result(world, LostSite.RICH, new Scenario.Recover(US), null);
         Plan plan = LostSite.planned(result);
@@ -196,7 +197,7 @@ class ScaledStreamsTest {
     /** From 2.15 on its missing replicas come by themselves, and one of them is to lead. */
     @Test
     void leaderMovesHomeToReplicasThatAreInitiallyMissing() {
-        World world = StalePeerFixtures.removed("2.15.3", "us_1", "us_2", "us_3");
+        ClusterFixture world = StalePeerFixtures.removed("2.15.3", "us_1", "us_2", "us_3");
         world.stream("foo").members.add("emea_2");
         world.stream("foo").messages.put("emea_2", 5L);
         ResolvedTopology topology =
@@ -209,7 +210,7 @@ class ScaledStreamsTest {
 
     @Test
     void missingReplicaIsRestoredByScaling() {
-        World world = World.healthy();
+        ClusterFixture world = ClusterFixture.healthy();
         world.stream("foo").members.remove("us_2");
         world.stream("foo").messages.remove("us_2");
 
@@ -247,13 +248,13 @@ class ScaledStreamsTest {
     /** A stream with two replicas needs both to accept writes. */
     @Test
     void twoReplicaStreamHasThirdDuringRestarts() {
-        World world = two();
+        ClusterFixture world = two();
 
         for (Scenario scenario : List.of(LostSite.change(List.of(), List.of(new ServerName("us_1"))), UPGRADE)) {
-            Plan plan = LostSite.planned(LostSite.result(world, World.TOPOLOGY, scenario, null));
+            Plan plan = LostSite.planned(LostSite.result(world, ClusterFixture.TOPOLOGY, scenario, null));
 
             assertThat(scaleActions(plan)).containsExactly(scale("two", 3), scale("two", 2));
-            assertThat(Simulator.prove(io.stretchc.recovery.simulate.World.of(world.snapshot(), World.TOPOLOGY), plan)
+            assertThat(Simulator.prove(World.of(world.snapshot(), ClusterFixture.TOPOLOGY), plan)
                             .violations())
                     .isEmpty();
         }
@@ -261,11 +262,11 @@ class ScaledStreamsTest {
 
     @Test
     void restartIsRefusedIfNoServerCanTakeThirdReplica() {
-        World world = two();
+        ClusterFixture world = two();
         world.stream("two").placement = List.of("none:1");
 
         assertThat(LostSite.refusedFor(
-                                Refusal.Reason.NO_THIRD_REPLICA, LostSite.result(world, World.TOPOLOGY, UPGRADE, null))
+                                Refusal.Reason.NO_THIRD_REPLICA, LostSite.result(world, ClusterFixture.TOPOLOGY, UPGRADE, null))
                         .problem())
                 .contains("`APP/two`");
     }
@@ -273,7 +274,7 @@ class ScaledStreamsTest {
     /** The dead members still count for the quorum, so the meta group needs all remaining ones. */
     @Test
     void restartIsRefusedBesideDeadUndeclaredMembers() {
-        World world = World.healthy().killed("emea_3", "us_3");
+        ClusterFixture world = ClusterFixture.healthy().killed("emea_3", "us_3");
         ResolvedTopology without = Topologies.resolve(Topologies.STRETCH
                 .lines()
                 .filter(l -> !l.matches(".*name: (emea|us)_3[ ,}].*"))
@@ -284,9 +285,9 @@ class ScaledStreamsTest {
                 .contains(Refusal.Reason.SURVIVORS_MISSING);
     }
 
-    private static World two() {
-        var two = new World.Stream("emea_1", "us_1");
+    private static ClusterFixture two() {
+        var two = new ClusterFixture.Stream("emea_1", "us_1");
         two.replicas = 2;
-        return World.healthy().with("two", two);
+        return ClusterFixture.healthy().with("two", two);
     }
 }

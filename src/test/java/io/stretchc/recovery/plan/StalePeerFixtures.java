@@ -1,6 +1,6 @@
 package io.stretchc.recovery.plan;
 
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.language.topology.ServerName;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -14,14 +14,14 @@ public final class StalePeerFixtures {
     private StalePeerFixtures() {}
 
     /** Servers of {@code us} were killed and removed; the stream {@code foo} lost its replicas there. */
-    public static World removed(String version, String... servers) {
-        World world = World.healthy();
+    public static ClusterFixture removed(String version, String... servers) {
+        ClusterFixture world = ClusterFixture.healthy();
         ALL.forEach(s -> world.server(s).version = version);
         world.killed(servers);
         var left = new ArrayList<>(ALL);
         left.removeAll(Arrays.asList(servers));
         world.withMetaMembers(left.size(), left.toArray(String[]::new));
-        World.Stream foo = world.stream("foo");
+        ClusterFixture.Stream foo = world.stream("foo");
         foo.members.removeAll(Arrays.asList(servers));
         foo.leader = "emea_1";
         return world;
@@ -31,15 +31,15 @@ public final class StalePeerFixtures {
      * A dead server that the topology does not have holds a replica of {@code foo}, a peer without a name is a member,
      * and an arbiter that bridged something is still up.
      */
-    public static World traces(String version) {
-        World world = World.healthy();
+    public static ClusterFixture traces(String version) {
+        ClusterFixture world = ClusterFixture.healthy();
         ALL.forEach(s -> world.server(s).version = version);
         world.joined("emea_4");
         world.server("emea_4").version = version;
         var members = new ArrayList<>(ALL);
         members.addAll(List.of("emea_4", "us_9", "(AbCdEfGh)"));
         world.withMetaMembers(9, members.toArray(String[]::new));
-        World.Stream foo = world.stream("foo");
+        ClusterFixture.Stream foo = world.stream("foo");
         foo.members.remove("us_1");
         foo.messages.remove("us_1");
         foo.members.add("us_9");
@@ -60,9 +60,9 @@ public final class StalePeerFixtures {
     }
 
     /** An arbiter that joined while {@code foo} lacked a peer has one of its replicas, and comes last among them. */
-    public static World arbiterWithReplica(String version) {
-        World world = World.healthy().joined("us_4");
+    public static ClusterFixture arbiterWithReplica(String version) {
+        ClusterFixture world = ClusterFixture.healthy().joined("us_4");
         Stream.concat(ALL.stream(), Stream.of("us_4")).forEach(server -> world.server(server).version = version);
-        return world.with("foo", new World.Stream("emea_1", "us_1", "us_4"));
+        return world.with("foo", new ClusterFixture.Stream("emea_1", "us_1", "us_4"));
     }
 }

@@ -1,7 +1,7 @@
 package io.stretchc.recovery.plan;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.simulate.PlanVerifier;
 import io.stretchc.recovery.steps.StreamId;
@@ -18,8 +18,8 @@ public final class Tenants {
     private Tenants() {}
 
     /** Returns a healthy cluster with the declared stream {@code foo}. */
-    public static World healthy(String version) {
-        World world = World.healthy();
+    public static ClusterFixture healthy(String version) {
+        ClusterFixture world = ClusterFixture.healthy();
         LostSite.RICH
                 .backbone()
                 .servers()
@@ -28,8 +28,8 @@ public final class Tenants {
     }
 
     /** Adds a stream without a placement to the account {@code SHOP}. Its first server leads it. */
-    public static World.Stream add(World world, String name, String... servers) {
-        var stream = new World.Stream(servers[0], Arrays.copyOfRange(servers, 1, servers.length));
+    public static ClusterFixture.Stream add(ClusterFixture world, String name, String... servers) {
+        var stream = new ClusterFixture.Stream(servers[0], Arrays.copyOfRange(servers, 1, servers.length));
         stream.account = SHOP;
         stream.replicas = servers.length;
         stream.placement = List.of();
@@ -38,16 +38,16 @@ public final class Tenants {
     }
 
     /** Returns a cluster in which one stream needs two new servers, and one has a placement that the survivors cannot fill. */
-    public static World lostSite(String version) {
-        World world = healthy(version);
+    public static ClusterFixture lostSite(String version) {
+        ClusterFixture world = healthy(version);
         add(world, "free", "us_1", "us_2", "emea_3");
         add(world, "tagged", "us_1", "us_2", "emea_1").placement = List.of("ha:1");
         return world.killed("us_1", "us_2", "us_3").leaderless();
     }
 
     /** Returns a cluster whose replicas are all in {@code emea}, except those of {@code foo}. */
-    public static World crowded(String version) {
-        World world = healthy(version);
+    public static ClusterFixture crowded(String version) {
+        ClusterFixture world = healthy(version);
         add(world, "orders", "emea_1", "emea_2", "emea_3");
         add(world, "carts", "emea_2", "emea_3");
         return world;
@@ -63,7 +63,7 @@ public final class Tenants {
         return new PlanVerifier().verify(input, Planner.plan(input, scenario));
     }
 
-    public static Plan plan(World world, Scenario scenario) {
+    public static Plan plan(ClusterFixture world, Scenario scenario) {
         return LostSite.planned(result(input(world.snapshot()), scenario));
     }
 

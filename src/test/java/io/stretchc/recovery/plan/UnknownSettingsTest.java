@@ -3,7 +3,7 @@ package io.stretchc.recovery.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.Topologies;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.recovery.plan.context.PlanPreconditions;
 import io.stretchc.recovery.plan.context.PlanningContext;
@@ -18,7 +18,7 @@ class UnknownSettingsTest {
                 defaults: { extra: { max_connect_line: 8192 } }
                 sites: [{ name: a, servers: [{ name: a1, host: h1 }, { name: a2, host: h2 }, { name: a3, host: h3 }] }]
                 """);
-        World world = World.of(topology);
+        ClusterFixture world = ClusterFixture.of(topology);
         world.server("a1").version = "2.15.4";
         world.server("a2").version = "2.15.4";
         world.server("a3").version = "2.15.3";

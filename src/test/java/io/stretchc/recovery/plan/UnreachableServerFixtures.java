@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan;
 
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.Topologies;
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ResolvedTopology;
@@ -43,7 +44,7 @@ public final class UnreachableServerFixtures {
 
     /** On this version, without these servers. */
     public static World world(String version, String... dead) {
-        var healthy = io.stretchc.cluster.status.World.healthy();
+        var healthy = ClusterFixture.healthy();
         TOPOLOGY.backbone().servers().forEach(s -> healthy.server(s.name().text()).version = version);
         healthy.killed(dead);
         if (List.of(dead).contains("emea_1")) {
@@ -87,8 +88,8 @@ public final class UnreachableServerFixtures {
         return World.of(blankLed(version).snapshot(), TOPOLOGY);
     }
 
-    public static io.stretchc.cluster.status.World blankLed(String version) {
-        var world = io.stretchc.cluster.status.World.healthy();
+    public static io.stretchc.cluster.status.ClusterFixture blankLed(String version) {
+        var world = ClusterFixture.healthy();
         TOPOLOGY.backbone().servers().forEach(s -> world.server(s.name().text()).version = version);
         world.stream("foo").leader = "us_1";
         world.stream("foo").behind.add("emea_1");
@@ -96,7 +97,7 @@ public final class UnreachableServerFixtures {
         return world;
     }
 
-    public static PlanResult planned(io.stretchc.cluster.status.World world, Scenario scenario) {
+    public static PlanResult planned(ClusterFixture world, Scenario scenario) {
         return Planner.plan(new PlanInput(TOPOLOGY, SOURCE, world.snapshot(), "sha256:s", null), scenario);
     }
 

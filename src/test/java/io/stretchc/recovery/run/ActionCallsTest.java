@@ -4,7 +4,7 @@ import static io.stretchc.recovery.steps.Trait.WAITS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.snapshot.ServerState;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.language.topology.AccountName;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
@@ -42,14 +42,14 @@ class ActionCallsTest {
                 || action.completionEvidence() == CompletionEvidence.OPERATOR_CONFIRMATION
                 || action.completionEvidence() == CompletionEvidence.INVARIANTS;
 
-        Optional<Call> call = action.accept(actionCalls(new World.Stream("emea_1", "us_1", "us_2")));
+        Optional<Call> call = action.accept(actionCalls(new ClusterFixture.Stream("emea_1", "us_1", "us_2")));
 
         assertThat(call.isEmpty()).isEqualTo(nothing);
     }
 
     @Test
     void anInterestStreamKeepsItsLeaderAndItsCompleteReplicas() {
-        var stream = new World.Stream("us_1", "us_2", "emea_1");
+        var stream = new ClusterFixture.Stream("us_1", "us_2", "emea_1");
         stream.first = stream.ackFloor + 1;
         assertThat(describeMove(stream)).contains("\"us_1\"");
 
@@ -63,12 +63,12 @@ class ActionCallsTest {
     @ParameterizedTest
     @CsvSource({"2.10.27, 9, false", "2.10.27, 10, true", "2.11.17, 1, true"})
     void aMoveWaitsForANewDestinationIfARejectionWouldAlterThePlacement(String version, int uptime, boolean isCalled) {
-        World world = World.healthy();
+        ClusterFixture world = ClusterFixture.healthy();
         String serverTime =
                 Instant.parse("2026-01-01T00:00:00Z").plusSeconds(uptime).toString();
         world.server("emea_2").links =
                 new ServerState.Links(serverTime, List.of(), List.of(), null, null, 0, List.of());
-        var stream = new World.Stream("us_1", "us_2", "emea_1");
+        var stream = new ClusterFixture.Stream("us_1", "us_2", "emea_1");
         stream.placement = List.of("ha:1");
         var move = new MoveReplica(new StreamId(NAME, NAME), List.of(new ServerName("us_1")), 0, List.of("dc:2"));
 
@@ -79,7 +79,7 @@ class ActionCallsTest {
         assertThat(call.isPresent()).isEqualTo(isCalled);
     }
 
-    private static String describeMove(World.Stream stream) {
+    private static String describeMove(ClusterFixture.Stream stream) {
         List<ServerName> sources =
                 Stream.of("us_1", "us_2", "emea_1").map(ServerName::new).toList();
         return actionCalls(stream)
@@ -88,14 +88,14 @@ class ActionCallsTest {
                 .detail();
     }
 
-    private static ActionCalls actionCalls(World.Stream stream) {
-        return actionCalls(World.healthy(), stream, new ServerVersion(2, 12, 15));
+    private static ActionCalls actionCalls(ClusterFixture.Stream stream) {
+        return actionCalls(ClusterFixture.healthy(), stream, new ServerVersion(2, 12, 15));
     }
 
-    private static ActionCalls actionCalls(World world, World.Stream stream, ServerVersion version) {
+    private static ActionCalls actionCalls(ClusterFixture world, ClusterFixture.Stream stream, ServerVersion version) {
         stream.account = NAME;
         world.with(NAME, stream);
-        StreamSpec some = World.TOPOLOGY.source().streams().get(0);
+        StreamSpec some = ClusterFixture.TOPOLOGY.source().streams().get(0);
         var declared = some.withId(new AccountName(NAME), new StreamName(NAME));
         return new ActionCalls(
                 unused(Cluster.class),

@@ -3,7 +3,7 @@ package io.stretchc.recovery.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.recovery.simulate.BarePlans;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.StreamAction.AwaitStream;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** In these snapshots, a message has ten bytes, and a stream has one consumer. */
 class ChainQueueTest {
-    private final World world = World.healthy();
+    private final ClusterFixture world = ClusterFixture.healthy();
     private final SimulatedRun run = SimulatedRun.of("recover", "2.10.27");
     private final List<Action> actions = new ArrayList<>();
     private int awaitingElection = Integer.MAX_VALUE;
@@ -39,7 +39,7 @@ class ChainQueueTest {
     @Test
     void aStreamWhoseLeaderHasLostItsFollowersIsUnavailable() {
         move("degraded", degraded(1));
-        move("still-led", withMessages(new World.Stream("emea_1", "us_1", "us_2"), 5));
+        move("still-led", withMessages(new ClusterFixture.Stream("emea_1", "us_1", "us_2"), 5));
 
         assertThat(startedStreams()).containsExactly("still-led", "degraded");
     }
@@ -108,24 +108,24 @@ class ChainQueueTest {
         assertThat(startedStreams()).containsExactly("a");
     }
 
-    private void move(String name, World.Stream stream) {
+    private void move(String name, ClusterFixture.Stream stream) {
         world.with(name, stream);
         actions.add(new MoveStream(new StreamId("APP", name), List.of("dc:2")));
     }
 
-    private static World.Stream healthy(long messages) {
-        return withMessages(new World.Stream("emea_1", "emea_2", "emea_3"), messages);
+    private static ClusterFixture.Stream healthy(long messages) {
+        return withMessages(new ClusterFixture.Stream("emea_1", "emea_2", "emea_3"), messages);
     }
 
-    private static World.Stream degraded(long messages) {
-        return withMessages(new World.Stream("emea_2", "emea_3", "us_3"), messages);
+    private static ClusterFixture.Stream degraded(long messages) {
+        return withMessages(new ClusterFixture.Stream("emea_2", "emea_3", "us_3"), messages);
     }
 
-    private static World.Stream unavailable(long messages) {
-        return withMessages(new World.Stream("us_1", "us_2", "emea_1"), messages);
+    private static ClusterFixture.Stream unavailable(long messages) {
+        return withMessages(new ClusterFixture.Stream("us_1", "us_2", "emea_1"), messages);
     }
 
-    private static World.Stream withMessages(World.Stream stream, long messages) {
+    private static ClusterFixture.Stream withMessages(ClusterFixture.Stream stream, long messages) {
         stream.messages.replaceAll((server, count) -> messages);
         return stream;
     }

@@ -6,7 +6,7 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
@@ -83,7 +83,7 @@ class ConsumerRepairsTest {
         ConsumerRepairs first = startRun(account);
         first.rescale(FOO, CONSUMERS).make();
         assertThat(first.isPending(FOO)).isTrue();
-        ClusterSnapshot healthy = World.healthy().snapshot();
+        ClusterSnapshot healthy = ClusterFixture.healthy().snapshot();
         StreamState foo = FOO.in(healthy).orElseThrow();
         String scaledDown = CONSUMERS.get(0).json().replace(":3}", ":1}");
         var consumer = new ConsumerState("billing", true, 1, scaledDown, List.of(), null);
@@ -117,7 +117,7 @@ class ConsumerRepairsTest {
         startRun(account).recreate(FOO, CONSUMERS).make();
 
         Call.Reply reply = startRun(account)
-                .finishRecreation(FOO, World.healthy().snapshot(), Set.of())
+                .finishRecreation(FOO, ClusterFixture.healthy().snapshot(), Set.of())
                 .orElseThrow()
                 .make();
 
@@ -140,7 +140,7 @@ class ConsumerRepairsTest {
         var account = new ScriptedAccount();
 
         startRun(account)
-                .finishRecreation(FOO, World.healthy().killed("us_2").snapshot(), Set.of(new ServerName("us_2")))
+                .finishRecreation(FOO, ClusterFixture.healthy().killed("us_2").snapshot(), Set.of(new ServerName("us_2")))
                 .orElseThrow()
                 .make();
 
@@ -168,7 +168,7 @@ class ConsumerRepairsTest {
     /** While its stream moves, the consumer has a second, empty peer and no leader, and blocks the move (2.10.27). */
     @Test
     void aConsumerIsLostOnlyIfItsSingleReplicaWasOnAPermanentlyLostServer() {
-        World world = World.healthy().killed("us_2");
+        ClusterFixture world = ClusterFixture.healthy().killed("us_2");
         world.stream("foo").consumerMembers = List.of("us_2", "emea_3");
         world.stream("foo").consumerReplicas = 1;
         Set<ServerName> lost = Set.of(new ServerName("us_2"));

@@ -5,12 +5,13 @@ import static io.stretchc.recovery.run.ApplyFailures.assertStopped;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.stretchc.recovery.simulate.World;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.MetaGroup;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.journal.Entry;
@@ -436,9 +437,9 @@ class EngineTest {
     }
 
     private static SimulatedRun withTenStreamsToMove(int moves) {
-        World world = LostSite.of("2.10.27");
+        ClusterFixture world = LostSite.of("2.10.27");
         for (int i = 0; i < 10; i++) {
-            var stream = new World.Stream("us_1", "us_2", "emea_1");
+            var stream = new ClusterFixture.Stream("us_1", "us_2", "emea_1");
             stream.messages.remove("us_1");
             stream.messages.remove("us_2");
             stream.leader = null;
@@ -446,7 +447,7 @@ class EngineTest {
         }
         Plan plan =
                 LostSite.planned(LostSite.result(world, LostSite.RICH, new Scenario.Recover(new SiteName("us")), null));
-        var start = io.stretchc.recovery.simulate.World.of(world.snapshot(), LostSite.RICH);
+        var start = World.of(world.snapshot(), LostSite.RICH);
         var run = new SimulatedRun(new PlannedScenario("recover", start, LostSite.RICH, plan));
         run.moves = moves;
         return run;

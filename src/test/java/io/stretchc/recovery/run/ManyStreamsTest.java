@@ -3,7 +3,8 @@ package io.stretchc.recovery.run;
 import static io.stretchc.recovery.run.ApplyFailures.assertStopped;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stretchc.cluster.status.World;
+import io.stretchc.recovery.simulate.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
@@ -78,12 +79,12 @@ class ManyStreamsTest {
     }
 
     private static SimulatedRun rebalancing() {
-        World world = Tenants.healthy("2.10.27");
+        ClusterFixture world = Tenants.healthy("2.10.27");
         for (int i = 0; i < STREAMS; i++) {
             Tenants.add(world, "s" + i, "emea_1", "emea_2", "emea_3");
         }
         Plan plan = Tenants.plan(world, new Scenario.Rebalance());
-        var start = io.stretchc.recovery.simulate.World.of(world.snapshot(), LostSite.RICH);
+        var start = World.of(world.snapshot(), LostSite.RICH);
         return new SimulatedRun(new PlannedScenario("rebalance", start, LostSite.RICH, plan));
     }
 }

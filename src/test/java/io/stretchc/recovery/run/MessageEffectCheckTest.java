@@ -4,9 +4,10 @@ import static io.stretchc.recovery.run.ApplyFailures.assertRefused;
 import static io.stretchc.recovery.run.ApplyFailures.assertStopped;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.recovery.simulate.World;
 import io.stretchc.Topologies;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.LostSite;
@@ -110,15 +111,15 @@ class MessageEffectCheckTest {
 
     private static SimulatedRun plan(MessageCount skipped, List<ServerName> restarted) {
         ResolvedTopology topology = Topologies.resolve(TOPOLOGY);
-        World.Stream origin = World.healthy().stream("foo");
+        ClusterFixture.Stream origin = ClusterFixture.healthy().stream("foo");
         origin.subjects = List.of("log.>");
-        ClusterSnapshot snapshot = World.healthy().with("log", origin).snapshot();
+        ClusterSnapshot snapshot = ClusterFixture.healthy().with("log", origin).snapshot();
         var input = new PlanInput(topology, Topologies.source(TOPOLOGY), snapshot, "sha256:s", null);
         Plan plan = new MessageForecast(input, holding(() -> skipped))
                 .addTo(LostSite.planned(Planner.plan(input, LostSite.change(List.of(), restarted))));
         assertThat(plan.messageEffects()).hasSize(skipped.isNone() ? 0 : 1);
         return new SimulatedRun(new PlannedScenario(
-                "converge", io.stretchc.recovery.simulate.World.of(snapshot, topology), topology, plan));
+                "converge", World.of(snapshot, topology), topology, plan));
     }
 
     /** Returns streams that have this count in every selection that is not empty. */

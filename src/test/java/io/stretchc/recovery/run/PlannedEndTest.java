@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.OwnerTask;
 import io.stretchc.recovery.plan.Plan;
@@ -20,15 +20,15 @@ class PlannedEndTest {
     @Test
     void anUndeclaredPeerIsAViolationOnlyIfItIsDown() throws Exception {
         Plan plan = SimulatedRun.of("recover", "2.12.15").scenario().plan();
-        World world = World.healthy()
-                .with("foo", new World.Stream("emea_1", "emea_2", "emea_3"))
+        ClusterFixture world = ClusterFixture.healthy()
+                .with("foo", new ClusterFixture.Stream("emea_1", "emea_2", "emea_3"))
                 .joined("old_1")
                 .killed("us_1", "us_2", "us_3")
                 .withMetaMembers(4, "emea_1", "emea_2", "emea_3", "old_1");
 
-        assertThat(new PlannedEnd(World.TOPOLOGY, plan).broken(world.snapshot(), null, null))
+        assertThat(new PlannedEnd(ClusterFixture.TOPOLOGY, plan).broken(world.snapshot(), null, null))
                 .isEmpty();
-        assertThat(new PlannedEnd(World.TOPOLOGY, plan)
+        assertThat(new PlannedEnd(ClusterFixture.TOPOLOGY, plan)
                         .broken(world.killed("old_1").snapshot(), null, null))
                 .anyMatch(b -> b.startsWith("IV105") && b.contains("`old_1`"));
     }
@@ -37,15 +37,15 @@ class PlannedEndTest {
     void aMirrorMayStallOnlyIfItsOriginIsLeftUnavailable() {
         Plan plan = restoreWithoutCredentialsForOld(
                 new OwnerTask("origin", OwnerTask.State.UNAVAILABLE, "Why.", List.of()));
-        World after = World.healthy();
+        ClusterFixture after = ClusterFixture.healthy();
         for (String account : List.of("OLD", "APP")) {
-            World.Stream mirror = Tenants.add(after, "in-" + account, "emea_1");
+            ClusterFixture.Stream mirror = Tenants.add(after, "in-" + account, "emea_1");
             mirror.account = account;
             mirror.origins.add(new StreamState.Origin("origin", 0, null, null));
         }
         ClusterSnapshot snapshot = after.snapshot();
 
-        assertThat(new PlannedEnd(World.TOPOLOGY, plan).broken(snapshot, null, null))
+        assertThat(new PlannedEnd(ClusterFixture.TOPOLOGY, plan).broken(snapshot, null, null))
                 .singleElement()
                 .asString()
                 .contains("IV211", "in-APP");
@@ -54,16 +54,16 @@ class PlannedEndTest {
     @Test
     void aStalledMirrorThatOnlyItsOwnerCanReconnectIsAWarning() {
         Plan plan = restoreWithoutCredentialsForOld();
-        World after = World.healthy();
+        ClusterFixture after = ClusterFixture.healthy();
         for (String account : List.of("OLD", "APP")) {
             Tenants.add(after, "origin-" + account, "emea_1").account = account;
-            World.Stream mirror = Tenants.add(after, "in-" + account, "emea_1");
+            ClusterFixture.Stream mirror = Tenants.add(after, "in-" + account, "emea_1");
             mirror.account = account;
             mirror.origins.add(new StreamState.Origin("origin-" + account, 0, null, null));
         }
         ClusterSnapshot snapshot = after.snapshot();
 
-        assertThat(new PlannedEnd(World.TOPOLOGY, plan).broken(snapshot, null, null))
+        assertThat(new PlannedEnd(ClusterFixture.TOPOLOGY, plan).broken(snapshot, null, null))
                 .singleElement()
                 .asString()
                 .contains("IV211", "in-APP");
@@ -73,7 +73,7 @@ class PlannedEndTest {
 
     @Test
     void aLostStreamMayComeBackWithFewerReplicasIfThePlanNamesIt() {
-        World before = Tenants.healthy("2.15.4");
+        ClusterFixture before = Tenants.healthy("2.15.4");
         Tenants.add(before, "gone", "us_1", "us_2");
         PlanInput input = Tenants.input(Tenants.healthy("2.15.4")
                 .killed("us_1", "us_2", "us_3")
@@ -82,15 +82,15 @@ class PlannedEndTest {
         var failover = new Scenario.Recover(Tenants.US);
         Plan silent = LostSite.planned(Tenants.result(input, failover));
         Plan naming = LostSite.planned(Tenants.result(input.withEarlierSnapshot(before.snapshot()), failover));
-        World after = World.healthy().with("foo", new World.Stream("emea_1", "emea_2", "emea_3"));
+        ClusterFixture after = ClusterFixture.healthy().with("foo", new ClusterFixture.Stream("emea_1", "emea_2", "emea_3"));
         Tenants.add(after, "gone", "emea_1").replicas = 2;
         ClusterSnapshot snapshot = after.killed("us_1", "us_2", "us_3")
                 .withMetaMembers(3, "emea_1", "emea_2", "emea_3")
                 .snapshot();
 
-        assertThat(new PlannedEnd(World.TOPOLOGY, silent).broken(snapshot, null, null))
+        assertThat(new PlannedEnd(ClusterFixture.TOPOLOGY, silent).broken(snapshot, null, null))
                 .anyMatch(b -> b.startsWith("IV202"));
-        assertThat(new PlannedEnd(World.TOPOLOGY, naming).broken(snapshot, null, null))
+        assertThat(new PlannedEnd(ClusterFixture.TOPOLOGY, naming).broken(snapshot, null, null))
                 .isEmpty();
     }
 

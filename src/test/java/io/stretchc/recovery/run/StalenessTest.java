@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.codec.FormatException;
 import io.stretchc.codec.KeyPolicy;
 import io.stretchc.codec.RecordMapper;
@@ -31,13 +31,13 @@ class StalenessTest {
     private static final ClusterSnapshot NOW = LostSite.of("2.10.27").snapshot();
     private static final String[] ALL = {"emea_1", "emea_2", "emea_3", "us_1", "us_2", "us_3"};
 
-    private static Plan plan(World world) {
+    private static Plan plan(ClusterFixture world) {
         return LostSite.planned(LostSite.result(world, LostSite.RICH, new Scenario.Recover(new SiteName("us")), null));
     }
 
     @Test
     void newMessagesDoNotMakeAPlanStale() {
-        World later = LostSite.of("2.10.27");
+        ClusterFixture later = LostSite.of("2.10.27");
         later.stream("em2").messages.replaceAll((server, n) -> n + 100);
 
         assertThat(Staleness.findDifferences(LostSite.recover("2.10.27"), plan(later), later.snapshot()))
@@ -46,7 +46,7 @@ class StalenessTest {
 
     @Test
     void aStepDoneManuallyDoesNotMakeAPlanStale() {
-        World later =
+        ClusterFixture later =
                 LostSite.of("2.10.27").withMetaMembers(6, ALL).joined("emea_4").claimedBy("emea_1");
         Plan now = plan(later);
 
@@ -60,8 +60,8 @@ class StalenessTest {
 
     @Test
     void anAddedOrRemovedStreamIsADifference() {
-        World later = LostSite.of("2.10.27");
-        var more = new World.Stream("emea_1", "us_1", "us_2");
+        ClusterFixture later = LostSite.of("2.10.27");
+        var more = new ClusterFixture.Stream("emea_1", "us_1", "us_2");
         more.leader = null;
         more.messages.remove("us_1");
         more.messages.remove("us_2");
@@ -77,7 +77,7 @@ class StalenessTest {
 
     @Test
     void aLostReplicaIsADifference() {
-        World later = LostSite.of("2.10.27");
+        ClusterFixture later = LostSite.of("2.10.27");
         later.stream("em2").messages.remove("emea_3");
 
         assertThat(Staleness.findDifferences(LostSite.recover("2.10.27"), plan(later), later.snapshot()))
@@ -88,8 +88,8 @@ class StalenessTest {
     /** Only a meta leader lists such a stream, including one that has lost its followers and has not noticed yet. */
     @Test
     void aStreamWithoutReplicasThatIsNoLongerListedIsNoDifference() {
-        World early = LostSite.of("2.10.27");
-        World.Stream gone = new World.Stream("us_1", "us_2", "us_3");
+        ClusterFixture early = LostSite.of("2.10.27");
+        ClusterFixture.Stream gone = new ClusterFixture.Stream("us_1", "us_2", "us_3");
         gone.leader = null;
         gone.messages.clear();
         early.with("gone", gone);

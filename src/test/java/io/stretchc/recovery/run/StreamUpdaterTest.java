@@ -3,7 +3,7 @@ package io.stretchc.recovery.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.recovery.steps.StreamAction.EditStream;
@@ -18,8 +18,8 @@ class StreamUpdaterTest {
             EditStream.of(FOO, List.of(new StreamSettingChange("max_msgs", "10", "20")));
 
     private static Call.Reply edit(ScriptedAccount account, EditStream action) throws QueryFault {
-        return new StreamUpdater(new JetStreamApi(account), World.healthy().snapshot())
-                .edit(action, World.TOPOLOGY.source().streams().get(0))
+        return new StreamUpdater(new JetStreamApi(account), ClusterFixture.healthy().snapshot())
+                .edit(action, ClusterFixture.TOPOLOGY.source().streams().get(0))
                 .orElseThrow()
                 .make();
     }
@@ -64,7 +64,7 @@ class StreamUpdaterTest {
 
     @Test
     void aStreamWithoutALeaderIsUpdatedFromWhatItsReplicasReport() throws QueryFault {
-        World world = World.healthy();
+        ClusterFixture world = ClusterFixture.healthy();
         world.stream("foo").leader = null;
         world.stream("foo").more = ",\"metadata\":{\"key\":\"customer_id\"}";
         var account = new ScriptedAccount();

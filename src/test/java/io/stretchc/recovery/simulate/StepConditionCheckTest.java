@@ -3,6 +3,7 @@ package io.stretchc.recovery.simulate;
 import static io.stretchc.recovery.simulate.Violations.causedBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.AlteredPlans;
 import io.stretchc.recovery.plan.LostSite;
@@ -168,7 +169,7 @@ class StepConditionCheckTest {
     void aWrongConditionOnOneOfManyEquivalentStreamsIsFound() {
         var lost = LostSite.of("2.10.27");
         for (String name : List.of("foo2", "foo3")) {
-            var stream = new io.stretchc.cluster.status.World.Stream("emea_1", "us_1", "us_2");
+            var stream = new ClusterFixture.Stream("emea_1", "us_1", "us_2");
             stream.leader = null;
             stream.messages.keySet().removeIf(n -> n.startsWith("us"));
             lost.with(name, stream);

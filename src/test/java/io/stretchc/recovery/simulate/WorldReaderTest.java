@@ -2,6 +2,7 @@ package io.stretchc.recovery.simulate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
@@ -41,7 +42,7 @@ class WorldReaderTest {
     @Test
     void aHealthyClusterHasItsLeaderAndNoUnreachableSite() {
         World world = World.of(
-                io.stretchc.cluster.status.World.healthy().snapshot(), io.stretchc.cluster.status.World.TOPOLOGY);
+                ClusterFixture.healthy().snapshot(), ClusterFixture.TOPOLOGY);
 
         assertThat(world.unreachableSites()).isEmpty();
         assertThat(world.meta().leader()).isEqualTo(new ServerName("emea_1"));
@@ -76,11 +77,11 @@ class WorldReaderTest {
 
     private static World lost() {
         return World.of(
-                io.stretchc.cluster.status.World.healthy()
+                ClusterFixture.healthy()
                         .killed("us_1", "us_2", "us_3")
                         .leaderless()
                         .snapshot(),
-                io.stretchc.cluster.status.World.TOPOLOGY);
+                ClusterFixture.TOPOLOGY);
     }
 
     private static StreamGroup foo(World world) {

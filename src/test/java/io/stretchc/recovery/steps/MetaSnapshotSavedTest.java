@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.steps.MetaCondition.MetaSnapshotSaved;
 import java.util.List;
@@ -32,7 +32,7 @@ final class MetaSnapshotSavedTest {
     }
 
     private static ClusterSnapshot withLog(long lastIndex, long entriesSinceSnapshot) {
-        ClusterSnapshot healthy = World.healthy().snapshot();
+        ClusterSnapshot healthy = ClusterFixture.healthy().snapshot();
         var view = new ServerState.MetaView(
                 healthy.meta().live().leader(),
                 healthy.meta().size(),

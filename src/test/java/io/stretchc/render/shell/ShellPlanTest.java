@@ -2,7 +2,7 @@ package io.stretchc.render.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.golden.GoldenFile;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.codec.PlanCodec;
@@ -200,8 +200,8 @@ class ShellPlanTest {
                 "|touch pwned"
             })
     void streamNameWithShellSyntaxIsPassedAsOneLiteralWord(String name) throws Exception {
-        World world = LostSite.of("2.10.27");
-        world.with(name, new World.Stream("emea_1", "us_1", "us_2"));
+        ClusterFixture world = LostSite.of("2.10.27");
+        world.with(name, new ClusterFixture.Stream("emea_1", "us_1", "us_2"));
         world.stream(name).leader = null;
         world.stream(name).messages.remove("us_1");
         world.stream(name).messages.remove("us_2");
@@ -226,8 +226,8 @@ class ShellPlanTest {
 
     @Test
     void plannerRefusesAStreamNameWithALineBreak() {
-        World world = LostSite.of("2.10.27");
-        world.with("a\nb", new World.Stream("emea_1", "us_1", "us_2"));
+        ClusterFixture world = LostSite.of("2.10.27");
+        world.with("a\nb", new ClusterFixture.Stream("emea_1", "us_1", "us_2"));
 
         assertThat(LostSite.refused(
                         LostSite.result(world, LostSite.RICH, new Scenario.Recover(new SiteName("us")), null)))
@@ -348,7 +348,7 @@ class ShellPlanTest {
         assertThat(readCalls()).noneMatch(c -> c.startsWith("<stream><rm>") || c.startsWith("<stream><restore>"));
     }
 
-    private static Plan plan(World world) {
+    private static Plan plan(ClusterFixture world) {
         return LostSite.planned(LostSite.result(world, LostSite.RICH, new Scenario.Recover(new SiteName("us")), null));
     }
 

@@ -7,7 +7,7 @@ import io.stretchc.cluster.snapshot.AccountState;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.ServerState.JetStream;
 import io.stretchc.cluster.snapshot.ServerState.RoundTrip;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.golden.GoldenFile;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.steps.StreamId;
@@ -32,15 +32,15 @@ final class MetricsStatusTest {
     private static final Pattern SAMPLE =
             Pattern.compile("([a-z_]+)\\{([a-z_]+=\"(?:[^\"\\\\\\n]|\\\\[\\\\\"n])*\",?)+} -?\\d+(\\.\\d+)?");
 
-    private static String renderMetrics(World world) {
+    private static String renderMetrics(ClusterFixture world) {
         return MetricsStatus.render(
                 world.status(),
-                FaultTolerance.of(World.TOPOLOGY, world.snapshot()),
+                FaultTolerance.of(ClusterFixture.TOPOLOGY, world.snapshot()),
                 new TreeMap<>(Map.of(new StreamId("APP", "foo"), Instant.EPOCH)),
                 Instant.ofEpochSecond(1_000_000_000));
     }
 
-    private static List<Consumer<World>> incidents() {
+    private static List<Consumer<ClusterFixture>> incidents() {
         return List.of(
                 w -> {},
                 w -> w.killed("us_1", "us_2", "us_3").leaderless(),
@@ -50,8 +50,8 @@ final class MetricsStatusTest {
 
     @ParameterizedTest
     @MethodSource("incidents")
-    void eachMetricHasOneHeaderFollowedByItsSamples(Consumer<World> incident) {
-        World world = World.healthy();
+    void eachMetricHasOneHeaderFollowedByItsSamples(Consumer<ClusterFixture> incident) {
+        ClusterFixture world = ClusterFixture.healthy();
         incident.accept(world);
         String text = renderMetrics(world);
 
@@ -80,7 +80,7 @@ final class MetricsStatusTest {
 
     @Test
     void siteLossShowsInServerQuorumAndStreamMetrics() {
-        World world = World.healthy().killed("us_1", "us_2", "us_3").leaderless();
+        ClusterFixture world = ClusterFixture.healthy().killed("us_1", "us_2", "us_3").leaderless();
 
         assertThat(renderMetrics(world).lines())
                 .contains(
@@ -138,8 +138,8 @@ final class MetricsStatusTest {
     }
 
     /** Returns a cluster with two routes between its sites. */
-    private static World clusterWithTwoRoutes() {
-        World world = World.healthy();
+    private static ClusterFixture clusterWithTwoRoutes() {
+        ClusterFixture world = ClusterFixture.healthy();
         var trips = List.of(
                 new RoundTrip(new ServerName("emea_1"), Duration.ofMillis(21)),
                 new RoundTrip(new ServerName("emea_2"), Duration.ofMillis(20)),
@@ -166,7 +166,7 @@ final class MetricsStatusTest {
     /** As in {@code ok-to-stop}, a lagging replica does not count: the next failure would stop the stream. */
     @Test
     void laggingReplicaReducesTheQuorumMargin() {
-        World world = World.healthy();
+        ClusterFixture world = ClusterFixture.healthy();
         assertThat(renderMetrics(world).lines()).contains("stretchc_stream_quorum_margin{cluster=\"STRETCH\"} 1");
         world.stream("foo").behind.add("us_1");
 
@@ -175,7 +175,7 @@ final class MetricsStatusTest {
 
     @Test
     void serverWithJetStreamDisabledReducesTheQuorumMargin() {
-        World world = World.healthy();
+        ClusterFixture world = ClusterFixture.healthy();
         world.server("us_1").jetstream = JetStream.DISABLED;
 
         assertThat(renderMetrics(world).lines())

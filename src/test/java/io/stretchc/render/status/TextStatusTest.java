@@ -6,7 +6,7 @@ import io.stretchc.cluster.GoldenTexts;
 import io.stretchc.cluster.status.ClusterStatus;
 import io.stretchc.cluster.status.Health;
 import io.stretchc.cluster.status.StatusReader;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.render.Screen;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -23,10 +23,10 @@ final class TextStatusTest {
         return new TextStatus(new Screen(COLUMNS, /* colour= */ false), layout).render(status);
     }
 
-    private static World withStreams(int count) {
-        World world = World.healthy();
+    private static ClusterFixture withStreams(int count) {
+        ClusterFixture world = ClusterFixture.healthy();
         for (int i = 0; i < count; i++) {
-            world.with("ORDERS_" + i, new World.Stream("emea_1", i % 2 == 0 ? "us_1" : "emea_2", "us_2"));
+            world.with("ORDERS_" + i, new ClusterFixture.Stream("emea_1", i % 2 == 0 ? "us_1" : "emea_2", "us_2"));
             world.stream("ORDERS_" + i).placement = List.of();
         }
         return world;
@@ -53,7 +53,7 @@ final class TextStatusTest {
 
     @Test
     void severalProblemsAndVersionsFitTheTerminal() {
-        World world = World.healthy().killed("us_3");
+        ClusterFixture world = ClusterFixture.healthy().killed("us_3");
         world.server("us_1").version = "2.10.29";
         world.stream("foo").behind.add("us_1");
         world.stream("foo").subjects = List.of("other");
@@ -67,7 +67,7 @@ final class TextStatusTest {
     @Test
     void commandIsNeverWrapped() {
         String file = "directory/".repeat(10) + "t.yaml";
-        ClusterStatus status = StatusReader.read(World.TOPOLOGY, World.healthy().snapshot(), null, file, List.of());
+        ClusterStatus status = StatusReader.read(ClusterFixture.TOPOLOGY, ClusterFixture.healthy().snapshot(), null, file, List.of());
 
         assertThat(render(status, TextStatus.Layout.COMPACT)).contains("stretchc verify " + file + "\n");
     }
@@ -77,9 +77,9 @@ final class TextStatusTest {
         var screen = new Screen(COLUMNS, /* colour= */ true);
         var renderer = new TextStatus(screen, TextStatus.Layout.COMPACT);
 
-        assertThat(renderer.render(World.healthy().status()))
+        assertThat(renderer.render(ClusterFixture.healthy().status()))
                 .contains(screen.highlight(Screen.Colour.GREEN, Health.HEALTHY.title()));
-        assertThat(renderer.render(World.healthy().claimedBy("us_1", "emea_1").status()))
+        assertThat(renderer.render(ClusterFixture.healthy().claimedBy("us_1", "emea_1").status()))
                 .contains(screen.highlight(Screen.Colour.RED, Health.CRITICAL.title()));
     }
 }

@@ -3,7 +3,7 @@ package io.stretchc.recovery.plan.builder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.ConsumerLoss;
@@ -29,7 +29,7 @@ class ConsumerLossesTest {
     private static final GoldenSections GOLDEN = new GoldenSections("consumers");
     /** {@code us_2} is unreachable and has the only replica of {@code c1}. */
     private static Plan planWithUnreachableServer(Scenario scenario) {
-        World world = World.healthy();
+        ClusterFixture world = ClusterFixture.healthy();
         world.stream("foo").unseen.add("c1");
         world.killed("us_2");
         return LostSite.planned(Planner.plan(
@@ -60,7 +60,7 @@ class ConsumerLossesTest {
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.12.15", "2.15.1"})
     void recoveryKeepsPositionOfConsumerWithSurvivingReplica(String version) {
-        World world = LostSite.of(version);
+        ClusterFixture world = LostSite.of(version);
         world.stream("foo").unseen.add("c1");
 
         Plan plan =
@@ -76,10 +76,10 @@ class ConsumerLossesTest {
     /** All its members were killed soon after it had moved (2.14.10). */
     @Test
     void planWaitsForLeaderlessConsumer() {
-        World world = World.healthy();
+        ClusterFixture world = ClusterFixture.healthy();
         world.stream("foo").consumerLed = false;
 
-        PlanResult planned = LostSite.result(world, World.TOPOLOGY, LostSite.change(List.of(), List.of()), null);
+        PlanResult planned = LostSite.result(world, ClusterFixture.TOPOLOGY, LostSite.change(List.of(), List.of()), null);
 
         assertThat(LostSite.ids(LostSite.planned(planned))).contains("await-APP-foo");
     }
@@ -87,7 +87,7 @@ class ConsumerLossesTest {
     /** Without a meta leader, consumers without a surviving replica are not listed. */
     @Test
     void unlistedConsumersCauseWarning() {
-        World world = LostSite.of("2.10.27").gap("account APP", "its list of streams could not be read");
+        ClusterFixture world = LostSite.of("2.10.27").gap("account APP", "its list of streams could not be read");
         PlanResult recovery = LostSite.result(world, LostSite.RICH, new Scenario.Recover(new SiteName("us")), null);
         PlanResult bridge = LostSite.result(world, LostSite.RICH, new Scenario.Bridge(new SiteName("us")), null);
 

@@ -2,9 +2,10 @@ package io.stretchc.recovery.plan.builder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.recovery.simulate.World;
 import io.stretchc.Topologies;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.AlteredPlans;
@@ -33,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ResumeCopyingTest {
     private static final String MIRRORS_FOO = ",\"mirror\":{\"name\":\"foo\"}";
 
-    private static Plan recover(World world) {
+    private static Plan recover(ClusterFixture world) {
         return LostSite.planned(LostSite.result(world, LostSite.RICH, new Scenario.Recover(new SiteName("us")), null));
     }
 
@@ -52,7 +53,7 @@ class ResumeCopyingTest {
 
     @Test
     void mirrorsStepDownButSingleReplicaStreamsDoNot() {
-        World world = LostSite.of("2.12.15");
+        ClusterFixture world = LostSite.of("2.12.15");
         world.stream("em2").more = ",\"mirror\":{\"name\":\"foo\"}";
         assertThat(LostSite.ids(recover(world))).contains("resume-APP-foo");
 
@@ -63,7 +64,7 @@ class ResumeCopyingTest {
 
     @Test
     void mirrorOfLostStreamIsNamedInLossReport() {
-        World world = LostSite.of("2.12.15");
+        ClusterFixture world = LostSite.of("2.12.15");
         world.stream("r1em").more = ",\"mirror\":{\"name\":\"usr3\"}";
 
         assertThat(recover(world).losses())
@@ -75,29 +76,29 @@ class ResumeCopyingTest {
     /** The copying streams move next, and a move can undo an earlier leader transfer. */
     @Test
     void copyingStreamLeadersReturnToPreferredSiteAfterAllMoves() {
-        World world = World.healthy()
+        ClusterFixture world = ClusterFixture.healthy()
                 .with("first", relieved("us_1", "ha:1", ""))
                 .with("moves", relieved("us_2", "ha:2", ",\"sources\":[{\"name\":\"first\"}]"));
-        var stays = new World.Stream("emea_1", "us_1", "us_2");
+        var stays = new ClusterFixture.Stream("emea_1", "us_1", "us_2");
         stays.more = ",\"sources\":[{\"name\":\"first\"}]";
         world.with("copy", stays);
 
         Plan plan =
-                LostSite.planned(LostSite.result(world, World.TOPOLOGY, LostSite.change(List.of(), List.of()), null));
+                LostSite.planned(LostSite.result(world, ClusterFixture.TOPOLOGY, LostSite.change(List.of(), List.of()), null));
 
         assertThat(LostSite.ids(plan))
                 .containsSubsequence("resume-APP-first", "lead-APP-copy")
                 .containsSubsequence("move-APP-moves", "lead-APP-copy");
-        assertThat(Simulator.prove(io.stretchc.recovery.simulate.World.of(world.snapshot(), World.TOPOLOGY), plan)
+        assertThat(Simulator.prove(World.of(world.snapshot(), ClusterFixture.TOPOLOGY), plan)
                         .violations())
                 .isEmpty();
     }
 
     @Test
     void aStreamThatGetsASourceAndMoreReplicasStepsDown() {
-        var single = new World.Stream("us_1");
+        var single = new ClusterFixture.Stream("us_1");
         single.replicas = 1;
-        World world = World.healthy().with("foo", single);
+        ClusterFixture world = ClusterFixture.healthy().with("foo", single);
         String topology =
                 Topologies.STRETCH.replace("placement: ha1 }", "placement: ha1, sources: [{ name: other }] }");
 
@@ -110,7 +111,7 @@ class ResumeCopyingTest {
     @ParameterizedTest
     @CsvSource({"2.10.14, false", "2.10.27, true", "2.15.2, true", "2.15.3, false"})
     void copyingStreamStepsDownAfterGettingSecondReplica(String version, boolean needed) {
-        World world = StalePeerFixtures.removed(version, "us_1", "us_2", "us_3");
+        ClusterFixture world = StalePeerFixtures.removed(version, "us_1", "us_2", "us_3");
         world.stream("foo").replicas = 1;
         assertThat(LostSite.ids(restore(world))).doesNotContain("resume-APP-foo");
 
@@ -124,7 +125,7 @@ class ResumeCopyingTest {
     @ParameterizedTest
     @CsvSource({"2.9.25, false", "2.14.10, true", "2.15.3, false"})
     void scaleDownThatMaySkipSourcedMessagesCausesWarning(String version, boolean warns) {
-        World world = LostSite.beforeLoss(version);
+        ClusterFixture world = LostSite.beforeLoss(version);
         world.stream("foo").more = ",\"sources\":[{\"name\":\"em2\"}]";
         PlanResult result = LostSite.result(
                 world,
@@ -140,26 +141,26 @@ class ResumeCopyingTest {
                 .allMatch(text -> text.contains("`APP/foo`"));
     }
 
-    private static Plan restore(World world) {
+    private static Plan restore(ClusterFixture world) {
         return LostSite.planned(LostSite.result(world, LostSite.RICH, new Scenario.Restore(new SiteName("us")), null));
     }
 
     @Test
     void stalledSingleReplicaIsTemporarilyScaledUp() {
-        var copy = new World.Stream("us_1");
+        var copy = new ClusterFixture.Stream("us_1");
         copy.replicas = 1;
         copy.more = ",\"mirror\":{\"name\":\"foo\"}";
-        World world = World.healthy().with("copy", copy);
+        ClusterFixture world = ClusterFixture.healthy().with("copy", copy);
         copy.origins.add(new StreamState.Origin("foo", 0, Duration.ofSeconds(19), null));
-        assertThat(LostSite.result(world, World.TOPOLOGY, new Scenario.Home(), null))
+        assertThat(LostSite.result(world, ClusterFixture.TOPOLOGY, new Scenario.Home(), null))
                 .as("it may still ask again by itself")
                 .isInstanceOf(PlanResult.NothingToDo.class);
         copy.origins.set(0, new StreamState.Origin("foo", 0, Duration.ofMinutes(1), null));
 
-        Plan plan = LostSite.planned(LostSite.result(world, World.TOPOLOGY, new Scenario.Home(), null));
+        Plan plan = LostSite.planned(LostSite.result(world, ClusterFixture.TOPOLOGY, new Scenario.Home(), null));
 
         assertThat(LostSite.ids(plan)).containsSubsequence("scale-APP-copy", "resume-APP-copy", "scale-APP-copy~2");
-        assertThat(Simulator.prove(io.stretchc.recovery.simulate.World.of(world.snapshot(), World.TOPOLOGY), plan)
+        assertThat(Simulator.prove(World.of(world.snapshot(), ClusterFixture.TOPOLOGY), plan)
                         .violations())
                 .isEmpty();
     }
@@ -167,9 +168,9 @@ class ResumeCopyingTest {
     /** A new leader that asks its origin while that changes its leader receives nothing for 30 s (2.14.10). */
     @Test
     void scaledUpCopyingStreamsStepDownAgainAfterLeaderOfOriginMoved() {
-        World world = withMisplacedOrigin();
+        ClusterFixture world = withMisplacedOrigin();
         for (String name : List.of("mirror", "taker")) {
-            var copy = new World.Stream("us_1");
+            var copy = new ClusterFixture.Stream("us_1");
             copy.replicas = 1;
             copy.placement = List.of("dc:1");
             copy.more = (name.equals("mirror") ? MIRRORS_FOO : ",\"sources\":[{\"name\":\"foo\"}]")
@@ -189,7 +190,7 @@ class ResumeCopyingTest {
 
     @Test
     void leadersMoveFromOriginToCopiesWhateverTheirNames() {
-        World world = withMisplacedOrigin()
+        ClusterFixture world = withMisplacedOrigin()
                 .with("b", misplaced(MIRRORS_FOO))
                 .with("a", misplaced(",\"mirror\":{\"name\":\"b\"}"));
 
@@ -211,7 +212,7 @@ class ResumeCopyingTest {
         ResolvedTopology topology = Topologies.resolve(Topologies.STRETCH.replace(
                 origin,
                 origin + "  - { name: copy, account: APP, mirror: { name: foo }, replicas: 3, placement: ha1 }\n"));
-        World world = World.healthy();
+        ClusterFixture world = ClusterFixture.healthy();
         world.stream("foo").leader = "us_1";
 
         Plan plan = LostSite.planned(LostSite.result(world, topology, LostSite.change(List.of(), List.of()), null));
@@ -222,7 +223,7 @@ class ResumeCopyingTest {
 
     @Test
     void streamsThatSourceEachOtherKeepTheirLeaderMoves() {
-        World world = World.healthy()
+        ClusterFixture world = ClusterFixture.healthy()
                 .with("a", misplaced(",\"sources\":[{\"name\":\"b\"}]"))
                 .with("b", misplaced(",\"sources\":[{\"name\":\"a\"}]"));
 
@@ -232,7 +233,7 @@ class ResumeCopyingTest {
 
     @Test
     void copyingStreamThatKeepsItsLeaderDoesNotStepDown() {
-        var copy = new World.Stream("emea_1", "us_1", "us_2");
+        var copy = new ClusterFixture.Stream("emea_1", "us_1", "us_2");
         copy.more = MIRRORS_FOO;
 
         assertThat(LostSite.ids(convergeAndProve(withMisplacedOrigin().with("copy", copy))))
@@ -241,7 +242,7 @@ class ResumeCopyingTest {
 
     @Test
     void stepDownAfterLeaderMoveOfCopyingStreamItselfIsUnsafe() {
-        World world = withMisplacedOrigin().with("copy", misplaced(MIRRORS_FOO));
+        ClusterFixture world = withMisplacedOrigin().with("copy", misplaced(MIRRORS_FOO));
         Plan plan = convergeAndProve(world);
         Step stepDown = plan.steps().get(LostSite.ids(plan).indexOf("resume-APP-foo"));
         Step leaderMove = plan.steps().get(LostSite.ids(plan).indexOf("lead-APP-copy"));
@@ -252,35 +253,35 @@ class ResumeCopyingTest {
                 .contains(SafetyRule.LEADERS_LAST);
     }
 
-    private static World withMisplacedOrigin() {
-        World world = World.healthy();
+    private static ClusterFixture withMisplacedOrigin() {
+        ClusterFixture world = ClusterFixture.healthy();
 
         world.stream("foo").leader = "us_1";
         return world;
     }
 
     /** A stream whose leader is outside its preferred site. */
-    private static World.Stream misplaced(String settings) {
-        var stream = new World.Stream("us_1", "emea_1", "us_2");
+    private static ClusterFixture.Stream misplaced(String settings) {
+        var stream = new ClusterFixture.Stream("us_1", "emea_1", "us_2");
         stream.more = settings;
         return stream;
     }
 
-    private static Plan convergeAndProve(World world) {
+    private static Plan convergeAndProve(ClusterFixture world) {
         Plan plan =
-                LostSite.planned(LostSite.result(world, World.TOPOLOGY, LostSite.change(List.of(), List.of()), null));
+                LostSite.planned(LostSite.result(world, ClusterFixture.TOPOLOGY, LostSite.change(List.of(), List.of()), null));
         assertThat(violations(world, plan)).isEmpty();
         return plan;
     }
 
-    private static List<Violation> violations(World world, Plan plan) {
-        return Simulator.prove(io.stretchc.recovery.simulate.World.of(world.snapshot(), World.TOPOLOGY), plan)
+    private static List<Violation> violations(ClusterFixture world, Plan plan) {
+        return Simulator.prove(World.of(world.snapshot(), ClusterFixture.TOPOLOGY), plan)
                 .violations();
     }
 
     /** A stream that an evacuation has brought to {@code us}. */
-    private static World.Stream relieved(String leader, String from, String more) {
-        var stream = new World.Stream(leader, "us_3", leader.equals("us_1") ? "us_2" : "us_1");
+    private static ClusterFixture.Stream relieved(String leader, String from, String more) {
+        var stream = new ClusterFixture.Stream(leader, "us_3", leader.equals("us_1") ? "us_2" : "us_1");
         stream.placement = List.of("dc:1");
         stream.more =
                 more + ",\"metadata\":{\"stretchc.former_tags\":\"" + from + "\",\"stretchc.given_tags\":\"dc:1\"}";

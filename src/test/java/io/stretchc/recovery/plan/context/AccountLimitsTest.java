@@ -6,7 +6,7 @@ import io.stretchc.cluster.snapshot.AccountState;
 import io.stretchc.cluster.snapshot.AccountTier;
 import io.stretchc.cluster.snapshot.AccountUsage;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.ConsumerLoss;
 import io.stretchc.recovery.plan.LossEntry;
@@ -31,7 +31,7 @@ class AccountLimitsTest {
 
     @Test
     void scalingToAMissingTierIsRefused() {
-        World world = Tenants.healthy("2.10.27").with("foo", withOneReplica());
+        ClusterFixture world = Tenants.healthy("2.10.27").with("foo", withOneReplica());
 
         assertThat(LostSite.refusedFor(
                                 Refusal.Reason.ACCOUNT_LIMIT, result(world, CHANGE, tier(1, AccountTier.UNLIMITED)))
@@ -41,8 +41,8 @@ class AccountLimitsTest {
 
     @Test
     void creatingAStreamBeyondTheLimitIsRefused() {
-        World world =
-                Tenants.healthy("2.10.27").without("foo").with("other", new World.Stream("emea_1", "us_1", "us_2"));
+        ClusterFixture world =
+                Tenants.healthy("2.10.27").without("foo").with("other", new ClusterFixture.Stream("emea_1", "us_1", "us_2"));
         world.stream("other").subjects = List.of("other");
 
         LostSite.refusedFor(Refusal.Reason.ACCOUNT_LIMIT, result(world, CHANGE, tier(3, 1)));
@@ -52,7 +52,7 @@ class AccountLimitsTest {
 
     @Test
     void aRollingRestartAddsOnlyTheThirdReplicasThatFit() {
-        World world = Tenants.healthy("2.10.27");
+        ClusterFixture world = Tenants.healthy("2.10.27");
         Tenants.add(world, "first", "emea_2", "us_3").account = "APP";
         Tenants.add(world, "second", "emea_2", "us_3").account = "APP";
 
@@ -75,7 +75,7 @@ class AccountLimitsTest {
 
     @Test
     void aFailoverThatCannotScaleDownLeavesTheStreamToItsOwner() {
-        World world = Tenants.healthy("2.15.4");
+        ClusterFixture world = Tenants.healthy("2.15.4");
         Tenants.add(world, "wide", "us_1", "us_2", "us_3", "emea_1", "emea_2").account = "APP";
         world.killed("us_1", "us_2", "us_3").leaderless();
 
@@ -89,8 +89,8 @@ class AccountLimitsTest {
         assertThat(plan.displayName(new StreamId("APP", "wide"))).isEqualTo("Billing/wide");
     }
 
-    private static World.Stream withOneReplica() {
-        var stream = new World.Stream("emea_1");
+    private static ClusterFixture.Stream withOneReplica() {
+        var stream = new ClusterFixture.Stream("emea_1");
         stream.replicas = 1;
         return stream;
     }
@@ -99,7 +99,7 @@ class AccountLimitsTest {
         return new AccountTier(replicas, maxStreams, AccountTier.UNLIMITED, AccountTier.UNLIMITED, AccountUsage.NONE);
     }
 
-    private static PlanResult result(World world, Scenario scenario, AccountTier... tiers) {
+    private static PlanResult result(ClusterFixture world, Scenario scenario, AccountTier... tiers) {
         ClusterSnapshot snapshot = world.snapshot();
         AccountState account = new AccountState(
                         "APP", "Billing", AccountState.Status.ACTIVE, null, List.of(tiers), List.of())
@@ -109,8 +109,8 @@ class AccountLimitsTest {
 
     @Test
     void aDrainMovesASingleReplicaAsItIsIfNoOtherTierExists() {
-        World world = Tenants.healthy("2.10.27").without("foo");
-        World.Stream single = Tenants.add(world, "single", "us_3");
+        ClusterFixture world = Tenants.healthy("2.10.27").without("foo");
+        ClusterFixture.Stream single = Tenants.add(world, "single", "us_3");
         single.account = "APP";
         single.placement = List.of("ha:2");
         var drain = new Scenario.Evacuate(List.of(new ServerName("us_3")));
@@ -126,7 +126,7 @@ class AccountLimitsTest {
 
     @Test
     void anExpiredAccountBlocksRestartsButNoFailover() {
-        World world = Tenants.healthy("2.12.15");
+        ClusterFixture world = Tenants.healthy("2.12.15");
         Tenants.add(world, "orders", "us_1", "us_2", "emea_1");
         List<AccountState> expired = List.of(new AccountState(
                 Tenants.SHOP, "Shop", AccountState.Status.EXPIRED, Instant.EPOCH, List.of(), List.of()));

@@ -2,7 +2,7 @@ package io.stretchc.recovery.plan.context;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
@@ -46,20 +46,20 @@ class IncompleteReportTest {
 
     @Test
     void noFailoverTakesTheStreamForLost() {
-        World world =
+        ClusterFixture world =
                 cluster().killed("emea_1", "emea_2", "emea_3").leaderless().withoutJszReply("us_3");
 
         assertRefused(world, new Scenario.Recover(new SiteName("emea")));
     }
 
-    private static World cluster() {
-        var single = new World.Stream("us_3");
+    private static ClusterFixture cluster() {
+        var single = new ClusterFixture.Stream("us_3");
         single.replicas = 1;
-        return World.healthy().with("single", single);
+        return ClusterFixture.healthy().with("single", single);
     }
 
-    private static void assertRefused(World world, Scenario scenario) {
-        assertThat(LostSite.refused(LostSite.result(world, World.TOPOLOGY, scenario, null)))
+    private static void assertRefused(ClusterFixture world, Scenario scenario) {
+        assertThat(LostSite.refused(LostSite.result(world, ClusterFixture.TOPOLOGY, scenario, null)))
                 .extracting(Refusal::reason)
                 .containsOnly(Refusal.Reason.MEMBERS_UNCLEAR);
     }

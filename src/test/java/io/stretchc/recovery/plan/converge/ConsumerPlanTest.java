@@ -3,11 +3,12 @@ package io.stretchc.recovery.plan.converge;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.stretchc.recovery.simulate.World;
 import io.stretchc.Topologies;
 import io.stretchc.change.diff.CriticalWarning;
 import io.stretchc.change.diff.Diffs;
 import io.stretchc.change.diff.TopologyDiff;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.diag.Severity;
 import io.stretchc.language.topology.SiteName;
@@ -38,7 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ConsumerPlanTest {
     private static final String DECLARED = "replicas: 3, placement: ha1";
 
-    private final World world = World.healthy();
+    private final ClusterFixture world = ClusterFixture.healthy();
 
     ConsumerPlanTest() {
         world.stream("foo").consumerConfig =
@@ -62,7 +63,7 @@ class ConsumerPlanTest {
 
     private Proof prove(Plan plan, String topology) {
         return Simulator.prove(
-                io.stretchc.recovery.simulate.World.of(world.snapshot(), Topologies.resolve(topology)), plan);
+                World.of(world.snapshot(), Topologies.resolve(topology)), plan);
     }
 
     @ParameterizedTest
@@ -86,7 +87,7 @@ class ConsumerPlanTest {
 
     @Test
     void aFilterThatIsWidenedAfterANewSourceMaySkipItsCopies() {
-        World.Stream foo = world.stream("foo");
+        ClusterFixture.Stream foo = world.stream("foo");
         foo.consumerConfig = foo.consumerConfig.replace("}", ",\"filter_subject\":\"foo.a.*\"}");
         foo.messages.replaceAll((server, count) -> 0L);
         String source = "sources: [{ name: log }], ";
@@ -208,14 +209,14 @@ class ConsumerPlanTest {
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.15.3"})
     void aFailoverThatRecreatesAStreamCreatesItsConsumers(String version) {
-        World lost = LostSite.of(version).without("foo");
+        ClusterFixture lost = LostSite.of(version).without("foo");
         ResolvedTopology topology =
                 Topologies.resolve(LostSite.TEXT.replace(DECLARED, DECLARED + ", consumers: [{ name: dur }]"));
 
         Plan plan = LostSite.planned(LostSite.result(lost, topology, new Scenario.Recover(new SiteName("us")), null));
 
         assertThat(LostSite.ids(plan)).containsSequence("recreate-APP-foo", "create-consumer-APP-foo-dur");
-        assertThat(Simulator.prove(io.stretchc.recovery.simulate.World.of(lost.snapshot(), topology), plan)
+        assertThat(Simulator.prove(World.of(lost.snapshot(), topology), plan)
                         .violations())
                 .isEmpty();
     }

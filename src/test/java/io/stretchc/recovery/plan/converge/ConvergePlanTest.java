@@ -2,6 +2,7 @@ package io.stretchc.recovery.plan.converge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.recovery.simulate.World;
 import io.stretchc.Topologies;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Gap;
@@ -13,7 +14,7 @@ import io.stretchc.cluster.status.HealthChecks;
 import io.stretchc.cluster.status.Invariant;
 import io.stretchc.cluster.status.Problem;
 import io.stretchc.cluster.status.StatusReader;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
@@ -68,7 +69,7 @@ class ConvergePlanTest {
 
     @Test
     void editOfLimitsLeavesMetaLeaderInPreferredSiteAlone() {
-        Plan plan = planLimitChange(World.healthy());
+        Plan plan = planLimitChange(ClusterFixture.healthy());
 
         assertThat(LostSite.ids(plan)).containsExactly("census", "edit-APP-foo", "verify");
         assertThat(plan.title()).contains("APP/foo");
@@ -76,21 +77,21 @@ class ConvergePlanTest {
 
     @Test
     void editOfLimitsStillMovesMisplacedMetaLeader() {
-        assertThat(LostSite.ids(planLimitChange(World.healthy().claimedBy("us_1"))))
+        assertThat(LostSite.ids(planLimitChange(ClusterFixture.healthy().claimedBy("us_1"))))
                 .containsExactly("census", "edit-APP-foo", "lead-meta", "verify");
     }
 
     /** Earlier versions added the move to every change. */
     @Test
     void savedEditWithMetaLeaderMoveIsNotStale() {
-        Plan saved = planLimitChange(World.healthy().claimedBy("us_1"));
-        World world = World.healthy();
+        Plan saved = planLimitChange(ClusterFixture.healthy().claimedBy("us_1"));
+        ClusterFixture world = ClusterFixture.healthy();
 
         assertThat(Staleness.findDifferences(saved, planLimitChange(world), world.snapshot()))
                 .isEmpty();
     }
 
-    private static Plan planLimitChange(World world) {
+    private static Plan planLimitChange(ClusterFixture world) {
         ResolvedTopology topology = Topologies.resolve(
                 Topologies.STRETCH.replace("replicas: 3, placement: ha1", "replicas: 3, placement: ha1, max_msgs: 99"));
         return LostSite.planned(LostSite.result(world, topology, LostSite.change(List.of(), List.of()), null));
@@ -106,10 +107,10 @@ class ConvergePlanTest {
     /** The meta leader lets any member of a new stream lead. */
     @Test
     void leaderOfNewStreamMovesBeforeMetaLeader() {
-        World world = World.healthy().without("foo");
+        ClusterFixture world = ClusterFixture.healthy().without("foo");
 
         Plan plan =
-                LostSite.planned(LostSite.result(world, World.TOPOLOGY, LostSite.change(List.of(), List.of()), null));
+                LostSite.planned(LostSite.result(world, ClusterFixture.TOPOLOGY, LostSite.change(List.of(), List.of()), null));
 
         assertThat(LostSite.ids(plan))
                 .containsExactly("census", "create-APP-foo", "lead-APP-foo", "lead-meta", "verify");
@@ -118,9 +119,9 @@ class ConvergePlanTest {
     /** The stream may have been deleted by mistake, and once it exists, no backup can be restored. */
     @Test
     void missingStreamIsRestoredFromBackupOrCreatedEmptyWithWarning() {
-        World world = World.healthy().without("foo");
+        ClusterFixture world = ClusterFixture.healthy().without("foo");
         var kept = new TreeMap<>(Map.of(new StreamId("APP", "foo"), LostSite.BACKUP));
-        var input = new PlanInput(World.TOPOLOGY, LostSite.SOURCE, world.snapshot(), "sha256:s", null, kept, List.of());
+        var input = new PlanInput(ClusterFixture.TOPOLOGY, LostSite.SOURCE, world.snapshot(), "sha256:s", null, kept, List.of());
         Scenario change = LostSite.change(List.of(), List.of());
 
         Plan restored = LostSite.planned(Planner.plan(input, change));
@@ -129,7 +130,7 @@ class ConvergePlanTest {
                 .singleElement()
                 .satisfies(l -> assertThat(l.backup()).isEqualTo(LostSite.BACKUP));
         assertThat(Warnings.only(
-                        LostSite.result(world, World.TOPOLOGY, change, null), DataWarning.StreamsCreatedEmpty.class))
+                        LostSite.result(world, ClusterFixture.TOPOLOGY, change, null), DataWarning.StreamsCreatedEmpty.class))
                 .contains("`APP/foo`", "`--backups DIR`");
     }
 
@@ -152,7 +153,7 @@ class ConvergePlanTest {
 
     @Test
     void singleReplicaConsumerKeepsItsPositionWhenItsServerIsRetired() {
-        World world = ChangedTopology.cluster("2.12.15");
+        ClusterFixture world = ChangedTopology.cluster("2.12.15");
         world.stream("foo").consumerReplicas = 1;
         world.stream("foo").consumerMembers = List.of("us_2");
 
@@ -184,7 +185,7 @@ class ConvergePlanTest {
                 Topologies.STRETCH.replace("replicas: 3, placement: ha1", "replicas: 3, placement: ha1, " + limit));
 
         Plan plan = LostSite.planned(
-                LostSite.result(World.healthy(), topology, LostSite.change(List.of(), List.of()), null));
+                LostSite.result(ClusterFixture.healthy(), topology, LostSite.change(List.of(), List.of()), null));
 
         assertThat(step(plan.steps(), "edit-APP-foo").risk()).isEqualTo(risk);
     }
@@ -192,7 +193,7 @@ class ConvergePlanTest {
     /** An evacuated site that was upgraded must be able to come back before the others are upgraded. */
     @Test
     void versionMismatchIsRefusedOnlyIfAllServersRunOtherVersion() {
-        World world = ChangedTopology.cluster("2.12.15");
+        ClusterFixture world = ChangedTopology.cluster("2.12.15");
         var converge = LostSite.change(List.of(), List.of());
 
         assertThat(LostSite.result(world, UnreachableServerFixtures.TOPOLOGY, converge, null))
@@ -209,7 +210,7 @@ class ConvergePlanTest {
 
     @Test
     void endOfEvacuationIsTheFirstWarning() {
-        World world = ChangedTopology.cluster("2.12.15");
+        ClusterFixture world = ChangedTopology.cluster("2.12.15");
         world.server("us_1").tags = Stream.concat(world.server("us_1").tags.stream(), Stream.of("!jetstream"))
                 .toList();
 
@@ -221,7 +222,7 @@ class ConvergePlanTest {
 
     @Test
     void manuallySetLimitIsRemoved() {
-        World world = ChangedTopology.cluster("2.12.15");
+        ClusterFixture world = ChangedTopology.cluster("2.12.15");
         world.stream("moves").more = ",\"max_age\":3600000000000";
 
         Step edit = step(LostSite.planned(ChangedTopology.result(world, "", "")).steps(), "edit-APP-moves");
@@ -237,7 +238,7 @@ class ConvergePlanTest {
         "2, census lead-APP-foo scale-APP-foo await-APP-foo lead-meta verify"
     })
     void scaleDownKeepsReplicaInPreferredSite(int replicas, String steps) {
-        World world = World.healthy();
+        ClusterFixture world = ClusterFixture.healthy();
         world.stream("foo").leader = "us_1";
 
         Plan plan = proved(world, "replicas: 3, placement: ha1", "replicas: " + replicas + ", placement: ha1");
@@ -248,7 +249,7 @@ class ConvergePlanTest {
 
     @Test
     void undeclaredPlacementIsRemoved() {
-        World world = World.healthy();
+        ClusterFixture world = ClusterFixture.healthy();
         world.stream("foo").placement = List.of("dc:1");
 
         assertThat(LostSite.ids(proved(world, ", placement: ha1 }", " }")))
@@ -259,7 +260,7 @@ class ConvergePlanTest {
     @Test
     void streamThatEndsInFewerSitesIsInLossReport() {
         Plan plan = proved(
-                World.healthy(),
+                ClusterFixture.healthy(),
                 "monitor: 8223 }, tags: [\"ha:1\"]",
                 "monitor: 8223 }, tags: [\"ha:2\"]",
                 "monitor: 8222 }, tags: [\"ha:2\"]",
@@ -272,7 +273,7 @@ class ConvergePlanTest {
     }
 
     /** The plan for a healthy cluster whose topology has other texts in place of these. */
-    private static Plan proved(World world, String... changes) {
+    private static Plan proved(ClusterFixture world, String... changes) {
         String text = Topologies.STRETCH;
         for (int i = 0; i < changes.length; i += 2) {
             assertThat(text).contains(changes[i]);
@@ -284,7 +285,7 @@ class ConvergePlanTest {
                 .map(ServerModel::name)
                 .toList();
         Plan plan = LostSite.planned(LostSite.result(world, topology, LostSite.change(retagged, List.of()), null));
-        assertThat(Simulator.prove(io.stretchc.recovery.simulate.World.of(world.snapshot(), topology), plan)
+        assertThat(Simulator.prove(World.of(world.snapshot(), topology), plan)
                         .violations())
                 .isEmpty();
         return plan;
@@ -292,7 +293,7 @@ class ConvergePlanTest {
 
     @Test
     void droppedSubjectsCauseWarning() {
-        World world = ChangedTopology.cluster("2.12.15");
+        ClusterFixture world = ChangedTopology.cluster("2.12.15");
         world.stream("moves").subjects = List.of("moves.>", "old.*");
 
         PlanResult result = ChangedTopology.result(world, "", "");
@@ -304,7 +305,7 @@ class ConvergePlanTest {
 
     @Test
     void changeOfImmutableSettingIsRefused() {
-        World world = ChangedTopology.cluster("2.12.15");
+        ClusterFixture world = ChangedTopology.cluster("2.12.15");
         world.stream("foo").storage = "memory";
 
         assertThat(LostSite.refusedFor(Reason.UNSUPPORTED_CHANGE, ChangedTopology.result(world, "", ""))
@@ -323,7 +324,7 @@ class ConvergePlanTest {
                 "2.10.27 | ,\"max_consumers\":7 |",
             })
     void versionDependentSettingChangesOnlyOnSupportingVersions(String version, String has, @Nullable String changed) {
-        World world = ChangedTopology.cluster(version);
+        ClusterFixture world = ChangedTopology.cluster(version);
         world.stream("moves").more = has;
         world.stream("moves").subjects = has.contains("mirror") ? List.of() : world.stream("moves").subjects;
 
@@ -342,7 +343,7 @@ class ConvergePlanTest {
 
     @Test
     void mirrorPromotionReportsItsLag() {
-        World world = ChangedTopology.cluster("2.12.15");
+        ClusterFixture world = ChangedTopology.cluster("2.12.15");
         world.stream("moves").more = ",\"mirror\":{\"name\":\"foo\"}";
         world.stream("moves").subjects = List.of();
         world.stream("moves").origins.add(new StreamState.Origin("foo", 7, Duration.ofSeconds(1), null));
@@ -366,8 +367,8 @@ class ConvergePlanTest {
                 "moves | `` | false",
             })
     void verifyStatusAndPlanAgreeOnMirrors(String name, String has, boolean differs) {
-        World world = ChangedTopology.cluster("2.12.15");
-        var copies = new World.Stream("us_1");
+        ClusterFixture world = ChangedTopology.cluster("2.12.15");
+        var copies = new ClusterFixture.Stream("us_1");
         copies.replicas = 1;
         copies.placement = List.of("dc:1");
         copies.subjects = List.of();
@@ -399,7 +400,7 @@ class ConvergePlanTest {
 
     @Test
     void reloadThatCannotBeVerifiedIsRefused() {
-        World world = ChangedTopology.cluster("2.12.15");
+        ClusterFixture world = ChangedTopology.cluster("2.12.15");
         world.server("us_1").configured = null;
 
         assertThat(LostSite.refusedFor(Reason.RELOAD_UNVERIFIABLE, ChangedTopology.result(world, "us_1", ""))
@@ -410,7 +411,7 @@ class ConvergePlanTest {
 
     @Test
     void serverThatPlanStartsIsNotReportedAsGap() {
-        World world = ChangedTopology.cluster("2.12.15").gap("server us_9", "did not answer");
+        ClusterFixture world = ChangedTopology.cluster("2.12.15").gap("server us_9", "did not answer");
 
         assertThat(Warnings.kinds(ChangedTopology.result(world, "", "")))
                 .doesNotContain(ObservationWarning.ObservationGaps.class);
@@ -423,7 +424,7 @@ class ConvergePlanTest {
     @Test
     void streamWithRedactedValueIsNotReportedAsGap() {
         Gap redaction = Gap.ofRedaction("APP", "ORDERS");
-        World world = ChangedTopology.cluster("2.12.15").gap(redaction.subject(), redaction.reason());
+        ClusterFixture world = ChangedTopology.cluster("2.12.15").gap(redaction.subject(), redaction.reason());
 
         assertThat(Warnings.kinds(ChangedTopology.result(world, "", "")))
                 .doesNotContain(ObservationWarning.ObservationGaps.class);
@@ -434,8 +435,8 @@ class ConvergePlanTest {
 
     @Test
     void memoryStreamLostByRestartCausesWarning() {
-        World world = ChangedTopology.cluster("2.12.15");
-        var cache = new World.Stream("us_3");
+        ClusterFixture world = ChangedTopology.cluster("2.12.15");
+        var cache = new ClusterFixture.Stream("us_3");
         cache.replicas = 1;
         cache.storage = "memory";
         world.with("cache", cache);
@@ -449,7 +450,7 @@ class ConvergePlanTest {
 
     @Test
     void streamWithoutOtherCandidateKeepsItsServer() {
-        World world = ChangedTopology.cluster("2.12.15");
+        ClusterFixture world = ChangedTopology.cluster("2.12.15");
         world.stream("single").placement = List.of("unique:us_2");
 
         assertThat(ChangedTopology.result(world, "", ""))
@@ -463,7 +464,7 @@ class ConvergePlanTest {
 
     @Test
     void convergeIsRefusedWhileServerIsUnreachable() {
-        World world = ChangedTopology.cluster("2.12.15");
+        ClusterFixture world = ChangedTopology.cluster("2.12.15");
         world.killed("us_3");
 
         assertThat(ChangedTopology.result(world, "", ""))
@@ -477,7 +478,7 @@ class ConvergePlanTest {
     /** The meta leader steps down for its restart, which does not yet move it to its preferred site. */
     @Test
     void streamsMoveAfterTheirLeadersRestarted() {
-        World world = ChangedTopology.cluster("2.12.15");
+        ClusterFixture world = ChangedTopology.cluster("2.12.15");
 
         Plan plan = LostSite.planned(ChangedTopology.result(world, "", "us_1 us_3 emea_1 emea_2 emea_3"));
 
@@ -485,7 +486,7 @@ class ConvergePlanTest {
                 .anyMatch(id -> id.startsWith("lead-meta-off-"))
                 .contains("move-APP-moves");
         assertThat(Simulator.prove(
-                                io.stretchc.recovery.simulate.World.of(world.snapshot(), ChangedTopology.TOPOLOGY),
+                                World.of(world.snapshot(), ChangedTopology.TOPOLOGY),
                                 plan)
                         .violations())
                 .isEmpty();
@@ -497,7 +498,7 @@ class ConvergePlanTest {
 
     @Test
     void partialChangeWithTooFewServersIsRefused() {
-        World world = ChangedTopology.cluster("2.12.15");
+        ClusterFixture world = ChangedTopology.cluster("2.12.15");
 
         assertThat(LostSite.refused(ChangedTopology.part(world, "us_2", null)))
                 .extracting(Refusal::reason)
@@ -547,13 +548,13 @@ class ConvergePlanTest {
                 "us_3 | APP/foo | census configure-us_3 edit-APP-foo verify",
             })
     void partialChangeTouchesOnlyItsTargets(@Nullable String servers, @Nullable String streams, String steps) {
-        World world = ChangedTopology.cluster("2.12.15");
+        ClusterFixture world = ChangedTopology.cluster("2.12.15");
         PlanResult result = ChangedTopology.part(world, servers, streams);
         Plan plan = LostSite.planned(result);
 
         assertThat(String.join(" ", LostSite.ids(plan))).isEqualTo(steps);
         assertThat(Simulator.prove(
-                                io.stretchc.recovery.simulate.World.of(world.snapshot(), ChangedTopology.TOPOLOGY),
+                                World.of(world.snapshot(), ChangedTopology.TOPOLOGY),
                                 plan)
                         .violations())
                 .isEmpty();

@@ -2,12 +2,13 @@ package io.stretchc.recovery.plan.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.recovery.simulate.World;
 import io.stretchc.Topologies;
 import io.stretchc.change.survival.SimulatedLoss;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.MetaGroup;
 import io.stretchc.cluster.snapshot.ServerState;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
@@ -53,7 +54,7 @@ final class DeadEndStatesTest {
         ResolvedTopology about = input.withFailureScope(plan.scenario().site())
                 .withoutUnjoinedServers(plan.scenario().site())
                 .topology();
-        assertThat(Simulator.prove(io.stretchc.recovery.simulate.World.of(snapshot, about), plan)
+        assertThat(Simulator.prove(World.of(snapshot, about), plan)
                         .violations())
                 .isEmpty();
         return plan.steps().stream().map(s -> s.id().text()).toList();
@@ -99,21 +100,21 @@ final class DeadEndStatesTest {
     /** The lost majority could elect a leader if it were alive, but the active rescue shows that it was attested. */
     @Test
     void aRecoveryContinuesWhileTheQuorumIsLowered() {
-        World world = World.healthy().joined("old_1").joined("old_2").joined("old_3");
+        ClusterFixture world = ClusterFixture.healthy().joined("old_1").joined("old_2").joined("old_3");
         List.of("us_1", "us_2", "us_3").forEach(n -> world.server(n).version = "2.15.3");
         world.killed("emea_1", "emea_2", "emea_3", "old_1", "old_2", "old_3").rescued(3);
         var lost = new SiteName("emea,old_1,old_2,old_3");
 
-        assertThat(planAndProve(World.TOPOLOGY, world.snapshot(), new Scenario.Recover(lost)))
+        assertThat(planAndProve(ClusterFixture.TOPOLOGY, world.snapshot(), new Scenario.Recover(lost)))
                 .contains("remove-old_1");
     }
 
     /** The topology no longer has its configuration, and an invented one would start a different server. */
     @Test
     void aServerThatTheTopologyNoLongerHasIsNotStarted() {
-        World world = World.healthy().joined("old_1").killed("old_1", "us_1");
+        ClusterFixture world = ClusterFixture.healthy().joined("old_1").killed("old_1", "us_1");
         var away = new Scenario.Return(new SiteName("old_1,us_1"));
-        var input = new PlanInput(World.TOPOLOGY, LostSite.SOURCE, world.snapshot(), "sha256:s", null);
+        var input = new PlanInput(ClusterFixture.TOPOLOGY, LostSite.SOURCE, world.snapshot(), "sha256:s", null);
 
         assertThat(LostSite.refused(Planner.plan(input.withFailureScope(away.site()), away)))
                 .singleElement()
@@ -124,8 +125,8 @@ final class DeadEndStatesTest {
     /** The stream's new peers are empty, and do not vote while it has lost peers (2.12.15). */
     @Test
     void lostPeersAreRemovedFromAStreamThatWasBeingMoved() {
-        World world = LostSite.beforeLoss("2.12.15");
-        var moved = new World.Stream("emea_2", "emea_3", "us_3", "emea_1", "us_1", "us_2");
+        ClusterFixture world = LostSite.beforeLoss("2.12.15");
+        var moved = new ClusterFixture.Stream("emea_2", "emea_3", "us_3", "emea_1", "us_1", "us_2");
         moved.replicas = 3;
         moved.leader = null;
         List.of("emea_1", "us_1", "us_2").forEach(s -> moved.messages.put(s, 0L));
@@ -139,13 +140,13 @@ final class DeadEndStatesTest {
 
     @Test
     void aDeadServerIsPurgedAlthoughAStreamNeedsItAndVersionsDiffer() {
-        var stream = new World.Stream("emea_1", "old_1");
+        var stream = new ClusterFixture.Stream("emea_1", "old_1");
         stream.replicas = 2;
-        World world = World.healthy().joined("old_1").with("two", stream).killed("old_1");
+        ClusterFixture world = ClusterFixture.healthy().joined("old_1").with("two", stream).killed("old_1");
         stream.leader = null;
         world.server("us_1").version = "2.12.15";
 
-        assertThat(planAndProve(World.TOPOLOGY, world.snapshot(), new Scenario.Purge()))
+        assertThat(planAndProve(ClusterFixture.TOPOLOGY, world.snapshot(), new Scenario.Purge()))
                 .contains("remove-old_1");
     }
 }

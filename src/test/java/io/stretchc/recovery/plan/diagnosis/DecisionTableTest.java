@@ -8,7 +8,7 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.MetaGroup;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.ServerState.Links;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
@@ -61,28 +61,28 @@ class DecisionTableTest {
         return switch (rule) {
             case STANDALONE_SERVER ->
                 example(
-                        decide(World.TOPOLOGY, standaloneServer(), refusal(Reason.UNSUPPORTED_CHANGE)),
+                        decide(ClusterFixture.TOPOLOGY, standaloneServer(), refusal(Reason.UNSUPPORTED_CHANGE)),
                         "UNSUPPORTED_CHANGE",
                         Kind.UNMET_PRECONDITIONS);
             case UNMET_PRECONDITION ->
-                example(decide(World.healthy().claimedBy("emea_1", "us_1")), "SPLIT_BRAIN", Kind.UNMET_PRECONDITIONS);
+                example(decide(ClusterFixture.healthy().claimedBy("emea_1", "us_1")), "SPLIT_BRAIN", Kind.UNMET_PRECONDITIONS);
             case STALE_STREAM_LEADER -> example(decide(staleLeader(), "refill"), "refill", Kind.STALE_STREAM_LEADERS);
             case REPLACEMENT_RUNS ->
                 example(
-                        decide(World.healthy().killed("us_2").joined("us_2.1"), "replace"),
+                        decide(ClusterFixture.healthy().killed("us_2").joined("us_2.1"), "replace"),
                         "replace us_2",
                         Kind.REPLACED_PEERS);
             case SERVER_UNREACHABLE ->
-                example(decide(World.healthy().killed("us_2"), "fallback"), "fallback", Kind.UNREACHABLE_PEERS);
+                example(decide(ClusterFixture.healthy().killed("us_2"), "fallback"), "fallback", Kind.UNREACHABLE_PEERS);
             case PEERS_UNREACHABLE ->
                 example(
-                        decide(World.healthy().killed(US).leaderless(), "fallback", "recover"),
+                        decide(ClusterFixture.healthy().killed(US).leaderless(), "fallback", "recover"),
                         "question",
                         Kind.UNREACHABLE_SITES);
             case NO_SHARED_QUORUM ->
                 example(decideWithoutConnectedCluster(), "SURVIVORS_MISSING", Kind.CONNECTED_CLUSTERS_UNREACHABLE);
             case NO_META_LEADER ->
-                example(decide(World.healthy().leaderless()), "ELECTION_PENDING", Kind.NO_META_LEADER);
+                example(decide(ClusterFixture.healthy().leaderless()), "ELECTION_PENDING", Kind.NO_META_LEADER);
             case STREAM_LACKS_PEERS ->
                 example(decide(streamLackingAPeer(), "fallback"), "fallback", Kind.STREAMS_LACKING_PEERS);
             case SERVER_JUST_STARTED ->
@@ -97,10 +97,10 @@ class DecisionTableTest {
             case SERVERS_REMOVED ->
                 example(decide(withoutUs(), "recover", "restore"), "restore --site us", Kind.REMOVED_BY_ASSUMPTION);
             case TEMPORARY_FAILOVER ->
-                example(decide(World.healthy().joined("emea_4"), "return"), "return --site us", Kind.RUNNING_ARBITERS);
-            case TOPOLOGY_DIFFERS -> example(decide(World.healthy(), anyPlan(), "purge", "home"), "converge");
-            case STALE_PEERS -> example(decide(World.healthy(), "purge", "home"), "purge");
-            case MISPLACED -> example(decide(World.healthy(), "home"), "home");
+                example(decide(ClusterFixture.healthy().joined("emea_4"), "return"), "return --site us", Kind.RUNNING_ARBITERS);
+            case TOPOLOGY_DIFFERS -> example(decide(ClusterFixture.healthy(), anyPlan(), "purge", "home"), "converge");
+            case STALE_PEERS -> example(decide(ClusterFixture.healthy(), "purge", "home"), "purge");
+            case MISPLACED -> example(decide(ClusterFixture.healthy(), "home"), "home");
             case VERSIONS_DIFFER ->
                 example(decide(interruptedUpgrade(), "upgrade"), "upgrade --to 2.10.29", Kind.PENDING_UPGRADE);
             case SERVERS_ABSENT ->
@@ -108,18 +108,18 @@ class DecisionTableTest {
                         decide(reporting(withoutUs(), ROUTES_TO_NOBODY), refusal(Reason.UNFINISHED), "restore"),
                         "restore --site us",
                         Kind.NEW_SERVERS);
-            case NO_PLAN -> example(decide(World.healthy()), "nothing");
+            case NO_PLAN -> example(decide(ClusterFixture.healthy()), "nothing");
         };
     }
 
     @Test
     void aHealthyClusterHasNoFindings() {
-        assertThat(decide(World.healthy()).evidence()).isEmpty();
+        assertThat(decide(ClusterFixture.healthy()).evidence()).isEmpty();
     }
 
     @Test
     void aRuleThatOnlyTriesGivesWayToTheNextIfItHasNoPlan() {
-        Decision decision = decide(World.healthy().killed("us_2"), "replace");
+        Decision decision = decide(ClusterFixture.healthy().killed("us_2"), "replace");
 
         assertThat(decision.rule()).isEqualTo(DecisionRule.PEERS_UNREACHABLE);
         assertThat(decision.attempts()).extracting(Decision.Attempt::scenario).startsWith("fallback", "replace us_2");
@@ -136,14 +136,14 @@ class DecisionTableTest {
     @ParameterizedTest
     @EnumSource(names = {"TOO_FEW_SERVERS", "INSUFFICIENT_STORAGE", "VERSIONS", "DECLARED_VERSION_OUTDATED"})
     void aBlockedChangeIsNotHiddenByMovingLeaders(Reason reason) {
-        assertThat(answerOf(decide(World.healthy(), refusal(reason), "home"))).isEqualTo(reason.name());
+        assertThat(answerOf(decide(ClusterFixture.healthy(), refusal(reason), "home"))).isEqualTo(reason.name());
     }
 
     @Test
     void aFailureOfThePlannerEndsTheSelection() {
         var failure = new IllegalStateException("unsafe plan");
         var selector = new ScenarioSelector(
-                inputOf(World.TOPOLOGY, streamLackingAPeer().snapshot()),
+                inputOf(ClusterFixture.TOPOLOGY, streamLackingAPeer().snapshot()),
                 (input, scenario) -> {
                     throw failure;
                 },
@@ -194,7 +194,7 @@ class DecisionTableTest {
 
     @Test
     void aStreamThatOnlyItsOwnerCanRecoverDoesNotHoldUpTheFailback() {
-        PlanInput input = inputOf(World.TOPOLOGY, unfinishedRecovery().snapshot())
+        PlanInput input = inputOf(ClusterFixture.TOPOLOGY, unfinishedRecovery().snapshot())
                 .withoutCredentialsFor(new TreeSet<>(List.of("APP")));
 
         Decision decision =
@@ -213,7 +213,7 @@ class DecisionTableTest {
 
     @Test
     void aProvedRemovalIsNotMistakenForARename() {
-        World world = renamedUs3().with("old", new World.Stream("emea_1", "us_1", "us_3"));
+        ClusterFixture world = renamedUs3().with("old", new ClusterFixture.Stream("emea_1", "us_1", "us_3"));
 
         Decision decision = decide(world, anyPlan(), "readmit");
 
@@ -223,7 +223,7 @@ class DecisionTableTest {
 
     @Test
     void aRenameInAShrunkenMetaGroupIsOnlyAssumedWithoutReportedSettings() {
-        World world = withoutUs().started("old_1").withMetaMembers(4, "emea_1", "emea_2", "emea_3", "old_1");
+        ClusterFixture world = withoutUs().started("old_1").withMetaMembers(4, "emea_1", "emea_2", "emea_3", "old_1");
 
         assertThat(evidenceOf(decide(world, anyPlan()))).contains(Kind.RENAME_ASSUMED);
         assertThat(evidenceOf(decide(reporting(world, ROUTES_TO_NOBODY), anyPlan())))
@@ -239,58 +239,58 @@ class DecisionTableTest {
                 .doesNotContain("s10");
     }
 
-    private static World staleLeader() {
-        World world = World.healthy();
+    private static ClusterFixture staleLeader() {
+        ClusterFixture world = ClusterFixture.healthy();
         world.stream("foo").leader = "us_1";
         world.stream("foo").messages.putAll(Map.of("us_1", 0L, "us_2", 0L));
         world.stream("foo").behind.add("emea_1");
         return world;
     }
 
-    private static World streamLackingAPeer() {
-        return World.healthy().with("short", new World.Stream("emea_1", "us_1"));
+    private static ClusterFixture streamLackingAPeer() {
+        return ClusterFixture.healthy().with("short", new ClusterFixture.Stream("emea_1", "us_1"));
     }
 
-    private static World justStarted() {
-        World world = World.healthy().withMetaMembers(5, "emea_1", "emea_2", "emea_3", "us_1", "us_2");
+    private static ClusterFixture justStarted() {
+        ClusterFixture world = ClusterFixture.healthy().withMetaMembers(5, "emea_1", "emea_2", "emea_3", "us_1", "us_2");
         world.server("us_3").links = new Links("2026-01-01T00:00:30Z", List.of(), List.of(), null, null, 0, List.of());
         return world;
     }
 
-    private static World unfinishedRecovery() {
-        World world = World.healthy().killed(US).withMetaMembers(3, "emea_1", "emea_2", "emea_3");
+    private static ClusterFixture unfinishedRecovery() {
+        ClusterFixture world = ClusterFixture.healthy().killed(US).withMetaMembers(3, "emea_1", "emea_2", "emea_3");
         world.stream("foo").leader = null;
         return world;
     }
 
-    private static World withoutUs() {
-        return World.healthy()
-                .with("foo", new World.Stream("emea_1", "emea_2", "emea_3"))
+    private static ClusterFixture withoutUs() {
+        return ClusterFixture.healthy()
+                .with("foo", new ClusterFixture.Stream("emea_1", "emea_2", "emea_3"))
                 .killed(US)
                 .withMetaMembers(3, "emea_1", "emea_2", "emea_3");
     }
 
-    private static World renamedUs3() {
-        return World.healthy()
+    private static ClusterFixture renamedUs3() {
+        return ClusterFixture.healthy()
                 .killed("us_3")
                 .started("old_3")
                 .withMetaMembers(6, "emea_1", "emea_2", "emea_3", "us_1", "us_2", "old_3");
     }
 
-    private static World interruptedUpgrade() {
-        World world = World.healthy();
+    private static ClusterFixture interruptedUpgrade() {
+        ClusterFixture world = ClusterFixture.healthy();
         world.server("us_1").version = "2.10.29";
         return world;
     }
 
-    private static World reporting(World world, String settings) {
+    private static ClusterFixture reporting(ClusterFixture world, String settings) {
         world.server("emea_1").settings = settings;
         return world;
     }
 
     private static String routeUrlOf(String server) {
         return "nats://"
-                + World.TOPOLOGY
+                + ClusterFixture.TOPOLOGY
                         .backbone()
                         .server(new ServerName(server))
                         .orElseThrow()
@@ -298,7 +298,7 @@ class DecisionTableTest {
     }
 
     private static ClusterSnapshot standaloneServer() {
-        ServerState server = World.healthy().snapshot().servers().get(0);
+        ServerState server = ClusterFixture.healthy().snapshot().servers().get(0);
         var alone = new ServerState(
                 server.name(),
                 server.peer(),
@@ -318,8 +318,8 @@ class DecisionTableTest {
         ResolvedTopology topology =
                 Topologies.resolve(Topologies.STRETCH.replaceAll("cluster: 42(\\d\\d)", "cluster: 42$1, gateway: 72$1")
                         + "gateway: { clusters: [{ name: B, hosts: [\"10.1.0.1:7222\"] }] }\n");
-        World world =
-                World.healthy().leaderless().withMetaMembers(13, "emea_1", "emea_2", "emea_3", "us_1", "us_2", "us_3");
+        ClusterFixture world =
+                ClusterFixture.healthy().leaderless().withMetaMembers(13, "emea_1", "emea_2", "emea_3", "us_1", "us_2", "us_3");
         return decide(topology, world.snapshot(), NOTHING);
     }
 
@@ -327,19 +327,19 @@ class DecisionTableTest {
         return new Example(decision, answer, List.of(evidence));
     }
 
-    private static Decision decide(World world, String... plannable) {
+    private static Decision decide(ClusterFixture world, String... plannable) {
         return decide(world, NOTHING, plannable);
     }
 
-    private static Decision decide(World world, PlanResult change, String... plannable) {
-        return decide(World.TOPOLOGY, world.snapshot(), change, plannable);
+    private static Decision decide(ClusterFixture world, PlanResult change, String... plannable) {
+        return decide(ClusterFixture.TOPOLOGY, world.snapshot(), change, plannable);
     }
 
     private static Decision decideWithHostsOfUsUnreachable() {
         String host =
-                World.TOPOLOGY.backbone().serversIn(new SiteName("us")).get(0).host();
+                ClusterFixture.TOPOLOGY.backbone().serversIn(new SiteName("us")).get(0).host();
         return new ScenarioSelector(
-                        inputOf(World.TOPOLOGY, withoutUs().snapshot()),
+                        inputOf(ClusterFixture.TOPOLOGY, withoutUs().snapshot()),
                         (input, scenario) -> scenario instanceof Scenario.Restore ? anyPlan() : NOTHING,
                         lost -> anyPlan(),
                         Set.of(host))
@@ -368,7 +368,7 @@ class DecisionTableTest {
 
     private static PlanResult anyPlan() {
         return new PlanResult.Planned(
-                Plan.empty(inputOf(World.TOPOLOGY, World.healthy().snapshot()), "stub"));
+                Plan.empty(inputOf(ClusterFixture.TOPOLOGY, ClusterFixture.healthy().snapshot()), "stub"));
     }
 
     private static PlanResult refusal(Reason reason) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.GoldenTexts;
 import io.stretchc.cluster.status.NextStep;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.PlanInput;
@@ -55,16 +55,16 @@ final class LossAdviceTest {
 
     @Test
     void removedServersAreReportedOnlyAfterAFailover() {
-        assertThat(removedServers(World.healthy().killed("us_1", "us_2", "us_3").leaderless()))
+        assertThat(removedServers(ClusterFixture.healthy().killed("us_1", "us_2", "us_3").leaderless()))
                 .isEmpty();
-        assertThat(removedServers(World.healthy()
+        assertThat(removedServers(ClusterFixture.healthy()
                         .killed("us_1", "us_2", "us_3")
                         .withMetaMembers(3, "emea_1", "emea_2", "emea_3")))
                 .extracting(ServerName::text)
                 .containsExactly("us_1", "us_2", "us_3");
     }
 
-    private static List<ServerName> removedServers(World world) {
+    private static List<ServerName> removedServers(ClusterFixture world) {
         var input = new PlanInput(LostSite.RICH, LostSite.SOURCE, world.snapshot(), "sha256:s", null);
         var selector = new ScenarioSelector(input, Planner::plan, lost -> new PlanResult.NothingToDo(""), Set.of());
         return selector.removedServers(selector.decide());

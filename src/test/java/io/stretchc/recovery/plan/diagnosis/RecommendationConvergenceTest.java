@@ -2,6 +2,7 @@ package io.stretchc.recovery.plan.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.SnapshotConsistency;
 import io.stretchc.cluster.snapshot.StreamState;
@@ -188,9 +189,9 @@ class RecommendationConvergenceTest {
     /** A stream that has not heard of its origin, although that has a leader, gets another leader (2.15.1). */
     @Test
     void aStalledMirrorIsResumed() {
-        var copy = new io.stretchc.cluster.status.World.Stream("emea_1", "us_1", "us_2");
+        var copy = new ClusterFixture.Stream("emea_1", "us_1", "us_2");
         copy.origins.add(new StreamState.Origin("foo", 0, Duration.ofSeconds(153), null));
-        var world = io.stretchc.cluster.status.World.healthy().with("copy", copy);
+        var world = ClusterFixture.healthy().with("copy", copy);
 
         assertThat(recommend(LostSite.RICH, world.snapshot()))
                 .isInstanceOfSatisfying(
@@ -201,8 +202,8 @@ class RecommendationConvergenceTest {
     /** A replica was removed while no other server could take its place; nats-server never adds one later (2.14.10). */
     @Test
     void aStreamThatLacksAPeerIsRescaled() {
-        var world = io.stretchc.cluster.status.World.healthy()
-                .with("short", new io.stretchc.cluster.status.World.Stream("emea_1", "us_1"));
+        var world = ClusterFixture.healthy()
+                .with("short", new ClusterFixture.Stream("emea_1", "us_1"));
 
         assertThat(recommend(LostSite.RICH, world.snapshot()))
                 .isInstanceOfSatisfying(
@@ -214,7 +215,7 @@ class RecommendationConvergenceTest {
     /** A site is lost while another one moves: the servers that are to leave still run, and hold the streams. */
     @Test
     void aSiteLostDuringAChangeCanBeRecovered() {
-        var world = io.stretchc.cluster.status.World.healthy()
+        var world = ClusterFixture.healthy()
                 .joined("emea_7")
                 .joined("emea_8")
                 .joined("emea_9")

@@ -6,7 +6,7 @@ import io.stretchc.Topologies;
 import io.stretchc.cluster.snapshot.ServerState.JetStream;
 import io.stretchc.cluster.snapshot.ServerState.Links;
 import io.stretchc.cluster.status.Invariant;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.SiteName;
@@ -28,11 +28,11 @@ import org.junit.jupiter.api.Test;
 class RecommendedScenarioTest {
     private static final String[] US = {"us_1", "us_2", "us_3"};
 
-    private static String recommend(World world) {
-        return recommend(World.TOPOLOGY, world);
+    private static String recommend(ClusterFixture world) {
+        return recommend(ClusterFixture.TOPOLOGY, world);
     }
 
-    private static String recommend(ResolvedTopology topology, World world) {
+    private static String recommend(ResolvedTopology topology, ClusterFixture world) {
         var input = new PlanInput(topology, LostSite.SOURCE, world.snapshot(), "sha256:s", null);
         Recommendation recommendation = new ScenarioSelector(
                         input,
@@ -63,23 +63,23 @@ class RecommendedScenarioTest {
 
     @Test
     void aHealthyClusterNeedsNothing() {
-        assertThat(recommend(World.healthy())).isEqualTo("nothing");
+        assertThat(recommend(ClusterFixture.healthy())).isEqualTo("nothing");
     }
 
     @Test
     void unreachablePeersLeadToTheQuestionWhetherTheyAreLost() {
-        assertThat(recommend(World.healthy().killed(US).leaderless()))
+        assertThat(recommend(ClusterFixture.healthy().killed(US).leaderless()))
                 .isEqualTo("is us lost? recover --lost us or bridge --lost us");
-        assertThat(recommend(World.healthy().killed("us_1", "us_2", "emea_2").leaderless()))
+        assertThat(recommend(ClusterFixture.healthy().killed("us_1", "us_2", "emea_2").leaderless()))
                 .isEqualTo(
                         "is emea_2,us_1,us_2 lost? recover --lost emea_2,us_1,us_2 or bridge --lost emea_2,us_1,us_2");
         assertThat(recommend(
-                        World.healthy().killed("us_1", "us_2", "us_3", "emea_2").leaderless()))
+                        ClusterFixture.healthy().killed("us_1", "us_2", "us_3", "emea_2").leaderless()))
                 .isEqualTo("STANDBYS_MISSING");
-        assertThat(recommend(World.healthy().killed(US).rescued(3)))
+        assertThat(recommend(ClusterFixture.healthy().killed(US).rescued(3)))
                 .isEqualTo("is us lost? recover --lost us or return --site us");
 
-        World latest = World.healthy().killed(US).leaderless();
+        ClusterFixture latest = ClusterFixture.healthy().killed(US).leaderless();
         List.of("emea_1", "emea_2", "emea_3").forEach(n -> latest.server(n).version = "2.12.15");
         assertThat(recommend(LostSite.RICH, latest)).isEqualTo("is us lost? recover --lost us or TECHNIQUE");
     }
@@ -87,7 +87,7 @@ class RecommendedScenarioTest {
     /** The site was being moved to other servers, so the old and the new ones are all peers. */
     @Test
     void undeclaredPeersAreLostTogetherWithTheirSite() {
-        World world = World.healthy().joined("old_1").joined("old_2").joined("old_3");
+        ClusterFixture world = ClusterFixture.healthy().joined("old_1").joined("old_2").joined("old_3");
 
         List.of("us_1", "us_2", "us_3").forEach(n -> world.server(n).version = "2.15.3");
         world.killed("emea_1", "emea_2", "emea_3", "old_1", "old_2", "old_3");
@@ -103,15 +103,15 @@ class RecommendedScenarioTest {
                         "    arbiters:\n      - { name: emea_4",
                         "      - { name: emea_9, ports: { client: 4399, cluster: 4398 } }\n    arbiters:\n      - { name: emea_4"));
 
-        assertThat(recommend(more, World.healthy().killed(US).leaderless()))
+        assertThat(recommend(more, ClusterFixture.healthy().killed(US).leaderless()))
                 .startsWith("is us lost? recover --lost us ");
     }
 
     /** The servers ran as their next generation, which only the streams still show; the topology has the old names. */
     @Test
     void aRefusedRecoveryAsksForTheGenerationsThatRan() {
-        World world = World.healthy()
-                .with("foo", new World.Stream("emea_1", "us_1.1", "us_2.1"))
+        ClusterFixture world = ClusterFixture.healthy()
+                .with("foo", new ClusterFixture.Stream("emea_1", "us_1.1", "us_2.1"))
                 .killed(US)
                 .leaderless()
                 .withMetaMembers(6, "emea_1", "emea_2", "emea_3", "us_1.1", "us_2.1", "us_3.1");
@@ -134,20 +134,20 @@ class RecommendedScenarioTest {
 
     @Test
     void aPartitionOrAnUnclearLeaderIsRefused() {
-        World cut = World.healthy().partitioned(US).leaderless();
+        ClusterFixture cut = ClusterFixture.healthy().partitioned(US).leaderless();
         assertThat(recommend(cut)).isEqualTo("PARTITIONED");
-        PlanResult forced = LostSite.result(cut, World.TOPOLOGY, new Scenario.Recover(new SiteName("us")), null);
+        PlanResult forced = LostSite.result(cut, ClusterFixture.TOPOLOGY, new Scenario.Recover(new SiteName("us")), null);
         assertThat(LostSite.refusedFor(Refusal.Reason.PARTITIONED, forced).problem())
                 .contains("`us_3`");
-        assertThat(recommend(World.healthy().claimedBy("emea_1", "us_1"))).isEqualTo("SPLIT_BRAIN");
-        assertThat(recommend(World.healthy().withoutJszReply("emea_1").claimedBy("emea_2")))
+        assertThat(recommend(ClusterFixture.healthy().claimedBy("emea_1", "us_1"))).isEqualTo("SPLIT_BRAIN");
+        assertThat(recommend(ClusterFixture.healthy().withoutJszReply("emea_1").claimedBy("emea_2")))
                 .isEqualTo("MEMBERS_UNCLEAR");
-        assertThat(recommend(World.healthy().leaderless())).isEqualTo("ELECTION_PENDING");
+        assertThat(recommend(ClusterFixture.healthy().leaderless())).isEqualTo("ELECTION_PENDING");
     }
 
     @Test
     void aReplicaAheadOfItsLeaderLeadsToARefill() {
-        World world = World.healthy();
+        ClusterFixture world = ClusterFixture.healthy();
         world.stream("foo").leader = "us_1";
         world.stream("foo").messages.putAll(Map.of("us_1", 0L, "us_2", 0L));
         world.stream("foo").behind.add("emea_1");
@@ -158,10 +158,10 @@ class RecommendedScenarioTest {
     /** On 2.14.10, a stream never elected a leader after a peer was lost and removed while it moved. */
     @Test
     void aLeaderlessStreamBlocksMovesUnlessItsStorageIsFull() {
-        World world = World.healthy();
+        ClusterFixture world = ClusterFixture.healthy();
         world.stream("foo").leader = null;
 
-        var input = new PlanInput(World.TOPOLOGY, LostSite.SOURCE, world.snapshot(), "sha256:s", null);
+        var input = new PlanInput(ClusterFixture.TOPOLOGY, LostSite.SOURCE, world.snapshot(), "sha256:s", null);
         for (Scenario moving : List.of(new Scenario.Home(), LostSite.change(List.of(), List.of()))) {
             Refusal refusal = LostSite.refusedFor(Refusal.Reason.STREAM_WITHOUT_LEADER, Planner.plan(input, moving));
             assertThat(refusal.problem()).contains("foo", "APP");
@@ -174,25 +174,25 @@ class RecommendedScenarioTest {
 
     @Test
     void aRecoveredOrBridgedClusterLeadsToItsFailback() {
-        World arbiter = World.healthy().killed(US).joined("emea_4");
+        ClusterFixture arbiter = ClusterFixture.healthy().killed(US).joined("emea_4");
         arbiter.stream("foo").leader = null;
         assertThat(recommend(arbiter)).isEqualTo("is us lost? recover --lost us or return --site us");
-        assertThat(recommend(World.healthy().joined("emea_4"))).isEqualTo("return --site us");
-        assertThat(recommend(World.healthy().joined("emea_4").killed("emea_4"))).isEqualTo("converge");
+        assertThat(recommend(ClusterFixture.healthy().joined("emea_4"))).isEqualTo("return --site us");
+        assertThat(recommend(ClusterFixture.healthy().joined("emea_4").killed("emea_4"))).isEqualTo("converge");
 
-        World relieved = World.healthy().joined("emea_4").killed("emea_4");
+        ClusterFixture relieved = ClusterFixture.healthy().joined("emea_4").killed("emea_4");
         relieved.server("us_1").tags = List.of("dc:1", "ha:1", "!jetstream");
         assertThat(recommend(relieved)).as("the plan that ends the maintenance").isEqualTo("converge");
 
-        World away = World.healthy()
-                .with("foo", new World.Stream("emea_1", "emea_2", "emea_3"))
+        ClusterFixture away = ClusterFixture.healthy()
+                .with("foo", new ClusterFixture.Stream("emea_1", "emea_2", "emea_3"))
                 .killed(US)
                 .withMetaMembers(3, "emea_1", "emea_2", "emea_3");
         assertThat(recommend(away)).startsWith("restore ");
 
         away.server("emea_1").settings = "{\"cluster\":{\"routes\":[\"nats://127.0.0.1:4249\"]}}";
         assertThat(recommend(away)).as("no server has heard of the site").isEqualTo("converge");
-        away.server("emea_2").settings = World.TOPOLOGY.backbone().servers().stream()
+        away.server("emea_2").settings = ClusterFixture.TOPOLOGY.backbone().servers().stream()
                 .map(s -> "\"nats://" + s.routeAddress() + '"')
                 .collect(Collectors.joining(",", "{\"cluster\":{\"routes\":[", "]}}"));
         assertThat(recommend(away)).as("a server has routes to the site").startsWith("restore ");
@@ -201,8 +201,8 @@ class RecommendedScenarioTest {
     /** A server that has just started is in no group yet, like one that was removed. */
     @Test
     void aNonPeerIsReadmittedUnlessItJustStarted() {
-        World world = World.healthy()
-                .with("foo", new World.Stream("emea_1", "us_1", "us_2"))
+        ClusterFixture world = ClusterFixture.healthy()
+                .with("foo", new ClusterFixture.Stream("emea_1", "us_1", "us_2"))
                 .withMetaMembers(5, "emea_1", "emea_2", "emea_3", "us_1", "us_2");
         assertThat(recommend(world)).startsWith("readmit us_3");
 
@@ -217,8 +217,8 @@ class RecommendedScenarioTest {
                 stand_ins:
                   - { for: us_1, ports: { client: 4232, cluster: 4252, monitor: 8232 } }
             """));
-        World world = World.healthy()
-                .with("foo", new World.Stream("emea_1", "emea_2", "emea_3"))
+        ClusterFixture world = ClusterFixture.healthy()
+                .with("foo", new ClusterFixture.Stream("emea_1", "emea_2", "emea_3"))
                 .killed(US)
                 .withMetaMembers(4, "emea_1", "emea_2", "emea_3", "us_1")
                 .started("us_1");
@@ -233,12 +233,12 @@ class RecommendedScenarioTest {
 
     @Test
     void aRemovedServerIsReadmittedButADisabledPeerIsRefused() {
-        World out = World.healthy().withMetaMembers(5, "emea_1", "emea_2", "emea_3", "us_1", "us_2");
+        ClusterFixture out = ClusterFixture.healthy().withMetaMembers(5, "emea_1", "emea_2", "emea_3", "us_1", "us_2");
         assertThat(recommend(out)).isEqualTo("readmit us_3");
         out.server("us_3").jetstream = JetStream.DISABLED;
         assertThat(recommend(out)).isEqualTo("readmit us_3");
 
-        World full = World.healthy(); // nats-server switches its JetStream off when its disk is full (2.10.27, 2.15.1)
+        ClusterFixture full = ClusterFixture.healthy(); // nats-server switches its JetStream off when its disk is full (2.10.27, 2.15.1)
         full.server("us_2").jetstream = JetStream.DISABLED;
         full.stream("foo").messages.remove("us_2");
         assertThat(recommend(full)).isEqualTo("JETSTREAM_DISABLED");
@@ -246,29 +246,29 @@ class RecommendedScenarioTest {
 
     @Test
     void aSingleUnreachableServerLeadsToAQuestionAReplacementOrAFallback() {
-        assertThat(recommend(World.healthy().killed("us_2")))
+        assertThat(recommend(ClusterFixture.healthy().killed("us_2")))
                 .isEqualTo("is us_2 lost? replace us_2 or return --site us_2");
-        assertThat(recommend(World.healthy().killed("us_2").joined("us_2.1"))).isEqualTo("replace us_2");
-        assertThat(recommend(World.healthy()
+        assertThat(recommend(ClusterFixture.healthy().killed("us_2").joined("us_2.1"))).isEqualTo("replace us_2");
+        assertThat(recommend(ClusterFixture.healthy()
                         .started("us_2.1")
                         .withMetaMembers(6, "emea_1", "emea_2", "emea_3", "us_1", "us_2.1", "us_3")))
                 .isEqualTo("TECHNIQUE");
-        assertThat(recommend(UnreachableServerFixtures.TOPOLOGY, World.healthy().killed("us_2")))
+        assertThat(recommend(UnreachableServerFixtures.TOPOLOGY, ClusterFixture.healthy().killed("us_2")))
                 .isEqualTo("fallback");
     }
 
     @Test
     void misplacedLeadersAndUndeclaredServersLeadToAConverge() {
-        World led = World.healthy();
+        ClusterFixture led = ClusterFixture.healthy();
         led.stream("foo").leader = "us_1";
         assertThat(recommend(led)).isEqualTo("converge");
-        assertThat(recommend(World.healthy().claimedBy("us_1"))).isEqualTo("converge");
-        assertThat(recommend(World.healthy().joined("stranger"))).isEqualTo("converge");
+        assertThat(recommend(ClusterFixture.healthy().claimedBy("us_1"))).isEqualTo("converge");
+        assertThat(recommend(ClusterFixture.healthy().joined("stranger"))).isEqualTo("converge");
     }
 
     @Test
     void anInterruptedUpgradeIsContinued() {
-        World world = World.healthy();
+        ClusterFixture world = ClusterFixture.healthy();
         world.server("us_1").version = "2.10.29";
 
         assertThat(recommend(world)).isEqualTo("upgrade --to 2.10.29");

@@ -2,6 +2,7 @@ package io.stretchc.recovery.plan.failback;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
@@ -63,7 +64,7 @@ class FailbackPlanTest {
     /** They start one after the other, and the first ones already lead streams with servers that stayed. */
     @Test
     void serversOfTwoSitesReturnWithTheirData() {
-        var lost = io.stretchc.cluster.status.World.healthy();
+        var lost = ClusterFixture.healthy();
         lost.stream("foo").members.clear();
         lost.stream("foo").members.addAll(List.of("emea_1", "us_1", "us_3"));
         lost.killed("emea_1", "us_1", "us_2").leaderless();
@@ -82,7 +83,7 @@ class FailbackPlanTest {
 
     @Test
     void returnStartsRemainingServersIfOneAlreadyRuns() {
-        var lost = io.stretchc.cluster.status.World.healthy().killed("us_1");
+        var lost = ClusterFixture.healthy().killed("us_1");
         var away = new Scenario.Return(new SiteName("us_1,us_3"));
         var input = new PlanInput(LostSite.RICH, LostSite.SOURCE, lost.snapshot(), "sha256:s", null)
                 .withFailureScope(away.site());
@@ -97,7 +98,7 @@ class FailbackPlanTest {
 
     @Test
     void siteThatWasNeverLostNeedsNoRestore() {
-        var world = io.stretchc.cluster.status.World.healthy();
+        var world = ClusterFixture.healthy();
         var withoutReplacements = new Scenario.Restore(new SiteName("emea"));
 
         for (Scenario restore : List.of(RESTORE, withoutReplacements)) {

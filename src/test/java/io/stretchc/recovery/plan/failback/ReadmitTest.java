@@ -2,8 +2,9 @@ package io.stretchc.recovery.plan.failback;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.recovery.simulate.World;
 import io.stretchc.cluster.snapshot.ServerState;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
@@ -94,9 +95,9 @@ class ReadmitTest {
 
     @Test
     void runningRefusedServerIsStoppedAndStartedAgain() {
-        World world = StalePeerFixtures.removed("2.12.15", "us_1").started("us_1");
+        ClusterFixture world = StalePeerFixtures.removed("2.12.15", "us_1").started("us_1");
         world.server("us_1").version = "2.12.15";
-        world.server("us_1").tags = World.healthy().server("us_1").tags;
+        world.server("us_1").tags = ClusterFixture.healthy().server("us_1").tags;
         world.server("us_1").jetstream = ServerState.JetStream.DISABLED;
         Plan plan = LostSite.planned(LostSite.result(world, LostSite.RICH, readmit(false, "us_1"), null));
 
@@ -108,7 +109,7 @@ class ReadmitTest {
     /** The server's store still has its replicas, and a readmission would empty it. */
     @Test
     void memberWithDisabledJetStreamIsNotReadmitted() {
-        World world = World.healthy();
+        ClusterFixture world = ClusterFixture.healthy();
         world.server("us_2").jetstream = ServerState.JetStream.DISABLED;
 
         assertThat(LostSite.refused(LostSite.result(world, LostSite.RICH, readmit(false, "us_2"), null)))
@@ -123,7 +124,7 @@ class ReadmitTest {
     /** A plan would mistake the stream for one without replicas, and recreate or restore it. */
     @Test
     void readmissionIsRefusedWhileStreamIsNotServed() {
-        World world = World.healthy();
+        ClusterFixture world = ClusterFixture.healthy();
         world.stream("foo").refused = "stream is offline: unsupported";
 
         assertThat(LostSite.refused(LostSite.result(world, LostSite.RICH, new Scenario.Home(), null)))
@@ -134,7 +135,7 @@ class ReadmitTest {
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.12.15", "2.15.1"})
     void severalServersAreReadmittedWithOneRestart(String version) {
-        World world = StalePeerFixtures.removed(version, "us_2", "us_3");
+        ClusterFixture world = StalePeerFixtures.removed(version, "us_2", "us_3");
         Plan plan = LostSite.planned(LostSite.result(world, LostSite.RICH, readmit(false, "us_3", "us_2"), null));
 
         assertThat(LostSite.ids(plan))
@@ -146,24 +147,24 @@ class ReadmitTest {
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.11.17", "2.12.8", "2.14.0", "2.15.1"})
     void entireSiteRejoinsUnderOldNames(String version) {
-        io.stretchc.recovery.simulate.World world = AfterRecovery.recovered(version);
+        World world = AfterRecovery.recovered(version);
         var scenario = new Scenario.Restore(US, true);
         Plan plan = LostSite.planned(AfterRecovery.result(world, scenario));
 
         assertThat(LostSite.ids(plan)).contains("start-us_1", "start-us_2", "start-us_3", "move-APP-foo", "verify");
-        prove(plan, io.stretchc.recovery.simulate.World.of(AfterRecovery.observe(world), LostSite.RICH));
+        prove(plan, World.of(AfterRecovery.observe(world), LostSite.RICH));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"2.12.15", "2.14.5"})
     void originalsReplaceStandInsOneAtATime(String version) {
-        io.stretchc.recovery.simulate.World world = AfterRecovery.recovered(version);
+        World world = AfterRecovery.recovered(version);
         Plan plan = LostSite.planned(AfterRecovery.result(world, new Scenario.Restore(US, true)));
 
         assertThat(LostSite.ids(plan))
                 .containsSubsequence("stop-us_1", "start-us_1", "stop-us_2", "start-us_2", "stop-us_3", "start-us_3")
                 .noneMatch(id -> id.startsWith("remove-") || id.startsWith("restart-"));
-        prove(plan, io.stretchc.recovery.simulate.World.of(AfterRecovery.observe(world), LostSite.RICH));
+        prove(plan, World.of(AfterRecovery.observe(world), LostSite.RICH));
     }
 
     /** As after a lost server that returned, and was stopped again. */
@@ -171,13 +172,13 @@ class ReadmitTest {
     @ValueSource(strings = {"2.12.15", "2.14.5"})
     void stoppedMemberWithoutStandInStartsFirst(String version) {
         var us3 = new StopServer(new ServerName("us_3"), Role.STAND_IN);
-        io.stretchc.recovery.simulate.World world = AfterRecovery.after(AfterRecovery.recovered(version), us3);
+        World world = AfterRecovery.after(AfterRecovery.recovered(version), us3);
         Plan plan = LostSite.planned(AfterRecovery.result(world, new Scenario.Restore(US, true)));
 
         assertThat(LostSite.ids(plan))
                 .containsSubsequence("start-us_3", "stop-us_1", "start-us_1", "stop-us_2", "start-us_2")
                 .doesNotContain("stop-us_3");
-        prove(plan, io.stretchc.recovery.simulate.World.of(AfterRecovery.observe(world), LostSite.RICH));
+        prove(plan, World.of(AfterRecovery.observe(world), LostSite.RICH));
     }
 
     /**
@@ -186,8 +187,8 @@ class ReadmitTest {
     @ParameterizedTest
     @ValueSource(strings = {"2.12.15", "2.14.5"})
     void streamHeldOnlyByStandInsIsPreserved(String version) {
-        io.stretchc.recovery.simulate.World recovered = AfterRecovery.recovered(version);
-        io.stretchc.recovery.simulate.World world =
+        World recovered = AfterRecovery.recovered(version);
+        World world =
                 written(written(recovered, "usr3", "us_1", "us_2", "us_3"), "r1em", "us_2");
         Plan plan = LostSite.planned(AfterRecovery.result(world, new Scenario.Restore(US, true)));
 
@@ -195,13 +196,13 @@ class ReadmitTest {
                 .containsSubsequence("move-APP-r1em", "await-APP-r1em", "stop-us_1", "start-us_3", "move-APP-r1em~2")
                 .containsSubsequence("stop-us_1", "await-APP-usr3", "stop-us_2", "await-APP-usr3~2", "stop-us_3");
         assertThat(plan.steps()).noneMatch(s -> s.reason().isEmpty());
-        prove(plan, io.stretchc.recovery.simulate.World.of(AfterRecovery.observe(world), LostSite.RICH));
+        prove(plan, World.of(AfterRecovery.observe(world), LostSite.RICH));
     }
 
     /** A plan can say that a stream needs no tags any more, also by hand and in its file. */
     @Test
     void streamWithoutPlacementReturnsToNoPlacement() throws IOException {
-        io.stretchc.recovery.simulate.World recovered = AfterRecovery.recovered("2.12.15");
+        World recovered = AfterRecovery.recovered("2.12.15");
         var streams = new TreeMap<>(recovered.streams());
         var anywhere = new StreamId("APP", "anywhere");
         streams.put(
@@ -225,7 +226,7 @@ class ReadmitTest {
 
     /** A stream to which clients have written since the recovery, with all its copies on these servers. */
     private static io.stretchc.recovery.simulate.World written(
-            io.stretchc.recovery.simulate.World world, String name, String... servers) {
+            World world, String name, String... servers) {
         var streams = new TreeMap<>(world.streams());
         var copies = new TreeMap<ServerName, StreamGroup.Replica>();
         Arrays.stream(servers).forEach(s -> copies.put(new ServerName(s), new StreamGroup.Replica(50)));
@@ -243,7 +244,7 @@ class ReadmitTest {
     }
 
     private static io.stretchc.recovery.simulate.World with(
-            io.stretchc.recovery.simulate.World world, SortedMap<StreamId, StreamGroup> streams) {
+            World world, SortedMap<StreamId, StreamGroup> streams) {
         return io.stretchc.recovery.simulate.Worlds.world(
                 world.uniquePrefix(),
                 world.nodes(),
@@ -260,7 +261,7 @@ class ReadmitTest {
     @ValueSource(strings = {"2.10.27", "2.12.15", "2.15.1"})
     void serversLostTogetherRejoinAndLeadInTheirOwnSites(String version) {
         PlannedScenario lost = PlannedScenario.of("recover-scattered", version);
-        io.stretchc.recovery.simulate.World world =
+        World world =
                 PlannedScenario.counting(AfterRecovery.after(lost.start(), lost.plan()), LostSite.APART);
         Plan plan = LostSite.planned(Planner.plan(
                 new PlanInput(LostSite.APART, LostSite.SOURCE, AfterRecovery.observe(world), "sha256:s", null),
@@ -279,13 +280,13 @@ class ReadmitTest {
 
     @Test
     void currentMemberNeedsNoReadmission() {
-        assertThat(LostSite.result(World.healthy(), LostSite.RICH, readmit(false, "us_1"), null))
+        assertThat(LostSite.result(ClusterFixture.healthy(), LostSite.RICH, readmit(false, "us_1"), null))
                 .isInstanceOf(PlanResult.NothingToDo.class);
     }
 
     @Test
     void currentMemberIsUntouchedWhenAnotherIsReadmitted() {
-        World world = StalePeerFixtures.removed("2.15.1", "us_1");
+        ClusterFixture world = StalePeerFixtures.removed("2.15.1", "us_1");
         PlanResult result = LostSite.result(world, LostSite.RICH, readmit(false, "us_1", "us_2"), null);
         Plan plan = LostSite.planned(result);
 
@@ -297,7 +298,7 @@ class ReadmitTest {
 
     @Test
     void currentMemberIsNotReadmittedWhenOnlyItsStreamsAreAway() {
-        World world = World.healthy();
+        ClusterFixture world = ClusterFixture.healthy();
         world.stream("foo").placement = List.of("dc:1");
         Plan plan = LostSite.planned(LostSite.result(world, LostSite.RICH, readmit(false, "us_1"), null));
 
@@ -308,12 +309,12 @@ class ReadmitTest {
 
     @Test
     void readmissionIsRefusedWhenItsPreconditionsFail() {
-        refused(World.healthy(), Reason.UNKNOWN_SERVER, "nobody");
+        refused(ClusterFixture.healthy(), Reason.UNKNOWN_SERVER, "nobody");
         refused(StalePeerFixtures.removed("2.10.27", "us_1").leaderless(), Reason.NO_LEADER, "us_1");
-        refused(World.healthy().killed("us_3"), Reason.NOT_READY_TO_REJOIN, "us_3");
-        World wanting = StalePeerFixtures.removed("2.10.27", "us_1").killed("us_3");
+        refused(ClusterFixture.healthy().killed("us_3"), Reason.NOT_READY_TO_REJOIN, "us_3");
+        ClusterFixture wanting = StalePeerFixtures.removed("2.10.27", "us_1").killed("us_3");
         refused(wanting, Reason.SURVIVORS_MISSING, "us_1");
-        World standIn = World.healthy().killed("us_1").started("us_1");
+        ClusterFixture standIn = ClusterFixture.healthy().killed("us_1").started("us_1");
         standIn.server("us_1").tags =
                 LostSite.RICH.backbone().standbys(Role.STAND_IN).get(0).tags();
         refused(standIn, Reason.TECHNIQUE, "us_1");
@@ -336,10 +337,10 @@ class ReadmitTest {
     /** A stream of two replicas stops for some seconds, whichever of its servers is restarted. */
     @Test
     void twoReplicaStreamIsInterruptedByRestart() {
-        World world = StalePeerFixtures.removed("2.10.27", "us_1", "us_2", "us_3");
+        ClusterFixture world = StalePeerFixtures.removed("2.10.27", "us_1", "us_2", "us_3");
         world.stream("foo").members = new java.util.ArrayList<>(List.of("emea_1", "emea_2"));
         world.stream("foo").messages.put("emea_2", 5L);
-        var other = new World.Stream("emea_1", "emea_3");
+        var other = new ClusterFixture.Stream("emea_1", "emea_3");
         other.replicas = 2;
         other.placement = List.of("dc:2");
         world.with("bar", other);
@@ -354,16 +355,16 @@ class ReadmitTest {
     }
 
     private static PlanResult withoutARestart(String version) {
-        World world = StalePeerFixtures.removed(version, "us_1", "us_2", "us_3");
+        ClusterFixture world = StalePeerFixtures.removed(version, "us_1", "us_2", "us_3");
         world.stream("foo").members = new java.util.ArrayList<>(List.of("emea_1", "emea_2", "us_1"));
         world.stream("foo").messages.put("emea_2", 5L);
-        var other = new World.Stream("emea_1", "emea_3", "us_1");
+        var other = new ClusterFixture.Stream("emea_1", "emea_3", "us_1");
         other.placement = List.of("dc:2");
         world.with("bar", other);
         return LostSite.result(world, LostSite.RICH, readmit(false, "us_1", "us_2", "us_3"), null);
     }
 
-    private static void refused(World world, Reason reason, String server) {
+    private static void refused(ClusterFixture world, Reason reason, String server) {
         assertThat(LostSite.refused(LostSite.result(world, LostSite.RICH, readmit(false, server), null)))
                 .extracting(Refusal::reason)
                 .contains(reason);
@@ -373,11 +374,11 @@ class ReadmitTest {
         return new Scenario.Readmit(Arrays.stream(servers).map(ServerName::new).toList(), keep);
     }
 
-    private static void proved(Plan plan, World world) {
-        prove(plan, io.stretchc.recovery.simulate.World.of(world.snapshot(), LostSite.RICH));
+    private static void proved(Plan plan, ClusterFixture world) {
+        prove(plan, World.of(world.snapshot(), LostSite.RICH));
     }
 
-    private static void prove(Plan plan, io.stretchc.recovery.simulate.World start) {
+    private static void prove(Plan plan, World start) {
         Proof proof = Simulator.prove(start, plan);
 
         assertThat(proof.violations()).as("%s", LostSite.ids(plan)).isEmpty();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.Topologies;
 import io.stretchc.cluster.status.RunningStandbys;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.compiler.check.DerivedStandbys;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -44,7 +44,7 @@ class DerivedStandbysTest {
     })
     void failoverStartsDerivedStandbysAndNamesTheirAddresses(String version, String lost, String started) {
         var site = new SiteName(lost);
-        World world = running(version).killed("n1", "n2", "n3").leaderless();
+        ClusterFixture world = running(version).killed("n1", "n2", "n3").leaderless();
         var input = new PlanInput(TOPOLOGY, LostSite.SOURCE, world.snapshot(), "sha256:0", null);
 
         PlanResult result = Planner.plan(input.withFailureScope(site), new Scenario.Recover(site));
@@ -73,7 +73,7 @@ class DerivedStandbysTest {
 
     @Test
     void runningStandInIsRecognizedButDrainedServerIsNot() {
-        World world = running("2.12.15");
+        ClusterFixture world = running("2.12.15");
         world.server("n1").tags = List.of("unique:n1", "stand-in", "!jetstream");
         world.server("n2").tags = List.of("unique:n2", "!jetstream");
 
@@ -83,8 +83,8 @@ class DerivedStandbysTest {
         assertThat(ServerModel.names(standbys)).map(String::valueOf).containsExactly("n1");
     }
 
-    private static World running(String version) {
-        World world = World.of(TOPOLOGY);
+    private static ClusterFixture running(String version) {
+        ClusterFixture world = ClusterFixture.of(TOPOLOGY);
         TOPOLOGY.backbone().servers().forEach(s -> world.server(s.name().text()).version = version);
         return world;
     }

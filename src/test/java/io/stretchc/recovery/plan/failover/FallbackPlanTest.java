@@ -2,6 +2,7 @@ package io.stretchc.recovery.plan.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.Topologies;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
@@ -179,12 +180,12 @@ class FallbackPlanTest {
     /** The home of an undeclared stream is unknown, and saying nothing would suggest that it is at home. */
     @Test
     void undeclaredStreamWithUnknownHomeIsReported() {
-        var bar = new io.stretchc.cluster.status.World.Stream("emea_1", "emea_2", "emea_3");
+        var bar = new ClusterFixture.Stream("emea_1", "emea_2", "emea_3");
         bar.placement = List.of("dc:2");
-        var well = new io.stretchc.cluster.status.World.Stream("us_1");
+        var well = new ClusterFixture.Stream("us_1");
         well.replicas = 1;
         well.placement = List.of("ha:1");
-        var world = io.stretchc.cluster.status.World.healthy().with("bar", bar).with("well", well);
+        var world = ClusterFixture.healthy().with("bar", bar).with("well", well);
 
         String why = LostSite.nothingToDo(LostSite.result(world, LostSite.RICH, new Scenario.Home(), null));
         assertThat(why).contains("`nats stream edit bar --tag=ha:").doesNotContain("`APP/well`");
@@ -202,11 +203,11 @@ class FallbackPlanTest {
      */
     @Test
     void undeclaredStreamReturnsToRecordedHome() {
-        var bar = new io.stretchc.cluster.status.World.Stream("emea_1", "emea_2", "emea_3");
+        var bar = new ClusterFixture.Stream("emea_1", "emea_2", "emea_3");
         bar.placement = List.of("dc:2");
         bar.more = ",\"metadata\":{\"stretchc.former_tags\":\"\",\"stretchc.given_tags\":\"dc:2\"}"
                 + ",\"placement\":{\"tags\":[\"dc:2\"]}";
-        var world = io.stretchc.cluster.status.World.healthy().with("bar", bar);
+        var world = ClusterFixture.healthy().with("bar", bar);
 
         PlanResult result = LostSite.result(world, LostSite.RICH, new Scenario.Home(), null);
         Plan plan = LostSite.planned(result);
@@ -225,9 +226,9 @@ class FallbackPlanTest {
 
     @Test
     void replacementIsRefusedWhileStreamHasAnotherDeadPeer() {
-        var foo = new io.stretchc.cluster.status.World.Stream("emea_1", "emea_2", "us_1", "us_2", "us_3");
+        var foo = new ClusterFixture.Stream("emea_1", "emea_2", "us_1", "us_2", "us_3");
         foo.replicas = 5;
-        var world = io.stretchc.cluster.status.World.healthy().with("foo", foo).killed("us_1", "us_2");
+        var world = ClusterFixture.healthy().with("foo", foo).killed("us_1", "us_2");
 
         assertThat(LostSite.refused(LostSite.result(
                         world, LostSite.RICH, new Scenario.Replace(new ServerName("us_2"), null), null)))

@@ -2,8 +2,9 @@ package io.stretchc.recovery.plan.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.recovery.simulate.World;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.codec.PlanCodec;
 import io.stretchc.recovery.plan.AlteredPlans;
@@ -69,7 +70,7 @@ final class FromBackupTest {
     /** A leader that lost its followers names itself for a while, and lists streams without their configuration. */
     @Test
     void backupSuppliesReplicasOfStreamWithoutConfiguration() {
-        World lost = LostSite.of("2.10.27").claimedBy("emea_1");
+        ClusterFixture lost = LostSite.of("2.10.27").claimedBy("emea_1");
         lost.stream("usr3").replicas = 0;
         lost.stream("usr3").members = List.of();
         lost.stream("usr3").placement = List.of();
@@ -78,7 +79,7 @@ final class FromBackupTest {
         Plan plan = LostSite.planned(LostSite.recover(seen, Map.of(new StreamId("APP", "usr3"), BACKUP)));
 
         assertThat(plan.losses()).anyMatch(l -> BACKUP.equals(l.backup()) && l.impact() == LossEntry.Impact.NONE_ALIVE);
-        assertThat(Simulator.prove(io.stretchc.recovery.simulate.World.of(seen, LostSite.RICH), plan)
+        assertThat(Simulator.prove(World.of(seen, LostSite.RICH), plan)
                         .violations())
                 .isEmpty();
     }
@@ -96,7 +97,7 @@ final class FromBackupTest {
     void similarStreamsAreEachRestoredFromOwnBackup() {
         ClusterSnapshot seen = withUsr4();
 
-        assertThat(Simulator.prove(io.stretchc.recovery.simulate.World.of(seen, LostSite.RICH), both(seen))
+        assertThat(Simulator.prove(World.of(seen, LostSite.RICH), both(seen))
                         .violations())
                 .isEmpty();
     }
@@ -112,7 +113,7 @@ final class FromBackupTest {
     }
 
     private static ClusterSnapshot withUsr4() {
-        var usr4 = new World.Stream("us_1", "us_2", "us_3");
+        var usr4 = new ClusterFixture.Stream("us_1", "us_2", "us_3");
         usr4.placement = List.of("dc:1");
         usr4.leader = null;
         usr4.messages.clear();
@@ -131,7 +132,7 @@ final class FromBackupTest {
      */
     @Test
     void on215RestorePrecedesRemovalsOnlyIfTheyWouldReviveStream() {
-        World any = LostSite.of("2.15.1");
+        ClusterFixture any = LostSite.of("2.15.1");
         any.stream("usr3").placement = List.of();
 
         List<String> kept = LostSite.ids(LostSite.recoverFromBackup("2.15.1"));
@@ -160,7 +161,7 @@ final class FromBackupTest {
     @ParameterizedTest
     @CsvSource({"2.14.5, false", "2.15.1, true"})
     void sourcingStreamThatCopiesRestoredMessagesAgainIsReported(String version, boolean isReported) {
-        World lost = LostSite.of(version);
+        ClusterFixture lost = LostSite.of(version);
         lost.stream("foo").more =
                 ",\"sources\":[{\"name\":\"usr\",\"subject_transforms\":[{\"src\":\">\"}]},{\"name\":\"usr3\"}]";
 
@@ -177,7 +178,7 @@ final class FromBackupTest {
     @ParameterizedTest
     @CsvSource({"44, false", "45, true"})
     void mirrorAheadOfBackupIsReported(long last, boolean named) {
-        World lost = LostSite.of("2.14.5");
+        ClusterFixture lost = LostSite.of("2.14.5");
         lost.stream("r1em").more = ",\"mirror\":{\"name\":\"usr3\"}";
         lost.stream("r1em").subjects = List.of();
         lost.stream("r1em").messages.put("emea_2", last);

@@ -3,7 +3,7 @@ package io.stretchc.recovery.plan.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.Topologies;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.PlanResult;
@@ -21,7 +21,7 @@ class MoveCapacityTest {
      * {@code em2} has a majority and stays; {@code foo} moves to its servers, where both reserve 60 MB of this limit.
      */
     private static PlanResult recover(String limit) {
-        World world = LostSite.of("2.10.27");
+        ClusterFixture world = LostSite.of("2.10.27");
         world.stream("foo").more = ",\"max_bytes\":62914560";
         world.stream("em2").more = ",\"max_bytes\":62914560";
         var topology = Topologies.resolve(

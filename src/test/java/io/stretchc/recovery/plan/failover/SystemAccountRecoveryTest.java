@@ -2,9 +2,10 @@ package io.stretchc.recovery.plan.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.recovery.simulate.World;
 import io.stretchc.cluster.snapshot.AccountState;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.AlteredPlans;
 import io.stretchc.recovery.plan.ApprovalLimits.Allowance;
@@ -49,7 +50,7 @@ class SystemAccountRecoveryTest {
 
     @Test
     void interestStreamsThatGetNewReplicasAreInTheLossReport() {
-        World world = Tenants.healthy("2.12.15");
+        ClusterFixture world = Tenants.healthy("2.12.15");
         Tenants.add(world, "refilled", "us_1", "emea_1", "emea_2").retention = "interest";
         Tenants.add(world, "untouched", "emea_1", "emea_2", "emea_3").retention = "interest";
         Tenants.add(world, "limited", "us_1", "emea_1", "emea_2");
@@ -62,7 +63,7 @@ class SystemAccountRecoveryTest {
     @ParameterizedTest
     @CsvSource({"interest, true", "limits, false"})
     void theApprovalCoversNewInterestStreamsIfApplicationsHaveCreatedOne(String retention, boolean isCovered) {
-        World world = Tenants.healthy("2.12.15");
+        ClusterFixture world = Tenants.healthy("2.12.15");
         Tenants.add(world, "untouched", "emea_1", "emea_2", "emea_3").retention = retention;
         world.killed("us_1", "us_2", "us_3").leaderless();
 
@@ -73,7 +74,7 @@ class SystemAccountRecoveryTest {
     @Test
     void textsNameAnAccountInStreamPathsOnly() {
         String key = "A" + "B".repeat(55);
-        World world = Tenants.healthy("2.12.15").account(key, "shop", AccountState.Status.ACTIVE, null);
+        ClusterFixture world = Tenants.healthy("2.12.15").account(key, "shop", AccountState.Status.ACTIVE, null);
         Tenants.add(world, "orders", "us_1", "us_2", "emea_1").account = key;
         Plan plan = Tenants.plan(world.killed("us_1", "us_2", "us_3").leaderless(), FAILOVER);
         String others = " await-" + key + "-orders MOVE." + key + ".orders jetstream/" + key + "/streams";
@@ -84,8 +85,8 @@ class SystemAccountRecoveryTest {
     @ParameterizedTest
     @CsvSource({"2.10.27, 1", "2.15.4, 0"})
     void removingALostPeerCanResetASurvivingConsumerWithOneReplica(String version, int entries) {
-        World world = Tenants.healthy(version);
-        World.Stream stream = Tenants.add(world, "orders", "emea_1", "emea_2", "us_1");
+        ClusterFixture world = Tenants.healthy(version);
+        ClusterFixture.Stream stream = Tenants.add(world, "orders", "emea_1", "emea_2", "us_1");
         stream.consumerReplicas = 1;
         stream.consumerMembers = List.of("emea_1");
 
@@ -150,7 +151,7 @@ class SystemAccountRecoveryTest {
 
     @Test
     void relyingOnAMetaLeaderThatWasNotChosenViolatesASafetyRule() {
-        World world = withWideStream();
+        ClusterFixture world = withWideStream();
         Plan plan = Tenants.plan(world, FAILOVER);
         List<ServerName> anyHolder = List.of(new ServerName("emea_2"), new ServerName("emea_3"));
         Plan lucky = AlteredPlans.steps(
@@ -159,7 +160,7 @@ class SystemAccountRecoveryTest {
                         ? AlteredPlans.action(step, new ClusterAction.MoveMetaLeader(anyHolder))
                         : step);
 
-        assertThat(Simulator.prove(io.stretchc.recovery.simulate.World.of(world.snapshot(), LostSite.RICH), lucky)
+        assertThat(Simulator.prove(World.of(world.snapshot(), LostSite.RICH), lucky)
                         .violations())
                 .extracting(Violation::cause)
                 .contains(ViolationCause.META_LEADER_NOT_CHOSEN);
@@ -183,7 +184,7 @@ class SystemAccountRecoveryTest {
 
     @Test
     void aStreamThatStillCountsARemovedPeerIsLostWithItsLastReplica() {
-        World before = Tenants.healthy("2.15.4");
+        ClusterFixture before = Tenants.healthy("2.15.4");
         Tenants.add(before, "gone", "us_3", "removed_1");
         PlanInput input = Tenants.input(Tenants.healthy("2.15.4")
                 .killed("us_1", "us_2", "us_3")
@@ -197,7 +198,7 @@ class SystemAccountRecoveryTest {
 
     @Test
     void anEarlierSnapshotNamesWhatNoServerLists() {
-        World before = Tenants.healthy("2.15.4");
+        ClusterFixture before = Tenants.healthy("2.15.4");
         Tenants.add(before, "gone", "us_3");
         Tenants.add(before, "deleted", "emea_3");
         Tenants.add(before, "kept", "emea_1", "emea_2", "us_1").consumerMembers = List.of("us_1");
@@ -224,8 +225,8 @@ class SystemAccountRecoveryTest {
     }
 
     /** No other server matches the placement of any of these streams. */
-    private static World withWideStream() {
-        World world = Tenants.healthy("2.10.27");
+    private static ClusterFixture withWideStream() {
+        ClusterFixture world = Tenants.healthy("2.10.27");
         Tenants.add(world, "wide", "us_1", "us_2", "us_3", "emea_2", "emea_3").placement = List.of("ha:2");
         Tenants.add(world, "pair", "us_3", "emea_2").placement = List.of("unique:emea_2");
         Tenants.add(world, "other_pair", "us_3", "emea_3").placement = List.of("unique:emea_3");

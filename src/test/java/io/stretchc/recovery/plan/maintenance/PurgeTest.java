@@ -2,8 +2,9 @@ package io.stretchc.recovery.plan.maintenance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.recovery.simulate.World;
 import io.stretchc.cluster.snapshot.ServerState;
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.recovery.plan.ConsumerLoss;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
@@ -82,7 +83,7 @@ class PurgeTest {
 
     @Test
     void unnamedPeerOutsideMetaGroupNeedsDetour() {
-        World world = nameless("2.10.27").withMetaMembers(6, ALL.toArray(String[]::new));
+        ClusterFixture world = nameless("2.10.27").withMetaMembers(6, ALL.toArray(String[]::new));
         Plan plan = LostSite.planned(plan(world));
 
         assertThat(LostSite.ids(plan))
@@ -99,13 +100,13 @@ class PurgeTest {
     }
 
     /** A peer without a known name is a member and has a replica of {@code foo}. */
-    private static World nameless(String version) {
-        World world = World.healthy();
+    private static ClusterFixture nameless(String version) {
+        ClusterFixture world = ClusterFixture.healthy();
         ALL.forEach(s -> world.server(s).version = version);
         var members = new ArrayList<>(ALL);
         members.add("(AbCdEfGh)");
         world.withMetaMembers(7, members.toArray(String[]::new));
-        World.Stream foo = world.stream("foo");
+        ClusterFixture.Stream foo = world.stream("foo");
         foo.members.remove("us_1");
         foo.messages.remove("us_1");
         foo.members.add("(AbCdEfGh)");
@@ -116,7 +117,7 @@ class PurgeTest {
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.11.17", "2.12.15", "2.14.5", "2.15.1"})
     void twoDeadPeersLeaveStreamOneAtATime(String version) {
-        World world = five(version).offline("us_8", "us_9");
+        ClusterFixture world = five(version).offline("us_8", "us_9");
         Plan plan = LostSite.planned(plan(world));
 
         assertThat(LostSite.ids(plan))
@@ -145,9 +146,9 @@ class PurgeTest {
 
     @Test
     void deadPeerLeavesBeforeReachablePeer() {
-        World world = five("2.10.27").offline("us_8", "us_9");
+        ClusterFixture world = five("2.10.27").offline("us_8", "us_9");
         world.joined("us_2.1");
-        World.Stream foo = world.stream("foo");
+        ClusterFixture.Stream foo = world.stream("foo");
         foo.members.add("us_2.1");
         foo.members.remove("us_2");
         foo.messages.remove("us_2");
@@ -162,13 +163,13 @@ class PurgeTest {
     }
 
     /** Of the five replicas of {@code foo} two are on dead servers that the topology does not have. */
-    private static World five(String version) {
-        World world = World.healthy();
+    private static ClusterFixture five(String version) {
+        ClusterFixture world = ClusterFixture.healthy();
         ALL.forEach(s -> world.server(s).version = version);
         var members = new ArrayList<>(ALL);
         members.addAll(List.of("us_8", "us_9"));
         world.withMetaMembers(8, members.toArray(String[]::new));
-        var foo = new World.Stream("emea_1", "us_1", "us_2");
+        var foo = new ClusterFixture.Stream("emea_1", "us_1", "us_2");
         foo.replicas = 5;
         foo.placement = List.of();
         foo.members.addAll(List.of("us_8", "us_9"));
@@ -185,12 +186,12 @@ class PurgeTest {
 
     @Test
     void healthyClusterHasNothingToPurge() {
-        assertThat(plan(World.healthy())).isInstanceOf(PlanResult.NothingToDo.class);
+        assertThat(plan(ClusterFixture.healthy())).isInstanceOf(PlanResult.NothingToDo.class);
     }
 
     @Test
     void serverRemovedWhileRunningIsStopped() {
-        World world = World.healthy().started("us_9");
+        ClusterFixture world = ClusterFixture.healthy().started("us_9");
         world.server("us_9").jetstream = ServerState.JetStream.DISABLED;
         Plan plan = LostSite.planned(plan(world));
 
@@ -200,14 +201,14 @@ class PurgeTest {
 
     @Test
     void activeUndeclaredMemberIsNotPurged() {
-        assertThat(LostSite.refused(plan(World.healthy().joined("us_9"))))
+        assertThat(LostSite.refused(plan(ClusterFixture.healthy().joined("us_9"))))
                 .extracting(Refusal::reason)
                 .containsExactly(Reason.UNDECLARED_SERVER);
     }
 
     @Test
     void replacementBesideItsOriginalIsRemovedEvenIfItMayLead() {
-        World world = World.healthy().joined("us_2.1");
+        ClusterFixture world = ClusterFixture.healthy().joined("us_2.1");
         Plan plan = LostSite.planned(plan(world));
 
         assertThat(LostSite.ids(plan)).contains("lead-meta-away", "remove-us_2.1");
@@ -216,31 +217,31 @@ class PurgeTest {
 
     @Test
     void arbiterIsNotPurgedWhileServerIsDown() {
-        assertThat(LostSite.refused(plan(World.healthy().joined("emea_4").killed("us_3"))))
+        assertThat(LostSite.refused(plan(ClusterFixture.healthy().joined("emea_4").killed("us_3"))))
                 .extracting(Refusal::reason)
                 .contains(Reason.UNFINISHED);
     }
 
     @Test
     void streamWithoutOtherCandidateKeepsStalePeer() {
-        World world = StalePeerFixtures.traces("2.10.27");
+        ClusterFixture world = StalePeerFixtures.traces("2.10.27");
         world.stream("foo").placement = List.of("ha:9");
         assertThat(LostSite.refused(plan(world))).extracting(Refusal::reason).contains(Reason.TOO_FEW_SERVERS);
     }
 
-    private static PlanResult plan(World world) {
+    private static PlanResult plan(ClusterFixture world) {
         return LostSite.result(world, LostSite.RICH, PURGE, null);
     }
 
-    private static void proved(Plan plan, World world) {
-        var proof = Simulator.prove(io.stretchc.recovery.simulate.World.of(world.snapshot(), LostSite.RICH), plan);
+    private static void proved(Plan plan, ClusterFixture world) {
+        var proof = Simulator.prove(World.of(world.snapshot(), LostSite.RICH), plan);
 
         assertThat(proof.violations()).as("%s", LostSite.ids(plan)).isEmpty();
     }
 
     @Test
     void singleReplicaConsumerThatMayBeResetIsReported() {
-        World world = StalePeerFixtures.arbiterWithReplica("2.12.15");
+        ClusterFixture world = StalePeerFixtures.arbiterWithReplica("2.12.15");
         world.stream("foo").consumerReplicas = 1;
         world.stream("foo").consumerMembers = List.of("us_1");
 

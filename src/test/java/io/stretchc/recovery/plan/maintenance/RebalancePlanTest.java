@@ -2,7 +2,7 @@ package io.stretchc.recovery.plan.maintenance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
@@ -22,7 +22,7 @@ class RebalancePlanTest {
 
     @Test
     void aConfinedStreamGetsOneReplicaInTheOtherSite() {
-        World world = Tenants.healthy(VERSION);
+        ClusterFixture world = Tenants.healthy(VERSION);
         Tenants.add(world, "orders", "emea_1", "emea_2", "emea_3");
 
         assertThat(replicaMoves(Tenants.plan(world, REBALANCE)))
@@ -32,7 +32,7 @@ class RebalancePlanTest {
 
     @Test
     void aStreamWhosePlacementNamesOneSiteStaysThere() {
-        World world = Tenants.healthy(VERSION);
+        ClusterFixture world = Tenants.healthy(VERSION);
         Tenants.add(world, "local", "emea_1", "emea_2", "emea_3").placement = List.of("dc:2");
 
         assertThat(Tenants.result(Tenants.input(world.snapshot()), REBALANCE))
@@ -41,7 +41,7 @@ class RebalancePlanTest {
 
     @Test
     void anEmptyServerGetsItsShareAndNothingElseMoves() {
-        World world = Tenants.healthy(VERSION).without("foo");
+        ClusterFixture world = Tenants.healthy(VERSION).without("foo");
         List<String> servers = List.of("emea_1", "us_1", "emea_2", "us_2", "emea_3");
         for (int i = 0; i < 10; i++) {
             Tenants.add(world, "s" + i, servers.get(i % 5), servers.get((i + 1) % 5), servers.get((i + 2) % 5));
@@ -55,9 +55,9 @@ class RebalancePlanTest {
 
     @Test
     void leadersSpreadOverThePeersOfStreamsWithCredentials() {
-        World world = Tenants.healthy(VERSION).without("foo");
+        ClusterFixture world = Tenants.healthy(VERSION).without("foo");
         for (int i = 0; i < 6; i++) {
-            World.Stream stream = i < 3
+            ClusterFixture.Stream stream = i < 3
                     ? Tenants.add(world, "s" + i, "emea_1", "us_1", "us_2")
                     : Tenants.add(world, "s" + i, "emea_2", "emea_3", "us_3");
             stream.account = i < 3 ? "APP" : Tenants.SHOP;
@@ -74,7 +74,7 @@ class RebalancePlanTest {
 
     @Test
     void consumerLeadersFollowThePreferredSite() {
-        World world = Tenants.healthy(VERSION);
+        ClusterFixture world = Tenants.healthy(VERSION);
         world.stream("foo").leader = "us_1";
 
         assertThat(LostSite.ids(Tenants.plan(world, REBALANCE)))
@@ -83,7 +83,7 @@ class RebalancePlanTest {
 
     @Test
     void aStreamThatLacksAReplicaIsLeftAlone() {
-        World world = Tenants.healthy(VERSION);
+        ClusterFixture world = Tenants.healthy(VERSION);
         Tenants.add(world, "short", "emea_2", "emea_3").replicas = 3;
 
         assertThat(LostSite.nothingToDo(Tenants.result(Tenants.input(world.snapshot()), REBALANCE)))
@@ -92,7 +92,7 @@ class RebalancePlanTest {
 
     @Test
     void aServerWithoutRoomGetsNoReplica() {
-        World world = Tenants.healthy(VERSION);
+        ClusterFixture world = Tenants.healthy(VERSION);
         Tenants.add(world, "orders", "emea_1", "emea_2", "emea_3");
         world.server("us_3").limit = 1;
 
@@ -103,7 +103,7 @@ class RebalancePlanTest {
 
     @Test
     void aRebalanceIsRefusedWhileAServerIsDown() {
-        World world = Tenants.crowded(VERSION).killed("us_3");
+        ClusterFixture world = Tenants.crowded(VERSION).killed("us_3");
 
         LostSite.refusedFor(
                 Refusal.Reason.SURVIVORS_MISSING, Tenants.result(Tenants.input(world.snapshot()), REBALANCE));

@@ -2,7 +2,7 @@ package io.stretchc.recovery.plan.maintenance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stretchc.cluster.status.World;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanResult;
@@ -20,7 +20,7 @@ class RefillTest {
 
     @Test
     void refillHasNothingToDoIfNoLeaderIsBehind() {
-        assertThat(UnreachableServerFixtures.planned(World.healthy(), new Scenario.Refill()))
+        assertThat(UnreachableServerFixtures.planned(ClusterFixture.healthy(), new Scenario.Refill()))
                 .isInstanceOf(PlanResult.NothingToDo.class);
     }
 
@@ -43,7 +43,7 @@ class RefillTest {
 
     @Test
     void serverWithOnlyReplicaOfAnotherStreamIsNotEmptied() {
-        World world = UnreachableServerFixtures.blankLed(VERSION).with("other", new World.Stream("us_1"));
+        ClusterFixture world = UnreachableServerFixtures.blankLed(VERSION).with("other", new ClusterFixture.Stream("us_1"));
 
         PlanResult result = UnreachableServerFixtures.planned(world, new Scenario.Refill());
 

@@ -2,6 +2,7 @@ package io.stretchc.recovery.plan.maintenance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
@@ -90,10 +91,10 @@ class UpgradePlanTest {
     /** From 2.15 on, such a stream takes no further consumer unless a limit allows it. */
     @Test
     void streamAtConsumerLimitCausesWarning() {
-        var cluster = io.stretchc.cluster.status.World.healthy();
+        var cluster = ClusterFixture.healthy();
         IntStream.range(0, 1000).forEach(i -> cluster.stream("foo").unseen.add("c" + i));
         var input = new PlanInput(
-                io.stretchc.cluster.status.World.TOPOLOGY,
+                ClusterFixture.TOPOLOGY,
                 new Plan.Source("stretch.yaml", "sha256:0"),
                 cluster.snapshot(),
                 "sha256:0",

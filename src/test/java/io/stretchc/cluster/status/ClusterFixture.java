@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * servers, led by {@code emea_1}, and the stream {@code foo} on {@code emea_1}, {@code us_1} and {@code us_2} with a
  * consumer.
  */
-public final class World {
+public final class ClusterFixture {
     public static final ResolvedTopology TOPOLOGY = Topologies.resolve(Topologies.STRETCH);
 
     private final Map<String, Server> servers = new TreeMap<>();
@@ -54,15 +54,15 @@ public final class World {
     /** The time since the meta leader heard from its members; zero if it never did. */
     private Duration lastHeartbeat = Duration.ZERO;
 
-    private World() {}
+    private ClusterFixture() {}
 
-    public static World healthy() {
+    public static ClusterFixture healthy() {
         return of(TOPOLOGY).with("foo", new Stream("emea_1", "us_1", "us_2"));
     }
 
     /** The healthy cluster of a topology, without streams. Its first server leads the meta group. */
-    public static World of(ResolvedTopology topology) {
-        var world = new World();
+    public static ClusterFixture of(ResolvedTopology topology) {
+        var world = new ClusterFixture();
         topology.backbone().servers().forEach(s -> world.servers.put(s.name().text(), new Server(s.tags())));
         ServerVersion version = topology.backbone().version();
         if (version != null) {
@@ -158,18 +158,18 @@ public final class World {
         return Objects.requireNonNull(streams.get(name), name);
     }
 
-    public World with(String name, Stream stream) {
+    public ClusterFixture with(String name, Stream stream) {
         streams.put(name, stream);
         return this;
     }
 
-    public World without(String name) {
+    public ClusterFixture without(String name) {
         streams.remove(name);
         return this;
     }
 
     /** Starts a standby or undeclared server, and makes it a member of the meta group. */
-    public World joined(String name) {
+    public ClusterFixture joined(String name) {
         started(name);
         members.add(name);
         size++;
@@ -177,14 +177,14 @@ public final class World {
     }
 
     /** Adds a server of another cluster to the meta group. */
-    public World partner(String name, String of) {
+    public ClusterFixture partner(String name, String of) {
         joined(name);
         server(name).cluster = of;
         return this;
     }
 
     /** Starts a server without making it a member. */
-    public World started(String name) {
+    public ClusterFixture started(String name) {
         ClusterModel cluster = TOPOLOGY.backbone();
         List<String> tags = cluster.standbys().stream()
                 .filter(r -> r.name().text().equals(name))
@@ -196,14 +196,14 @@ public final class World {
     }
 
     /** Partitions servers from the cluster; they still accept connections. */
-    public World partitioned(String... names) {
+    public ClusterFixture partitioned(String... names) {
         killed(names);
         partitioned.addAll(List.of(names));
         return this;
     }
 
     /** Kills servers as with SIGKILL: they do not respond, but the others still report them as current. */
-    public World killed(String... names) {
+    public ClusterFixture killed(String... names) {
         for (String name : names) {
             servers.remove(name);
             claims.remove(name);
@@ -216,7 +216,7 @@ public final class World {
     }
 
     /** Makes servers respond to the ping, but not to JSZ. */
-    public World withoutJszReply(String... names) {
+    public ClusterFixture withoutJszReply(String... names) {
         for (String name : names) {
             Server server = server(name);
             killed(name);
@@ -227,25 +227,25 @@ public final class World {
     }
 
     /** Sets the time since the meta leader last heard from each member. */
-    public World lastHeartbeat(Duration ago) {
+    public ClusterFixture lastHeartbeat(Duration ago) {
         lastHeartbeat = ago;
         return this;
     }
 
-    public World leaderless() {
+    public ClusterFixture leaderless() {
         claims.clear();
         return this;
     }
 
     /** Sets the servers that claim to be the meta leader. */
-    public World claimedBy(String... names) {
+    public ClusterFixture claimedBy(String... names) {
         claims.clear();
         claims.addAll(List.of(names));
         return this;
     }
 
     /** Sets the size and the members of the meta group. */
-    public World withMetaMembers(int count, String... names) {
+    public ClusterFixture withMetaMembers(int count, String... names) {
         members.clear();
         members.addAll(List.of(names));
         size = count;
@@ -253,30 +253,30 @@ public final class World {
     }
 
     /** Gives servers an empty Raft log, as after a restart with an empty store. */
-    public World empty(String... names) {
+    public ClusterFixture empty(String... names) {
         empty.addAll(List.of(names));
         return this;
     }
 
-    public World rescued(int quorum) {
+    public ClusterFixture rescued(int quorum) {
         rescue = true;
         needed = quorum;
         return this;
     }
 
     /** The meta leader reports these servers as offline. */
-    public World offline(String... names) {
+    public ClusterFixture offline(String... names) {
         offline.addAll(List.of(names));
         return this;
     }
 
     /** Adds an account of a cluster in operator mode. */
-    public World account(String id, String name, AccountState.Status status, @Nullable Instant expires) {
+    public ClusterFixture account(String id, String name, AccountState.Status status, @Nullable Instant expires) {
         accounts.add(new AccountState(id, name, status, expires, List.of(), List.of()));
         return this;
     }
 
-    public World gap(String subject, String reason) {
+    public ClusterFixture gap(String subject, String reason) {
         gaps.add(new Gap(subject, reason));
         return this;
     }
