@@ -45,7 +45,7 @@ public sealed interface ObservationWarning extends PlanWarning {
         public String text() {
             return Messages.format("""
                 %s [is|are] not in the meta group: new, or removed by an earlier failover. This plan does not add
-                    [it|them]; `stretchc plan TOPOLOGY` does afterwards.""", servers);
+                [it|them]; `stretchc plan TOPOLOGY` does afterwards.""", servers);
         }
     }
 
