@@ -45,7 +45,8 @@ class ConnectionLimitTest {
     private Invocation plan(String running, String declared, String option, String value) throws IOException {
         Path snapshot = work.resolve("snapshot.json");
         try (OutputStream out = Files.newOutputStream(snapshot)) {
-            new SnapshotCodec().write(ClusterFixture.of(Topologies.resolve(running)).snapshot(), out);
+            new SnapshotCodec()
+                    .write(ClusterFixture.of(Topologies.resolve(running)).snapshot(), out);
         }
         Path topology = Files.writeString(work.resolve("topology.yaml"), declared);
         return Invocation.of("plan", topology.toString(), "--snapshot", snapshot.toString(), option, value);

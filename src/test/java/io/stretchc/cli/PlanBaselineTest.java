@@ -107,7 +107,8 @@ class PlanBaselineTest {
         ClusterFixture cluster = running("after");
         cluster.stream("foo").leader = "us_1";
         assertThat(plan(cluster).out()).contains("lead-APP-foo");
-        cluster.with("undeclared", new ClusterFixture.Stream("emea_2", "emea_3", "us_3")).stream("undeclared").placement =
+        cluster.with("undeclared", new ClusterFixture.Stream("emea_2", "emea_3", "us_3")).stream("undeclared")
+                        .placement =
                 List.of("ha:2");
         Files.writeString(Path.of(after), AFTER.replace("monitor: 8222 }, tags: [\"ha:2\"]", "monitor: 8222 }"));
 
@@ -154,7 +155,8 @@ class PlanBaselineTest {
     }
 
     private static Stream<String> servers() {
-        return ServerModel.names(ClusterFixture.TOPOLOGY.backbone().servers()).stream().map(Object::toString);
+        return ServerModel.names(ClusterFixture.TOPOLOGY.backbone().servers()).stream()
+                .map(Object::toString);
     }
 
     private Invocation plan(ClusterFixture cluster, String... options) throws IOException {

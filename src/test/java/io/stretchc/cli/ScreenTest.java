@@ -38,7 +38,11 @@ class ScreenTest {
         Files.writeString(home.resolve("new.yaml"), Topologies.STRETCH.replace("domain: hub", "domain: other"));
         try (OutputStream to = Files.newOutputStream(home.resolve("s.json"))) {
             new SnapshotCodec()
-                    .write(ClusterFixture.healthy().killed("us_1", "us_2", "us_3").snapshot(), to);
+                    .write(
+                            ClusterFixture.healthy()
+                                    .killed("us_1", "us_2", "us_3")
+                                    .snapshot(),
+                            to);
         }
     }
 

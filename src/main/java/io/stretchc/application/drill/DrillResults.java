@@ -2,7 +2,6 @@ package io.stretchc.application.drill;
 
 import static io.stretchc.recovery.steps.Trait.CHANGES_REPLICAS;
 
-import io.stretchc.release.Quorum;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.drill.report.ApplicationResult;
@@ -23,6 +22,7 @@ import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.release.Quorum;
 import io.stretchc.render.plan.PlanTimeEstimate;
 import java.time.Duration;
 import java.time.Instant;

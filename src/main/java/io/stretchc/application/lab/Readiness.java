@@ -1,6 +1,5 @@
 package io.stretchc.application.lab;
 
-import io.stretchc.release.Quorum;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LiveCluster;
 import io.stretchc.cluster.observe.ExpectedCluster;
@@ -22,6 +21,7 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.platform.text.StreamPath;
 import io.stretchc.recovery.steps.MetaCondition;
 import io.stretchc.recovery.steps.ServerCondition;
+import io.stretchc.release.Quorum;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -171,7 +171,8 @@ public final class Readiness {
     private static boolean lacksMetaQuorum(ClusterSnapshot snapshot) {
         return snapshot.meta().live().leader() == null
                 && snapshot.meta().size() > 0
-                && !Quorum.isReached(snapshot.ownClusterServers().size(), snapshot.meta().size());
+                && !Quorum.isReached(
+                        snapshot.ownClusterServers().size(), snapshot.meta().size());
     }
 
     private Observation observe(LabState.Cluster cluster, List<LocalServer> servers) {
@@ -259,7 +260,10 @@ public final class Readiness {
     }
 
     private static boolean hasReachableQuorum(StreamState stream, ClusterSnapshot snapshot) {
-        return Quorum.isReachedAmong(stream.members(), member -> member.name() != null && snapshot.server(member.name()).isPresent());
+        return Quorum.isReachedAmong(
+                stream.members(),
+                member ->
+                        member.name() != null && snapshot.server(member.name()).isPresent());
     }
 
     private void checkStillRunning(List<LocalServer> servers) throws LocalServerException {

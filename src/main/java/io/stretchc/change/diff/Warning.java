@@ -10,7 +10,13 @@ import java.util.SortedSet;
 
 /** Something that a reviewer must know before a change is applied. Each kind has the values that its text is derived from. */
 public sealed interface Warning extends Issue
-        permits CriticalWarning, FileWarning, IncompleteComparison, LimitWarning, MembershipWarning, RouteWarning, SettingWarning {
+        permits CriticalWarning,
+                FileWarning,
+                IncompleteComparison,
+                LimitWarning,
+                MembershipWarning,
+                RouteWarning,
+                SettingWarning {
     Kind kind();
 
     /**
@@ -30,9 +36,7 @@ public sealed interface Warning extends Issue
     static Optional<Warning> ofNewSecretFiles(ClusterModel before, ClusterModel after) {
         SortedSet<String> files = after.secretFiles();
         files.removeAll(before.secretFiles());
-        return files.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new FileWarning.NewSecretFiles(List.copyOf(files)));
+        return files.isEmpty() ? Optional.empty() : Optional.of(new FileWarning.NewSecretFiles(List.copyOf(files)));
     }
 
     /** What a warning is about. */

@@ -44,7 +44,8 @@ public record Partition(ClusterSnapshot snapshot) {
     /** Returns whether a stream has a leader and a quorum in this partition. */
     boolean acceptsWrites(StreamState stream) {
         return stream.live().leader() != null
-                && Quorum.isReached(countRunning(stream.members()), stream.members().size());
+                && Quorum.isReached(
+                        countRunning(stream.members()), stream.members().size());
     }
 
     boolean isRescueActive() {

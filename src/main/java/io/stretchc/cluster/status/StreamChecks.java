@@ -325,8 +325,9 @@ final class StreamChecks {
             String cause = isJetStreamOff
                     ? text("JetStream is disabled on %s", unreachable)
                     : text("%s [is|are] unreachable", unreachable);
-            String tolerance =
-                    Quorum.isReached(remaining, total) ? "fault tolerance " + Quorum.margin(remaining, total) : "no quorum";
+            String tolerance = Quorum.isReached(remaining, total)
+                    ? "fault tolerance " + Quorum.margin(remaining, total)
+                    : "no quorum";
             findings.addStreamProblem(
                     IV203,
                     REPLICA_UNREACHABLE,

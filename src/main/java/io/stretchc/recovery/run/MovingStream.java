@@ -137,7 +137,11 @@ record MovingStream(StreamState state, List<Member> leaving, List<Member> stayin
         boolean keepsLeader = live != null && stayingServers().contains(live.leader());
         return !consumer.durable()
                 || keepsLeader
-                || Quorum.isReached(consumer.members().stream().filter(peer -> !isLeaving(peer)).count(), staying.size());
+                || Quorum.isReached(
+                        consumer.members().stream()
+                                .filter(peer -> !isLeaving(peer))
+                                .count(),
+                        staying.size());
     }
 
     boolean isLeaving(Member peer) {

@@ -3,7 +3,6 @@ package io.stretchc.recovery.run;
 import static io.stretchc.recovery.steps.Trait.EXPIRES;
 import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
 
-import io.stretchc.release.Quorum;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.RepairKind;
@@ -16,6 +15,7 @@ import io.stretchc.recovery.steps.Repair;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.Trait;
+import io.stretchc.release.Quorum;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -173,7 +173,8 @@ final class PlanRepairs {
         @Override
         public Optional<Request> findRepair(ClusterSnapshot snapshot) {
             boolean lacksQuorum = snapshot.meta().size() == 0
-                    || !Quorum.isReached(snapshot.ownClusterServers().size(), snapshot.meta().size());
+                    || !Quorum.isReached(
+                            snapshot.ownClusterServers().size(), snapshot.meta().size());
             if (!lacksQuorum || !new NoMetaLeaderKnown().holds(snapshot)) {
                 return Optional.empty();
             }

@@ -102,7 +102,8 @@ final class UnplannedLosses {
      */
     private static boolean hasLostQuorum(ClusterSnapshot snapshot, StreamState stream) {
         return stream.live().leader() == null
-                && !Quorum.isReached(countReachablePeers(snapshot, stream), stream.members().size());
+                && !Quorum.isReached(
+                        countReachablePeers(snapshot, stream), stream.members().size());
     }
 
     private static long countReachablePeers(ClusterSnapshot snapshot, StreamState stream) {

@@ -132,8 +132,6 @@ final class WriteAvailability {
                 .collect(Collectors.toSet());
     }
 
-    
-
     /**
      * Replicas that are catching up acknowledge nothing, and a leader that lacks messages is no recovery. A leader
      * omits removed followers from its peer list, but needs their votes until it steps down (2.15.4).

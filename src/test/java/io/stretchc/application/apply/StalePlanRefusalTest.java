@@ -2,8 +2,8 @@ package io.stretchc.application.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stretchc.cluster.status.Remedy;
 import io.stretchc.cluster.status.ClusterFixture;
+import io.stretchc.cluster.status.Remedy;
 import io.stretchc.golden.GoldenFile;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlannedScenario;

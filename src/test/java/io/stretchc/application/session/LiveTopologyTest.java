@@ -33,7 +33,11 @@ class LiveTopologyTest {
 
     private static Optional<String> advice(String declared, ClusterFixture world) {
         return new LiveTopology(
-                        ClusterFixture.TOPOLOGY, ServerVersion.parse(declared).orElseThrow(), "", List.of(), Optional.empty())
+                        ClusterFixture.TOPOLOGY,
+                        ServerVersion.parse(declared).orElseThrow(),
+                        "",
+                        List.of(),
+                        Optional.empty())
                 .findVersionAdvice(world.snapshot(), "t.yaml");
     }
 }

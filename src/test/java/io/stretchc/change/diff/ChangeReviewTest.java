@@ -52,7 +52,7 @@ class ChangeReviewTest {
         String after = encrypted.replace("env: A }", "env: B }");
 
         assertThat(review(encrypted, after).findings()).singleElement().satisfies(finding -> {
-            assertThat(finding.cause()).isInstanceOf(DataLoss.EncryptionKeyLost.class);
+            assertThat(finding.warning()).isInstanceOf(DataLoss.EncryptionKeyLost.class);
             assertThat(finding.lines()).containsExactly(lineOf(after, "env: B }"));
         });
     }
@@ -70,7 +70,7 @@ class ChangeReviewTest {
 
         assertThat(review.findings())
                 .singleElement()
-                .extracting(ChangeReview.Finding::cause)
+                .extracting(ChangeReview.Finding::warning)
                 .isInstanceOfSatisfying(
                         ReducedTolerance.StreamToleranceLost.class,
                         cause -> assertThat(cause.losses())
@@ -93,7 +93,7 @@ class ChangeReviewTest {
                 new ToleranceLoss.OfSite(new SiteName("emea")), GroupOutcome.SURVIVES, GroupOutcome.NO_QUORUM);
 
         assertThat(review(before, STRETCH).findings()).singleElement().satisfies(finding -> {
-            assertThat(((ReducedTolerance.MetaToleranceLost) finding.cause()).losses())
+            assertThat(((ReducedTolerance.MetaToleranceLost) finding.warning()).losses())
                     .contains(loss);
             assertThat(finding.lines()).containsExactly(lineOf(STRETCH, "servers:"));
         });
@@ -104,8 +104,9 @@ class ChangeReviewTest {
         String before = STRETCH.replace("  domain: hub\n", "  domain: hub\n  recovery: arbiter\n");
 
         assertThat(review(before, before.replace("2.10.27", "2.12.15")).findings())
-                .extracting(finding ->
-                        ((ReducedTolerance.RecoveryLost) finding.cause()).site().text())
+                .extracting(finding -> ((ReducedTolerance.RecoveryLost) finding.warning())
+                        .site()
+                        .text())
                 .containsExactly("us", "emea");
     }
 
@@ -115,7 +116,8 @@ class ChangeReviewTest {
                 STRETCH.replace("      - { name: us_3,", "      - { name: us_7, host: h7 }\n      - { name: us_3,");
 
         assertThat(review(STRETCH, after).findings()).singleElement().satisfies(finding -> {
-            assertThat(((ReducedTolerance.RecoveryLost) finding.cause()).site()).isEqualTo(new SiteName("us"));
+            assertThat(((ReducedTolerance.RecoveryLost) finding.warning()).site())
+                    .isEqualTo(new SiteName("us"));
             assertThat(finding.lines()).containsExactly(lineOf(after, "us_7"));
         });
     }

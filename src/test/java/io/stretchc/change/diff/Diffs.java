@@ -35,8 +35,6 @@ public final class Diffs {
 
     /** Returns the causes of the warnings of one kind. */
     static List<Warning> causes(TopologyDiff diff, Warning.Kind kind) {
-        return diff.warnings().stream()
-                .filter(w -> w.kind() == kind)
-                .toList();
+        return diff.warnings().stream().filter(w -> w.kind() == kind).toList();
     }
 }

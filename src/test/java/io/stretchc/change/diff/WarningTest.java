@@ -24,8 +24,8 @@ class WarningTest {
     @Test
     void textOfEveryWarningMatchesTheGolden() {
         String text = examples().stream()
-                .map(warning -> warning.getClass().getSimpleName() + " (" + warning.kind() + ", " + severityOf(warning) + ")\n"
-                        + warning.describe() + "\n")
+                .map(warning -> warning.getClass().getSimpleName() + " (" + warning.kind() + ", " + severityOf(warning)
+                        + ")\n" + warning.describe() + "\n")
                 .collect(Collectors.joining("\n"));
 
         new GoldenFile(Path.of("src/test/golden/compiler/change-warnings.txt")).assertMatches(text);

@@ -15,7 +15,9 @@ class StopCheckTest {
     @Test
     void aHealthyClusterCanSpareOneServer() {
         for (String server : List.of("us_1", "us_2", "us_3", "emea_1", "emea_2", "emea_3")) {
-            assertThat(obstacleKinds(ClusterFixture.healthy(), server)).as(server).isEmpty();
+            assertThat(obstacleKinds(ClusterFixture.healthy(), server))
+                    .as(server)
+                    .isEmpty();
         }
     }
 

@@ -25,7 +25,8 @@ class ElectionDuringObservationTest {
 
     @Test
     void aMetaGroupWithoutAQuorumIsNotAwaited() throws QueryFault {
-        ClusterFixture outage = ClusterFixture.healthy().killed("us_1", "us_2", "us_3").leaderless();
+        ClusterFixture outage =
+                ClusterFixture.healthy().killed("us_1", "us_2", "us_3").leaderless();
 
         assertThat(observe(outage, ClusterFixture.healthy())).isEqualTo(outage.snapshot());
     }

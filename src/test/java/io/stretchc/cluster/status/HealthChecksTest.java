@@ -46,8 +46,8 @@ final class HealthChecksTest {
 
     private static List<Finding> evaluate(
             ClusterFixture world, @Nullable ClusterSnapshot previous, @Nullable ClusterSnapshot baseline) {
-        return HealthChecks.evaluateInvariants(
-                new CheckContext(ClusterFixture.TOPOLOGY, world.snapshot(), previous, baseline, ConfigComparison.UNKNOWN));
+        return HealthChecks.evaluateInvariants(new CheckContext(
+                ClusterFixture.TOPOLOGY, world.snapshot(), previous, baseline, ConfigComparison.UNKNOWN));
     }
 
     /** Returns the invariant and the subject of each finding with the verdict. */
@@ -85,7 +85,8 @@ final class HealthChecksTest {
 
     @Test
     void healthyClusterSatisfiesAllInvariantsExceptTheUnknownConfiguration() {
-        List<Finding> findings = evaluate(ClusterFixture.healthy(), null, ClusterFixture.healthy().snapshot());
+        List<Finding> findings = evaluate(
+                ClusterFixture.healthy(), null, ClusterFixture.healthy().snapshot());
 
         assertThat(subjects(findings, Verdict.BROKEN)).isEmpty();
         assertThat(findings.stream().filter(f -> f.verdict() == Verdict.UNKNOWN))
@@ -101,7 +102,8 @@ final class HealthChecksTest {
 
     @Test
     void historyInvariantsAreOmittedWithoutABaseline() {
-        assertThat(evaluate(ClusterFixture.healthy())).noneMatch(f -> f.invariant().needsBaseline());
+        assertThat(evaluate(ClusterFixture.healthy()))
+                .noneMatch(f -> f.invariant().needsBaseline());
     }
 
     @Test
@@ -293,14 +295,16 @@ final class HealthChecksTest {
                 .containsExactly(kind);
         // Both commands give the remedy; neither just refers to the other.
         assertThat(status.nextSteps()).extracting(NextStep::command).containsOnlyNulls();
-        assertThat(HealthChecks.needsPlan(ClusterFixture.TOPOLOGY, world.snapshot())).isFalse();
+        assertThat(HealthChecks.needsPlan(ClusterFixture.TOPOLOGY, world.snapshot()))
+                .isFalse();
     }
 
     @Test
     void missingTagsNeedAPlan() {
         ClusterFixture tagless = healthyExcept(w -> w.server("us_1").tags = List.of("unique:us_1"));
 
-        assertThat(HealthChecks.needsPlan(ClusterFixture.TOPOLOGY, tagless.snapshot())).isTrue();
+        assertThat(HealthChecks.needsPlan(ClusterFixture.TOPOLOGY, tagless.snapshot()))
+                .isTrue();
     }
 
     /** Automatic renewal happens about then, so a scheduled {@code verify} must not fail. */
@@ -348,7 +352,8 @@ final class HealthChecksTest {
     /** The origin was restored from an older copy. */
     @Test
     void mirrorAndConsumerThatWaitForTheirStartSequenceAreNotAhead() {
-        ClusterFixture world = ClusterFixture.healthy().with("copy", new ClusterFixture.Stream("us_1", "us_2", "emea_1"));
+        ClusterFixture world =
+                ClusterFixture.healthy().with("copy", new ClusterFixture.Stream("us_1", "us_2", "emea_1"));
         world.stream("copy").more = ",\"mirror\":{\"name\":\"foo\",\"opt_start_seq\":6}";
         world.stream("foo").messages.replaceAll((s, n) -> 2L);
         world.stream("foo").consumerConfig = "{\"opt_start_seq\":6}";
@@ -362,7 +367,8 @@ final class HealthChecksTest {
 
     @Test
     void mirrorAheadOfAnIdleOriginIsAViolation() {
-        ClusterFixture world = ClusterFixture.healthy().with("copy", new ClusterFixture.Stream("us_1", "us_2", "emea_1"));
+        ClusterFixture world =
+                ClusterFixture.healthy().with("copy", new ClusterFixture.Stream("us_1", "us_2", "emea_1"));
         world.stream("copy").more = ",\"mirror\":{\"name\":\"foo\"}";
         world.stream("foo").messages.replaceAll((s, n) -> 2L);
         world.stream("foo").delivered = 2;
@@ -389,7 +395,8 @@ final class HealthChecksTest {
     }
 
     private void assertOnlyProblemSince(ClusterSnapshot baseline, ClusterFixture world, ProblemKind kind) {
-        var context = new CheckContext(ClusterFixture.TOPOLOGY, world.snapshot(), null, baseline, ConfigComparison.UNKNOWN);
+        var context =
+                new CheckContext(ClusterFixture.TOPOLOGY, world.snapshot(), null, baseline, ConfigComparison.UNKNOWN);
         List<Finding> findings = HealthChecks.evaluateInvariants(context);
 
         assertThat(HealthChecks.findProblems(context)).extracting(Problem::kind).containsExactly(kind);
@@ -447,7 +454,8 @@ final class HealthChecksTest {
     @Test
     void disabledJetStreamIsExplainedDifferentlyForAMemberAndARemovedServer() {
         ClusterFixture member = healthyExcept(w -> w.server("us_3").jetstream = JetStream.DISABLED);
-        ClusterFixture removed = ClusterFixture.healthy().withMetaMembers(5, "emea_1", "emea_2", "emea_3", "us_1", "us_2");
+        ClusterFixture removed =
+                ClusterFixture.healthy().withMetaMembers(5, "emea_1", "emea_2", "emea_3", "us_1", "us_2");
         removed.server("us_3").jetstream = JetStream.DISABLED;
 
         assertViolated(evaluate(member), Invariant.IV106, FindingCollector.SERVERS, "`us_3`");
@@ -459,14 +467,16 @@ final class HealthChecksTest {
 
     @Test
     void consumerWithoutReachableReplicaIsAViolation() {
-        ClusterFixture world = healthyExcept(w -> w.stream("foo").unseen.add("c1")).killed("us_1");
+        ClusterFixture world =
+                healthyExcept(w -> w.stream("foo").unseen.add("c1")).killed("us_1");
 
         assertViolated(evaluate(world), Invariant.IV210, FOO, "`c1`", "`us_1`");
     }
 
     @Test
     void declaredServerRemovedFromTheMetaGroupIsAStaleStreamMember() {
-        ClusterFixture world = ClusterFixture.healthy().withMetaMembers(5, "emea_1", "emea_2", "emea_3", "us_2", "us_3");
+        ClusterFixture world =
+                ClusterFixture.healthy().withMetaMembers(5, "emea_1", "emea_2", "emea_3", "us_2", "us_3");
 
         assertViolated(evaluate(world), Invariant.IV102, FindingCollector.META_GROUP, "`us_1`");
         assertViolated(evaluate(world), Invariant.IV105, FOO, "`us_1`");
@@ -531,8 +541,8 @@ final class HealthChecksTest {
 
     @Test
     void lostStreamsMessagesAndAcksSinceTheBaselineAreViolations() {
-        ClusterSnapshot baseline =
-                healthyExcept(w -> w.with("bar", new ClusterFixture.Stream("us_1"))).snapshot();
+        ClusterSnapshot baseline = healthyExcept(w -> w.with("bar", new ClusterFixture.Stream("us_1")))
+                .snapshot();
         ClusterFixture world = healthyExcept(w -> {
             w.stream("foo").messages.replaceAll((s, n) -> 2L);
             w.stream("foo").ackFloor = 1;
@@ -551,7 +561,9 @@ final class HealthChecksTest {
     void messagesAreNotLostWhileOneReplicaRemains() {
         ClusterSnapshot baseline = ClusterFixture.healthy().snapshot();
 
-        assertThat(invariants(evaluate(ClusterFixture.healthy().killed("us_1", "us_2", "us_3"), null, baseline), Verdict.BROKEN))
+        assertThat(invariants(
+                        evaluate(ClusterFixture.healthy().killed("us_1", "us_2", "us_3"), null, baseline),
+                        Verdict.BROKEN))
                 .noneMatch(Invariant::needsBaseline);
         ClusterFixture gone = healthyExcept(w -> w.stream("foo").messages.clear());
         assertViolated(evaluate(gone, null, baseline), Invariant.IV302, FOO, "5");
@@ -565,7 +577,10 @@ final class HealthChecksTest {
             world.server(s.name().text()).digest = "sha256:1111111111111111";
         });
         var digests = new TreeMap<String, String>();
-        ClusterFixture.TOPOLOGY.backbone().servers().forEach(s -> digests.put(s.configPath(), "sha256:1111111111111111"));
+        ClusterFixture.TOPOLOGY
+                .backbone()
+                .servers()
+                .forEach(s -> digests.put(s.configPath(), "sha256:1111111111111111"));
         digests.put("servers/us_1.conf", "sha256:2222222222222222");
         digests.remove("servers/us_2.conf");
 
@@ -612,13 +627,17 @@ final class HealthChecksTest {
     }
 
     private static List<Finding> evaluate(ClusterFixture world, ConfigComparison running) {
-        return HealthChecks.evaluateInvariants(new CheckContext(ClusterFixture.TOPOLOGY, world.snapshot(), null, null, running));
+        return HealthChecks.evaluateInvariants(
+                new CheckContext(ClusterFixture.TOPOLOGY, world.snapshot(), null, null, running));
     }
 
     @Test
     void partiallyObservedServersMakeVerdictsUnknown() {
         ClusterFixture world = ClusterFixture.healthy().leaderless();
-        ClusterFixture.TOPOLOGY.backbone().servers().forEach(s -> world.server(s.name().text()).jetstream = JetStream.UNKNOWN);
+        ClusterFixture.TOPOLOGY
+                .backbone()
+                .servers()
+                .forEach(s -> world.server(s.name().text()).jetstream = JetStream.UNKNOWN);
         world.stream("foo").account = "OTHER";
 
         assertThat(subjects(evaluate(world), Verdict.UNKNOWN))
@@ -641,7 +660,8 @@ final class HealthChecksTest {
     @Test
     void comparisonsWithTheBaselineAreUnknownWhileAReplicaIsOnlyPartiallyObserved() {
         ClusterSnapshot baseline = ClusterFixture.healthy().snapshot();
-        ClusterFixture world = ClusterFixture.healthy().withoutJszReply("emea_1").claimedBy("emea_2");
+        ClusterFixture world =
+                ClusterFixture.healthy().withoutJszReply("emea_1").claimedBy("emea_2");
 
         List<Finding> findings = evaluate(world, null, baseline);
 

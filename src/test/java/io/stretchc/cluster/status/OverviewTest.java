@@ -28,7 +28,12 @@ final class OverviewTest {
     }
 
     private static ClusterStatus statusWith(ClusterFixture world, Guidance guidance) {
-        return StatusReader.read(ClusterFixture.TOPOLOGY, Survey.of(ClusterFixture.TOPOLOGY, world.snapshot()), null, "t.yaml", guidance);
+        return StatusReader.read(
+                ClusterFixture.TOPOLOGY,
+                Survey.of(ClusterFixture.TOPOLOGY, world.snapshot()),
+                null,
+                "t.yaml",
+                guidance);
     }
 
     private static ClusterStatus withUsRemoved(ClusterFixture world) {
@@ -37,7 +42,8 @@ final class OverviewTest {
 
     @Test
     void streamWithoutQuorumRejectsWritesEvenIfItStillHasALeader() {
-        Overview overview = ClusterFixture.healthy().killed("us_1", "us_2").status().overview();
+        Overview overview =
+                ClusterFixture.healthy().killed("us_1", "us_2").status().overview();
 
         assertThat(overview.health()).isEqualTo(Health.CRITICAL);
         assertThat(overview.streams())

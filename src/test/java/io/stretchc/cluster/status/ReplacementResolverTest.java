@@ -68,7 +68,8 @@ class ReplacementResolverTest {
     @Test
     void gapsAboutReplacedServersAreNotWarnings() {
         ClusterFixture world = replaced().gap("server us_1", "GAP_REASON").gap("server us_1.2", "GAP_REASON");
-        var topology = ReplacementResolver.of(ClusterFixture.TOPOLOGY, world.snapshot()).topology();
+        var topology = ReplacementResolver.of(ClusterFixture.TOPOLOGY, world.snapshot())
+                .topology();
 
         assertThat(StatusReader.read(topology, world.snapshot(), null, "stretch.yaml", List.of())
                         .warnings())
@@ -83,12 +84,17 @@ class ReplacementResolverTest {
         ClusterFixture world = replaced();
         world.started("us_2");
 
-        assertThat(ReplacementResolver.of(ClusterFixture.TOPOLOGY, world.snapshot()).topology())
-                .isEqualTo(ClusterFixture.TOPOLOGY);
-        assertThat(ReplacementResolver.of(ClusterFixture.TOPOLOGY, ClusterFixture.healthy().snapshot())
+        assertThat(ReplacementResolver.of(ClusterFixture.TOPOLOGY, world.snapshot())
                         .topology())
                 .isEqualTo(ClusterFixture.TOPOLOGY);
-        assertThat(ReplacementResolver.of(ClusterFixture.TOPOLOGY, ClusterFixture.healthy().snapshot())
+        assertThat(ReplacementResolver.of(
+                                ClusterFixture.TOPOLOGY,
+                                ClusterFixture.healthy().snapshot())
+                        .topology())
+                .isEqualTo(ClusterFixture.TOPOLOGY);
+        assertThat(ReplacementResolver.of(
+                                ClusterFixture.TOPOLOGY,
+                                ClusterFixture.healthy().snapshot())
                         .notes())
                 .isEmpty();
     }
@@ -98,7 +104,8 @@ class ReplacementResolverTest {
         ClusterFixture world = ClusterFixture.healthy();
         world.killed("us_1", "us_2", "us_3").leaderless();
 
-        assertThat(ReplacementResolver.of(ClusterFixture.TOPOLOGY, world.snapshot()).topology())
+        assertThat(ReplacementResolver.of(ClusterFixture.TOPOLOGY, world.snapshot())
+                        .topology())
                 .isEqualTo(ClusterFixture.TOPOLOGY);
     }
 }

@@ -112,7 +112,8 @@ final class StatusAgreesWithVerifyTest {
             mode = Mode.EXCLUDE,
             names = {"IV108", "IV404", "IV408"})
     void statusReportsEveryViolationWithANextStep(Invariant invariant) {
-        ClusterSnapshot baseline = invariant.needsBaseline() ? ClusterFixture.healthy().snapshot() : null;
+        ClusterSnapshot baseline =
+                invariant.needsBaseline() ? ClusterFixture.healthy().snapshot() : null;
         assertThat(defectsOf(invariant)).allSatisfy(defect -> {
             ClusterFixture world = ClusterFixture.healthy();
             defect.accept(world);

@@ -236,7 +236,8 @@ final class StatusReaderTest {
         var before = world.snapshot();
         world.stream("foo").messages.replaceAll((server, last) -> last - 2);
 
-        ClusterStatus status = StatusReader.read(ClusterFixture.TOPOLOGY, world.snapshot(), before, "stretch.yaml", List.of());
+        ClusterStatus status =
+                StatusReader.read(ClusterFixture.TOPOLOGY, world.snapshot(), before, "stretch.yaml", List.of());
 
         assertThat(streamProblemKinds(status)).containsExactly(ProblemKind.MESSAGES_LOST);
         expectWordingOfStreamProblems(status);
@@ -266,7 +267,8 @@ final class StatusReaderTest {
 
     @Test
     void partitionedSiteIsReportedWithoutSuggestingAFailover() {
-        ClusterStatus status = ClusterFixture.healthy().partitioned(US).leaderless().status();
+        ClusterStatus status =
+                ClusterFixture.healthy().partitioned(US).leaderless().status();
 
         assertThat(status.state()).isEqualTo(ClusterState.NO_META_QUORUM);
         assertMetaMembers(status, /* live= */ 3, /* size= */ 6, /* quorum= */ 4);
@@ -288,8 +290,9 @@ final class StatusReaderTest {
 
     @Test
     void isolatedMetaLeaderMeansNoMetaQuorumAlthoughAllServersRespond() {
-        ClusterStatus status =
-                ClusterFixture.healthy().offline("us_1", "us_2", "us_3", "emea_2").status();
+        ClusterStatus status = ClusterFixture.healthy()
+                .offline("us_1", "us_2", "us_3", "emea_2")
+                .status();
 
         assertThat(status.state()).isEqualTo(ClusterState.NO_META_QUORUM);
         assertThat(status.meta().isolated()).isTrue();
@@ -332,7 +335,8 @@ final class StatusReaderTest {
 
     @Test
     void twoMetaLeadersMeanSplitBrain() {
-        ClusterStatus status = ClusterFixture.healthy().claimedBy("emea_1", "us_1").status();
+        ClusterStatus status =
+                ClusterFixture.healthy().claimedBy("emea_1", "us_1").status();
 
         assertThat(status.state()).isEqualTo(ClusterState.SPLIT);
         assertThat(status.headline()).contains("emea_1, us_1");
@@ -378,7 +382,8 @@ final class StatusReaderTest {
                 stand_ins:
                   - { for: us_1, ports: { client: 4232, cluster: 4252, monitor: 8232 } }
             """));
-        ClusterFixture world = ClusterFixture.healthy().killed(US).joined("emea_4").started("us_1");
+        ClusterFixture world =
+                ClusterFixture.healthy().killed(US).joined("emea_4").started("us_1");
         world.server("us_1").tags =
                 topology.backbone().standbys(Role.STAND_IN).get(0).tags();
 
@@ -444,7 +449,8 @@ final class StatusReaderTest {
         assertThat(out.meta().leftOut()).isEqualTo(names("us_3"));
         wording.expect(out.headline());
 
-        ClusterFixture world = ClusterFixture.healthy().withMetaMembers(5, "emea_1", "emea_2", "emea_3", "us_1", "us_2");
+        ClusterFixture world =
+                ClusterFixture.healthy().withMetaMembers(5, "emea_1", "emea_2", "emea_3", "us_1", "us_2");
         world.server("us_3").jetstream = JetStream.DISABLED;
         assertThat(serversWith(world.status(), ProblemKind.JETSTREAM_OFF)).isEqualTo(names("us_3"));
         wording.expect(world.status().headline());
@@ -519,7 +525,8 @@ final class StatusReaderTest {
 
     @Test
     void stoppedStandbyThatIsStillAMemberMeansDegradedState() {
-        ClusterStatus status = ClusterFixture.healthy().joined("emea_4").killed("emea_4").status();
+        ClusterStatus status =
+                ClusterFixture.healthy().joined("emea_4").killed("emea_4").status();
 
         assertThat(status.state()).isEqualTo(ClusterState.DEGRADED);
         assertMetaMembers(status, /* live= */ 6, /* size= */ 7, /* quorum= */ 4);
@@ -568,7 +575,8 @@ final class StatusReaderTest {
 
     @Test
     void declaredStreamIsMissingOnlyIfAllServersRespond() {
-        ClusterFixture world = ClusterFixture.healthy().with("foo", new ClusterFixture.Stream("us_1", "us_2", "emea_1"));
+        ClusterFixture world =
+                ClusterFixture.healthy().with("foo", new ClusterFixture.Stream("us_1", "us_2", "emea_1"));
         world.stream("foo").account = "OTHER";
         assertThat(world.status().streamProblems())
                 .extracting(Problem::account, Problem::stream, Problem::kind)
@@ -582,8 +590,10 @@ final class StatusReaderTest {
     /** The server's reply was late, or broke the connection. */
     @Test
     void partiallyObservedServerMeansUnclearState() {
-        ClusterStatus some =
-                ClusterFixture.healthy().withoutJszReply("emea_1").claimedBy("emea_2").status();
+        ClusterStatus some = ClusterFixture.healthy()
+                .withoutJszReply("emea_1")
+                .claimedBy("emea_2")
+                .status();
         ClusterStatus all = ClusterFixture.healthy()
                 .withoutJszReply("emea_1", "emea_2", "emea_3", "us_1", "us_2", "us_3")
                 .claimedBy("emea_2")
@@ -604,7 +614,8 @@ final class StatusReaderTest {
 
     @Test
     void declaredStreamIsNotMissingWhileAServerIsPartiallyObserved() {
-        ClusterFixture world = ClusterFixture.healthy().with("foo", new ClusterFixture.Stream("us_1", "us_2", "emea_1"));
+        ClusterFixture world =
+                ClusterFixture.healthy().with("foo", new ClusterFixture.Stream("us_1", "us_2", "emea_1"));
         world.stream("foo").account = "OTHER";
 
         assertThat(streamProblemKinds(world.withoutJszReply("us_3").status()))
@@ -614,8 +625,9 @@ final class StatusReaderTest {
     /** Behind a busy link, replies to us are late while Raft heartbeats still arrive. */
     @Test
     void serverWithRecentHeartbeatIsNeitherUnreachableNorPartitioned() {
-        for (ClusterFixture world :
-                List.of(ClusterFixture.healthy().killed("us_3"), ClusterFixture.healthy().partitioned("us_3"))) {
+        for (ClusterFixture world : List.of(
+                ClusterFixture.healthy().killed("us_3"),
+                ClusterFixture.healthy().partitioned("us_3"))) {
             ClusterStatus status = world.lastHeartbeat(Duration.ofSeconds(1)).status();
 
             assertThat(status.state()).isEqualTo(ClusterState.UNCLEAR);

@@ -67,13 +67,17 @@ final class SuggestedCommandsRunTest {
         }
         states.add(stretch("lost replica", ClusterFixture.healthy().killed("us_2")));
         states.add(stretch("lost stream quorum", ClusterFixture.healthy().killed("us_1", "us_2")));
-        states.add(stretch("running replacement", ClusterFixture.healthy().killed("us_2").joined("us_2.1")));
-        states.add(stretch("partitioned site", ClusterFixture.healthy().partitioned(US).leaderless()));
+        states.add(stretch(
+                "running replacement", ClusterFixture.healthy().killed("us_2").joined("us_2.1")));
+        states.add(stretch(
+                "partitioned site", ClusterFixture.healthy().partitioned(US).leaderless()));
         states.add(stretch("two meta leaders", ClusterFixture.healthy().claimedBy("emea_1", "us_1")));
         states.add(stretch("incomplete observation", ClusterFixture.healthy().withoutJszReply("us_1")));
         states.add(stretch("unfinished failover", withoutUs(ClusterFixture.healthy())));
         states.add(stretch(
-                "failed over", withoutUs(ClusterFixture.healthy().with("foo", new ClusterFixture.Stream("emea_1", "emea_2", "emea_3")))));
+                "failed over",
+                withoutUs(ClusterFixture.healthy()
+                        .with("foo", new ClusterFixture.Stream("emea_1", "emea_2", "emea_3")))));
         return states;
     }
 

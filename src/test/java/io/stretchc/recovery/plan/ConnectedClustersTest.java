@@ -2,12 +2,12 @@ package io.stretchc.recovery.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stretchc.recovery.simulate.World;
 import io.stretchc.change.stop.StopCheck;
 import io.stretchc.change.stop.StopTolerance;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.status.CheckContext;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.cluster.status.ClusterState;
 import io.stretchc.cluster.status.ClusterStatus;
 import io.stretchc.cluster.status.ConfigComparison;
@@ -15,12 +15,12 @@ import io.stretchc.cluster.status.Finding;
 import io.stretchc.cluster.status.HealthChecks;
 import io.stretchc.cluster.status.Invariant;
 import io.stretchc.cluster.status.Verdict;
-import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.warning.ObservationWarning;
 import io.stretchc.recovery.run.PlannedEnd;
 import io.stretchc.recovery.simulate.Simulator;
+import io.stretchc.recovery.simulate.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -41,7 +41,8 @@ final class ConnectedClustersTest {
     private static PlanResult plan(ClusterFixture world, Scenario scenario) {
         ClusterSnapshot seen = world.snapshot();
         return Planner.plan(
-                new PlanInput(ClusterFixture.TOPOLOGY, new Plan.Source("t.yaml", "sha256:t"), seen, "sha256:s", null), scenario);
+                new PlanInput(ClusterFixture.TOPOLOGY, new Plan.Source("t.yaml", "sha256:t"), seen, "sha256:s", null),
+                scenario);
     }
 
     @Test
@@ -71,7 +72,11 @@ final class ConnectedClustersTest {
         ClusterFixture world = superCluster().killed("apac_3");
         var lost = new Scenario.Recover(new SiteName("apac_3"));
         PlanInput input = new PlanInput(
-                        ClusterFixture.TOPOLOGY, new Plan.Source("t.yaml", "sha256:t"), world.snapshot(), "sha256:s", null)
+                        ClusterFixture.TOPOLOGY,
+                        new Plan.Source("t.yaml", "sha256:t"),
+                        world.snapshot(),
+                        "sha256:s",
+                        null)
                 .withFailureScope(lost.site());
 
         PlanResult result = Planner.plan(input, lost);
@@ -85,10 +90,16 @@ final class ConnectedClustersTest {
         List<ServerName> three = List.of(name("us_1"), name("us_2"), name("us_3"));
 
         assertThat(StopCheck.findObstacles(
-                        ClusterFixture.TOPOLOGY, ClusterFixture.healthy().snapshot(), three, Set.of(StopTolerance.SINGLE_REPLICA_PAUSE)))
+                        ClusterFixture.TOPOLOGY,
+                        ClusterFixture.healthy().snapshot(),
+                        three,
+                        Set.of(StopTolerance.SINGLE_REPLICA_PAUSE)))
                 .anyMatch(o -> o.subject().equals("meta group"));
         assertThat(StopCheck.findObstacles(
-                        ClusterFixture.TOPOLOGY, superCluster().snapshot(), three, Set.of(StopTolerance.SINGLE_REPLICA_PAUSE)))
+                        ClusterFixture.TOPOLOGY,
+                        superCluster().snapshot(),
+                        three,
+                        Set.of(StopTolerance.SINGLE_REPLICA_PAUSE)))
                 .noneMatch(o -> o.subject().equals("meta group"));
     }
 
@@ -101,10 +112,7 @@ final class ConnectedClustersTest {
         assertThat(result).isInstanceOf(PlanResult.Planned.class);
         Plan plan = ((PlanResult.Planned) result).plan();
         assertThat(plan.steps()).noneMatch(s -> s.id().text().contains("apac"));
-        assertThat(Simulator.prove(
-                                World.of(
-                                        superCluster().snapshot(), ClusterFixture.TOPOLOGY),
-                                plan)
+        assertThat(Simulator.prove(World.of(superCluster().snapshot(), ClusterFixture.TOPOLOGY), plan)
                         .violations())
                 .isEmpty();
     }

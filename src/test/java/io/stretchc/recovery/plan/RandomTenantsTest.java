@@ -2,11 +2,11 @@ package io.stretchc.recovery.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stretchc.recovery.simulate.World;
 import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.simulate.StreamGroup;
+import io.stretchc.recovery.simulate.World;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.Trait;
 import java.util.ArrayList;

@@ -2,13 +2,12 @@ package io.stretchc.recovery.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stretchc.recovery.simulate.World;
 import io.stretchc.Topologies;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.CheckContext;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.cluster.status.ConfigComparison;
 import io.stretchc.cluster.status.Expectation;
-import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;
@@ -16,6 +15,7 @@ import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.warning.AvailabilityWarning;
 import io.stretchc.recovery.simulate.Simulator;
+import io.stretchc.recovery.simulate.World;
 import io.stretchc.recovery.steps.MetaCondition.ReportedOffline;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamAction.ScaleStream;
@@ -139,9 +139,7 @@ class ScaledStreamsTest {
                 new PlanInput(topology, LostSite.SOURCE, seen, "sha256:s", null), new Scenario.Restore(US, true)));
 
         assertThat(LostSite.ids(back)).containsSubsequence("start-us_1", "remove-us_4", "stop-us_4");
-        assertThat(Simulator.prove(World.of(seen, topology), back)
-                        .violations())
-                .isEmpty();
+        assertThat(Simulator.prove(World.of(seen, topology), back).violations()).isEmpty();
     }
 
     @Test
@@ -266,7 +264,8 @@ class ScaledStreamsTest {
         world.stream("two").placement = List.of("none:1");
 
         assertThat(LostSite.refusedFor(
-                                Refusal.Reason.NO_THIRD_REPLICA, LostSite.result(world, ClusterFixture.TOPOLOGY, UPGRADE, null))
+                                Refusal.Reason.NO_THIRD_REPLICA,
+                                LostSite.result(world, ClusterFixture.TOPOLOGY, UPGRADE, null))
                         .problem())
                 .contains("`APP/two`");
     }

@@ -1,7 +1,7 @@
 package io.stretchc.recovery.plan;
 
-import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.Topologies;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;

@@ -140,7 +140,8 @@ class ConsumerRepairsTest {
         var account = new ScriptedAccount();
 
         startRun(account)
-                .finishRecreation(FOO, ClusterFixture.healthy().killed("us_2").snapshot(), Set.of(new ServerName("us_2")))
+                .finishRecreation(
+                        FOO, ClusterFixture.healthy().killed("us_2").snapshot(), Set.of(new ServerName("us_2")))
                 .orElseThrow()
                 .make();
 

@@ -3,7 +3,6 @@ package io.stretchc.recovery.run;
 import static io.stretchc.recovery.run.ApplyFailures.assertStopped;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stretchc.recovery.simulate.World;
 import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.plan.LostSite;
@@ -12,6 +11,7 @@ import io.stretchc.recovery.plan.PlannedScenario;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.Tenants;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
+import io.stretchc.recovery.simulate.World;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Predicate;

@@ -4,7 +4,6 @@ import static io.stretchc.recovery.run.ApplyFailures.assertRefused;
 import static io.stretchc.recovery.run.ApplyFailures.assertStopped;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stretchc.recovery.simulate.World;
 import io.stretchc.Topologies;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.ClusterFixture;
@@ -20,6 +19,7 @@ import io.stretchc.recovery.plan.flow.MessageForecast;
 import io.stretchc.recovery.plan.flow.MessageSelection;
 import io.stretchc.recovery.plan.flow.StreamContents;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
+import io.stretchc.recovery.simulate.World;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -118,8 +118,7 @@ class MessageEffectCheckTest {
         Plan plan = new MessageForecast(input, holding(() -> skipped))
                 .addTo(LostSite.planned(Planner.plan(input, LostSite.change(List.of(), restarted))));
         assertThat(plan.messageEffects()).hasSize(skipped.isNone() ? 0 : 1);
-        return new SimulatedRun(new PlannedScenario(
-                "converge", World.of(snapshot, topology), topology, plan));
+        return new SimulatedRun(new PlannedScenario("converge", World.of(snapshot, topology), topology, plan));
     }
 
     /** Returns streams that have this count in every selection that is not empty. */

@@ -82,7 +82,8 @@ class PlannedEndTest {
         var failover = new Scenario.Recover(Tenants.US);
         Plan silent = LostSite.planned(Tenants.result(input, failover));
         Plan naming = LostSite.planned(Tenants.result(input.withEarlierSnapshot(before.snapshot()), failover));
-        ClusterFixture after = ClusterFixture.healthy().with("foo", new ClusterFixture.Stream("emea_1", "emea_2", "emea_3"));
+        ClusterFixture after =
+                ClusterFixture.healthy().with("foo", new ClusterFixture.Stream("emea_1", "emea_2", "emea_3"));
         Tenants.add(after, "gone", "emea_1").replicas = 2;
         ClusterSnapshot snapshot = after.killed("us_1", "us_2", "us_3")
                 .withMetaMembers(3, "emea_1", "emea_2", "emea_3")

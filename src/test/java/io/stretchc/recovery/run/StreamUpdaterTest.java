@@ -18,7 +18,8 @@ class StreamUpdaterTest {
             EditStream.of(FOO, List.of(new StreamSettingChange("max_msgs", "10", "20")));
 
     private static Call.Reply edit(ScriptedAccount account, EditStream action) throws QueryFault {
-        return new StreamUpdater(new JetStreamApi(account), ClusterFixture.healthy().snapshot())
+        return new StreamUpdater(
+                        new JetStreamApi(account), ClusterFixture.healthy().snapshot())
                 .edit(action, ClusterFixture.TOPOLOGY.source().streams().get(0))
                 .orElseThrow()
                 .make();

@@ -41,8 +41,7 @@ class WorldReaderTest {
 
     @Test
     void aHealthyClusterHasItsLeaderAndNoUnreachableSite() {
-        World world = World.of(
-                ClusterFixture.healthy().snapshot(), ClusterFixture.TOPOLOGY);
+        World world = World.of(ClusterFixture.healthy().snapshot(), ClusterFixture.TOPOLOGY);
 
         assertThat(world.unreachableSites()).isEmpty();
         assertThat(world.meta().leader()).isEqualTo(new ServerName("emea_1"));

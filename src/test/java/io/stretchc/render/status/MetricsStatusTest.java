@@ -80,7 +80,8 @@ final class MetricsStatusTest {
 
     @Test
     void siteLossShowsInServerQuorumAndStreamMetrics() {
-        ClusterFixture world = ClusterFixture.healthy().killed("us_1", "us_2", "us_3").leaderless();
+        ClusterFixture world =
+                ClusterFixture.healthy().killed("us_1", "us_2", "us_3").leaderless();
 
         assertThat(renderMetrics(world).lines())
                 .contains(

@@ -3,10 +3,10 @@ package io.stretchc.render.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.GoldenTexts;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.cluster.status.ClusterStatus;
 import io.stretchc.cluster.status.Health;
 import io.stretchc.cluster.status.StatusReader;
-import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.render.Screen;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -67,7 +67,8 @@ final class TextStatusTest {
     @Test
     void commandIsNeverWrapped() {
         String file = "directory/".repeat(10) + "t.yaml";
-        ClusterStatus status = StatusReader.read(ClusterFixture.TOPOLOGY, ClusterFixture.healthy().snapshot(), null, file, List.of());
+        ClusterStatus status = StatusReader.read(
+                ClusterFixture.TOPOLOGY, ClusterFixture.healthy().snapshot(), null, file, List.of());
 
         assertThat(render(status, TextStatus.Layout.COMPACT)).contains("stretchc verify " + file + "\n");
     }
@@ -79,7 +80,8 @@ final class TextStatusTest {
 
         assertThat(renderer.render(ClusterFixture.healthy().status()))
                 .contains(screen.highlight(Screen.Colour.GREEN, Health.HEALTHY.title()));
-        assertThat(renderer.render(ClusterFixture.healthy().claimedBy("us_1", "emea_1").status()))
+        assertThat(renderer.render(
+                        ClusterFixture.healthy().claimedBy("us_1", "emea_1").status()))
                 .contains(screen.highlight(Screen.Colour.RED, Health.CRITICAL.title()));
     }
 }

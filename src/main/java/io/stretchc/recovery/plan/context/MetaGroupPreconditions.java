@@ -212,7 +212,9 @@ final class MetaGroupPreconditions {
      * An upgrade or a shared meta group tolerates dead undeclared members, if a quorum is left while one more is down.
      */
     private SortedSet<ServerName> requiredMembers() {
-        boolean hasSpareVote = Quorum.margin(context.reachableMembers().size(), context.metaMembers().size()) > 0;
+        boolean hasSpareVote = Quorum.margin(
+                        context.reachableMembers().size(), context.metaMembers().size())
+                > 0;
         boolean toleratesUndeclared = purpose == Purpose.UPGRADE || context.sharesMetaGroup();
         return new TreeSet<>(
                 toleratesUndeclared && hasSpareVote

@@ -79,7 +79,8 @@ class ConsumerLossesTest {
         ClusterFixture world = ClusterFixture.healthy();
         world.stream("foo").consumerLed = false;
 
-        PlanResult planned = LostSite.result(world, ClusterFixture.TOPOLOGY, LostSite.change(List.of(), List.of()), null);
+        PlanResult planned =
+                LostSite.result(world, ClusterFixture.TOPOLOGY, LostSite.change(List.of(), List.of()), null);
 
         assertThat(LostSite.ids(LostSite.planned(planned))).contains("await-APP-foo");
     }

@@ -2,7 +2,6 @@ package io.stretchc.recovery.plan.builder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stretchc.recovery.simulate.World;
 import io.stretchc.Topologies;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.status.ClusterFixture;
@@ -19,6 +18,7 @@ import io.stretchc.recovery.plan.warning.DataWarning;
 import io.stretchc.recovery.simulate.SafetyRule;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.simulate.Violation;
+import io.stretchc.recovery.simulate.World;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamAction.ResumeSourcing;
 import io.stretchc.recovery.steps.StreamId;
@@ -83,8 +83,8 @@ class ResumeCopyingTest {
         stays.more = ",\"sources\":[{\"name\":\"first\"}]";
         world.with("copy", stays);
 
-        Plan plan =
-                LostSite.planned(LostSite.result(world, ClusterFixture.TOPOLOGY, LostSite.change(List.of(), List.of()), null));
+        Plan plan = LostSite.planned(
+                LostSite.result(world, ClusterFixture.TOPOLOGY, LostSite.change(List.of(), List.of()), null));
 
         assertThat(LostSite.ids(plan))
                 .containsSubsequence("resume-APP-first", "lead-APP-copy")
@@ -268,8 +268,8 @@ class ResumeCopyingTest {
     }
 
     private static Plan convergeAndProve(ClusterFixture world) {
-        Plan plan =
-                LostSite.planned(LostSite.result(world, ClusterFixture.TOPOLOGY, LostSite.change(List.of(), List.of()), null));
+        Plan plan = LostSite.planned(
+                LostSite.result(world, ClusterFixture.TOPOLOGY, LostSite.change(List.of(), List.of()), null));
         assertThat(violations(world, plan)).isEmpty();
         return plan;
     }

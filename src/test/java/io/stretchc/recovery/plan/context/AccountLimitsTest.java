@@ -41,8 +41,9 @@ class AccountLimitsTest {
 
     @Test
     void creatingAStreamBeyondTheLimitIsRefused() {
-        ClusterFixture world =
-                Tenants.healthy("2.10.27").without("foo").with("other", new ClusterFixture.Stream("emea_1", "us_1", "us_2"));
+        ClusterFixture world = Tenants.healthy("2.10.27")
+                .without("foo")
+                .with("other", new ClusterFixture.Stream("emea_1", "us_1", "us_2"));
         world.stream("other").subjects = List.of("other");
 
         LostSite.refusedFor(Refusal.Reason.ACCOUNT_LIMIT, result(world, CHANGE, tier(3, 1)));

@@ -3,7 +3,6 @@ package io.stretchc.recovery.plan.converge;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.stretchc.recovery.simulate.World;
 import io.stretchc.Topologies;
 import io.stretchc.change.diff.CriticalWarning;
 import io.stretchc.change.diff.Diffs;
@@ -25,6 +24,7 @@ import io.stretchc.recovery.plan.Warnings;
 import io.stretchc.recovery.plan.warning.ConsumerWarning;
 import io.stretchc.recovery.simulate.Proof;
 import io.stretchc.recovery.simulate.Simulator;
+import io.stretchc.recovery.simulate.World;
 import io.stretchc.recovery.steps.Risk;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.release.ServerFact;
@@ -62,8 +62,7 @@ class ConsumerPlanTest {
     }
 
     private Proof prove(Plan plan, String topology) {
-        return Simulator.prove(
-                World.of(world.snapshot(), Topologies.resolve(topology)), plan);
+        return Simulator.prove(World.of(world.snapshot(), Topologies.resolve(topology)), plan);
     }
 
     @ParameterizedTest
@@ -216,8 +215,7 @@ class ConsumerPlanTest {
         Plan plan = LostSite.planned(LostSite.result(lost, topology, new Scenario.Recover(new SiteName("us")), null));
 
         assertThat(LostSite.ids(plan)).containsSequence("recreate-APP-foo", "create-consumer-APP-foo-dur");
-        assertThat(Simulator.prove(World.of(lost.snapshot(), topology), plan)
-                        .violations())
+        assertThat(Simulator.prove(World.of(lost.snapshot(), topology), plan).violations())
                 .isEmpty();
     }
 

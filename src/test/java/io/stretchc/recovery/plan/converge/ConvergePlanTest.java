@@ -2,19 +2,18 @@ package io.stretchc.recovery.plan.converge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stretchc.recovery.simulate.World;
 import io.stretchc.Topologies;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.status.CheckContext;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.cluster.status.ConfigComparison;
 import io.stretchc.cluster.status.Finding;
 import io.stretchc.cluster.status.HealthChecks;
 import io.stretchc.cluster.status.Invariant;
 import io.stretchc.cluster.status.Problem;
 import io.stretchc.cluster.status.StatusReader;
-import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
@@ -37,6 +36,7 @@ import io.stretchc.recovery.plan.warning.ObservationWarning;
 import io.stretchc.recovery.plan.warning.ServerWarning;
 import io.stretchc.recovery.run.Staleness;
 import io.stretchc.recovery.simulate.Simulator;
+import io.stretchc.recovery.simulate.World;
 import io.stretchc.recovery.steps.Risk;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamAction.EditStream;
@@ -109,8 +109,8 @@ class ConvergePlanTest {
     void leaderOfNewStreamMovesBeforeMetaLeader() {
         ClusterFixture world = ClusterFixture.healthy().without("foo");
 
-        Plan plan =
-                LostSite.planned(LostSite.result(world, ClusterFixture.TOPOLOGY, LostSite.change(List.of(), List.of()), null));
+        Plan plan = LostSite.planned(
+                LostSite.result(world, ClusterFixture.TOPOLOGY, LostSite.change(List.of(), List.of()), null));
 
         assertThat(LostSite.ids(plan))
                 .containsExactly("census", "create-APP-foo", "lead-APP-foo", "lead-meta", "verify");
@@ -121,7 +121,8 @@ class ConvergePlanTest {
     void missingStreamIsRestoredFromBackupOrCreatedEmptyWithWarning() {
         ClusterFixture world = ClusterFixture.healthy().without("foo");
         var kept = new TreeMap<>(Map.of(new StreamId("APP", "foo"), LostSite.BACKUP));
-        var input = new PlanInput(ClusterFixture.TOPOLOGY, LostSite.SOURCE, world.snapshot(), "sha256:s", null, kept, List.of());
+        var input = new PlanInput(
+                ClusterFixture.TOPOLOGY, LostSite.SOURCE, world.snapshot(), "sha256:s", null, kept, List.of());
         Scenario change = LostSite.change(List.of(), List.of());
 
         Plan restored = LostSite.planned(Planner.plan(input, change));
@@ -130,7 +131,8 @@ class ConvergePlanTest {
                 .singleElement()
                 .satisfies(l -> assertThat(l.backup()).isEqualTo(LostSite.BACKUP));
         assertThat(Warnings.only(
-                        LostSite.result(world, ClusterFixture.TOPOLOGY, change, null), DataWarning.StreamsCreatedEmpty.class))
+                        LostSite.result(world, ClusterFixture.TOPOLOGY, change, null),
+                        DataWarning.StreamsCreatedEmpty.class))
                 .contains("`APP/foo`", "`--backups DIR`");
     }
 
@@ -285,8 +287,7 @@ class ConvergePlanTest {
                 .map(ServerModel::name)
                 .toList();
         Plan plan = LostSite.planned(LostSite.result(world, topology, LostSite.change(retagged, List.of()), null));
-        assertThat(Simulator.prove(World.of(world.snapshot(), topology), plan)
-                        .violations())
+        assertThat(Simulator.prove(World.of(world.snapshot(), topology), plan).violations())
                 .isEmpty();
         return plan;
     }
@@ -485,9 +486,7 @@ class ConvergePlanTest {
         assertThat(LostSite.ids(plan))
                 .anyMatch(id -> id.startsWith("lead-meta-off-"))
                 .contains("move-APP-moves");
-        assertThat(Simulator.prove(
-                                World.of(world.snapshot(), ChangedTopology.TOPOLOGY),
-                                plan)
+        assertThat(Simulator.prove(World.of(world.snapshot(), ChangedTopology.TOPOLOGY), plan)
                         .violations())
                 .isEmpty();
     }
@@ -553,9 +552,7 @@ class ConvergePlanTest {
         Plan plan = LostSite.planned(result);
 
         assertThat(String.join(" ", LostSite.ids(plan))).isEqualTo(steps);
-        assertThat(Simulator.prove(
-                                World.of(world.snapshot(), ChangedTopology.TOPOLOGY),
-                                plan)
+        assertThat(Simulator.prove(World.of(world.snapshot(), ChangedTopology.TOPOLOGY), plan)
                         .violations())
                 .isEmpty();
     }

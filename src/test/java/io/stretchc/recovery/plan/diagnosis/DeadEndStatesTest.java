@@ -2,7 +2,6 @@ package io.stretchc.recovery.plan.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stretchc.recovery.simulate.World;
 import io.stretchc.Topologies;
 import io.stretchc.change.survival.SimulatedLoss;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
@@ -21,6 +20,7 @@ import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.simulate.Simulator;
+import io.stretchc.recovery.simulate.World;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -54,8 +54,7 @@ final class DeadEndStatesTest {
         ResolvedTopology about = input.withFailureScope(plan.scenario().site())
                 .withoutUnjoinedServers(plan.scenario().site())
                 .topology();
-        assertThat(Simulator.prove(World.of(snapshot, about), plan)
-                        .violations())
+        assertThat(Simulator.prove(World.of(snapshot, about), plan).violations())
                 .isEmpty();
         return plan.steps().stream().map(s -> s.id().text()).toList();
     }
@@ -100,7 +99,8 @@ final class DeadEndStatesTest {
     /** The lost majority could elect a leader if it were alive, but the active rescue shows that it was attested. */
     @Test
     void aRecoveryContinuesWhileTheQuorumIsLowered() {
-        ClusterFixture world = ClusterFixture.healthy().joined("old_1").joined("old_2").joined("old_3");
+        ClusterFixture world =
+                ClusterFixture.healthy().joined("old_1").joined("old_2").joined("old_3");
         List.of("us_1", "us_2", "us_3").forEach(n -> world.server(n).version = "2.15.3");
         world.killed("emea_1", "emea_2", "emea_3", "old_1", "old_2", "old_3").rescued(3);
         var lost = new SiteName("emea,old_1,old_2,old_3");
@@ -142,7 +142,8 @@ final class DeadEndStatesTest {
     void aDeadServerIsPurgedAlthoughAStreamNeedsItAndVersionsDiffer() {
         var stream = new ClusterFixture.Stream("emea_1", "old_1");
         stream.replicas = 2;
-        ClusterFixture world = ClusterFixture.healthy().joined("old_1").with("two", stream).killed("old_1");
+        ClusterFixture world =
+                ClusterFixture.healthy().joined("old_1").with("two", stream).killed("old_1");
         stream.leader = null;
         world.server("us_1").version = "2.12.15";
 

@@ -65,7 +65,10 @@ class DecisionTableTest {
                         "UNSUPPORTED_CHANGE",
                         Kind.UNMET_PRECONDITIONS);
             case UNMET_PRECONDITION ->
-                example(decide(ClusterFixture.healthy().claimedBy("emea_1", "us_1")), "SPLIT_BRAIN", Kind.UNMET_PRECONDITIONS);
+                example(
+                        decide(ClusterFixture.healthy().claimedBy("emea_1", "us_1")),
+                        "SPLIT_BRAIN",
+                        Kind.UNMET_PRECONDITIONS);
             case STALE_STREAM_LEADER -> example(decide(staleLeader(), "refill"), "refill", Kind.STALE_STREAM_LEADERS);
             case REPLACEMENT_RUNS ->
                 example(
@@ -73,7 +76,10 @@ class DecisionTableTest {
                         "replace us_2",
                         Kind.REPLACED_PEERS);
             case SERVER_UNREACHABLE ->
-                example(decide(ClusterFixture.healthy().killed("us_2"), "fallback"), "fallback", Kind.UNREACHABLE_PEERS);
+                example(
+                        decide(ClusterFixture.healthy().killed("us_2"), "fallback"),
+                        "fallback",
+                        Kind.UNREACHABLE_PEERS);
             case PEERS_UNREACHABLE ->
                 example(
                         decide(ClusterFixture.healthy().killed(US).leaderless(), "fallback", "recover"),
@@ -97,7 +103,10 @@ class DecisionTableTest {
             case SERVERS_REMOVED ->
                 example(decide(withoutUs(), "recover", "restore"), "restore --site us", Kind.REMOVED_BY_ASSUMPTION);
             case TEMPORARY_FAILOVER ->
-                example(decide(ClusterFixture.healthy().joined("emea_4"), "return"), "return --site us", Kind.RUNNING_ARBITERS);
+                example(
+                        decide(ClusterFixture.healthy().joined("emea_4"), "return"),
+                        "return --site us",
+                        Kind.RUNNING_ARBITERS);
             case TOPOLOGY_DIFFERS -> example(decide(ClusterFixture.healthy(), anyPlan(), "purge", "home"), "converge");
             case STALE_PEERS -> example(decide(ClusterFixture.healthy(), "purge", "home"), "purge");
             case MISPLACED -> example(decide(ClusterFixture.healthy(), "home"), "home");
@@ -136,7 +145,8 @@ class DecisionTableTest {
     @ParameterizedTest
     @EnumSource(names = {"TOO_FEW_SERVERS", "INSUFFICIENT_STORAGE", "VERSIONS", "DECLARED_VERSION_OUTDATED"})
     void aBlockedChangeIsNotHiddenByMovingLeaders(Reason reason) {
-        assertThat(answerOf(decide(ClusterFixture.healthy(), refusal(reason), "home"))).isEqualTo(reason.name());
+        assertThat(answerOf(decide(ClusterFixture.healthy(), refusal(reason), "home")))
+                .isEqualTo(reason.name());
     }
 
     @Test
@@ -252,7 +262,8 @@ class DecisionTableTest {
     }
 
     private static ClusterFixture justStarted() {
-        ClusterFixture world = ClusterFixture.healthy().withMetaMembers(5, "emea_1", "emea_2", "emea_3", "us_1", "us_2");
+        ClusterFixture world =
+                ClusterFixture.healthy().withMetaMembers(5, "emea_1", "emea_2", "emea_3", "us_1", "us_2");
         world.server("us_3").links = new Links("2026-01-01T00:00:30Z", List.of(), List.of(), null, null, 0, List.of());
         return world;
     }
@@ -318,8 +329,9 @@ class DecisionTableTest {
         ResolvedTopology topology =
                 Topologies.resolve(Topologies.STRETCH.replaceAll("cluster: 42(\\d\\d)", "cluster: 42$1, gateway: 72$1")
                         + "gateway: { clusters: [{ name: B, hosts: [\"10.1.0.1:7222\"] }] }\n");
-        ClusterFixture world =
-                ClusterFixture.healthy().leaderless().withMetaMembers(13, "emea_1", "emea_2", "emea_3", "us_1", "us_2", "us_3");
+        ClusterFixture world = ClusterFixture.healthy()
+                .leaderless()
+                .withMetaMembers(13, "emea_1", "emea_2", "emea_3", "us_1", "us_2", "us_3");
         return decide(topology, world.snapshot(), NOTHING);
     }
 
@@ -336,8 +348,11 @@ class DecisionTableTest {
     }
 
     private static Decision decideWithHostsOfUsUnreachable() {
-        String host =
-                ClusterFixture.TOPOLOGY.backbone().serversIn(new SiteName("us")).get(0).host();
+        String host = ClusterFixture.TOPOLOGY
+                .backbone()
+                .serversIn(new SiteName("us"))
+                .get(0)
+                .host();
         return new ScenarioSelector(
                         inputOf(ClusterFixture.TOPOLOGY, withoutUs().snapshot()),
                         (input, scenario) -> scenario instanceof Scenario.Restore ? anyPlan() : NOTHING,
@@ -367,8 +382,8 @@ class DecisionTableTest {
     }
 
     private static PlanResult anyPlan() {
-        return new PlanResult.Planned(
-                Plan.empty(inputOf(ClusterFixture.TOPOLOGY, ClusterFixture.healthy().snapshot()), "stub"));
+        return new PlanResult.Planned(Plan.empty(
+                inputOf(ClusterFixture.TOPOLOGY, ClusterFixture.healthy().snapshot()), "stub"));
     }
 
     private static PlanResult refusal(Reason reason) {

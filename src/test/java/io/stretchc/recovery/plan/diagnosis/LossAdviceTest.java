@@ -3,8 +3,8 @@ package io.stretchc.recovery.plan.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.GoldenTexts;
-import io.stretchc.cluster.status.NextStep;
 import io.stretchc.cluster.status.ClusterFixture;
+import io.stretchc.cluster.status.NextStep;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.PlanInput;
@@ -55,7 +55,8 @@ final class LossAdviceTest {
 
     @Test
     void removedServersAreReportedOnlyAfterAFailover() {
-        assertThat(removedServers(ClusterFixture.healthy().killed("us_1", "us_2", "us_3").leaderless()))
+        assertThat(removedServers(
+                        ClusterFixture.healthy().killed("us_1", "us_2", "us_3").leaderless()))
                 .isEmpty();
         assertThat(removedServers(ClusterFixture.healthy()
                         .killed("us_1", "us_2", "us_3")

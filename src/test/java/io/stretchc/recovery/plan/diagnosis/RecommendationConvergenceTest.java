@@ -2,10 +2,10 @@ package io.stretchc.recovery.plan.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.SnapshotConsistency;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
@@ -202,8 +202,7 @@ class RecommendationConvergenceTest {
     /** A replica was removed while no other server could take its place; nats-server never adds one later (2.14.10). */
     @Test
     void aStreamThatLacksAPeerIsRescaled() {
-        var world = ClusterFixture.healthy()
-                .with("short", new ClusterFixture.Stream("emea_1", "us_1"));
+        var world = ClusterFixture.healthy().with("short", new ClusterFixture.Stream("emea_1", "us_1"));
 
         assertThat(recommend(LostSite.RICH, world.snapshot()))
                 .isInstanceOfSatisfying(

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stretchc.Topologies;
 import io.stretchc.cluster.snapshot.ServerState.JetStream;
 import io.stretchc.cluster.snapshot.ServerState.Links;
-import io.stretchc.cluster.status.Invariant;
 import io.stretchc.cluster.status.ClusterFixture;
+import io.stretchc.cluster.status.Invariant;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.SiteName;
@@ -70,11 +70,14 @@ class RecommendedScenarioTest {
     void unreachablePeersLeadToTheQuestionWhetherTheyAreLost() {
         assertThat(recommend(ClusterFixture.healthy().killed(US).leaderless()))
                 .isEqualTo("is us lost? recover --lost us or bridge --lost us");
-        assertThat(recommend(ClusterFixture.healthy().killed("us_1", "us_2", "emea_2").leaderless()))
+        assertThat(recommend(ClusterFixture.healthy()
+                        .killed("us_1", "us_2", "emea_2")
+                        .leaderless()))
                 .isEqualTo(
                         "is emea_2,us_1,us_2 lost? recover --lost emea_2,us_1,us_2 or bridge --lost emea_2,us_1,us_2");
-        assertThat(recommend(
-                        ClusterFixture.healthy().killed("us_1", "us_2", "us_3", "emea_2").leaderless()))
+        assertThat(recommend(ClusterFixture.healthy()
+                        .killed("us_1", "us_2", "us_3", "emea_2")
+                        .leaderless()))
                 .isEqualTo("STANDBYS_MISSING");
         assertThat(recommend(ClusterFixture.healthy().killed(US).rescued(3)))
                 .isEqualTo("is us lost? recover --lost us or return --site us");
@@ -87,7 +90,8 @@ class RecommendedScenarioTest {
     /** The site was being moved to other servers, so the old and the new ones are all peers. */
     @Test
     void undeclaredPeersAreLostTogetherWithTheirSite() {
-        ClusterFixture world = ClusterFixture.healthy().joined("old_1").joined("old_2").joined("old_3");
+        ClusterFixture world =
+                ClusterFixture.healthy().joined("old_1").joined("old_2").joined("old_3");
 
         List.of("us_1", "us_2", "us_3").forEach(n -> world.server(n).version = "2.15.3");
         world.killed("emea_1", "emea_2", "emea_3", "old_1", "old_2", "old_3");
@@ -136,10 +140,12 @@ class RecommendedScenarioTest {
     void aPartitionOrAnUnclearLeaderIsRefused() {
         ClusterFixture cut = ClusterFixture.healthy().partitioned(US).leaderless();
         assertThat(recommend(cut)).isEqualTo("PARTITIONED");
-        PlanResult forced = LostSite.result(cut, ClusterFixture.TOPOLOGY, new Scenario.Recover(new SiteName("us")), null);
+        PlanResult forced =
+                LostSite.result(cut, ClusterFixture.TOPOLOGY, new Scenario.Recover(new SiteName("us")), null);
         assertThat(LostSite.refusedFor(Refusal.Reason.PARTITIONED, forced).problem())
                 .contains("`us_3`");
-        assertThat(recommend(ClusterFixture.healthy().claimedBy("emea_1", "us_1"))).isEqualTo("SPLIT_BRAIN");
+        assertThat(recommend(ClusterFixture.healthy().claimedBy("emea_1", "us_1")))
+                .isEqualTo("SPLIT_BRAIN");
         assertThat(recommend(ClusterFixture.healthy().withoutJszReply("emea_1").claimedBy("emea_2")))
                 .isEqualTo("MEMBERS_UNCLEAR");
         assertThat(recommend(ClusterFixture.healthy().leaderless())).isEqualTo("ELECTION_PENDING");
@@ -178,7 +184,8 @@ class RecommendedScenarioTest {
         arbiter.stream("foo").leader = null;
         assertThat(recommend(arbiter)).isEqualTo("is us lost? recover --lost us or return --site us");
         assertThat(recommend(ClusterFixture.healthy().joined("emea_4"))).isEqualTo("return --site us");
-        assertThat(recommend(ClusterFixture.healthy().joined("emea_4").killed("emea_4"))).isEqualTo("converge");
+        assertThat(recommend(ClusterFixture.healthy().joined("emea_4").killed("emea_4")))
+                .isEqualTo("converge");
 
         ClusterFixture relieved = ClusterFixture.healthy().joined("emea_4").killed("emea_4");
         relieved.server("us_1").tags = List.of("dc:1", "ha:1", "!jetstream");
@@ -238,7 +245,9 @@ class RecommendedScenarioTest {
         out.server("us_3").jetstream = JetStream.DISABLED;
         assertThat(recommend(out)).isEqualTo("readmit us_3");
 
-        ClusterFixture full = ClusterFixture.healthy(); // nats-server switches its JetStream off when its disk is full (2.10.27, 2.15.1)
+        ClusterFixture full =
+                ClusterFixture
+                        .healthy(); // nats-server switches its JetStream off when its disk is full (2.10.27, 2.15.1)
         full.server("us_2").jetstream = JetStream.DISABLED;
         full.stream("foo").messages.remove("us_2");
         assertThat(recommend(full)).isEqualTo("JETSTREAM_DISABLED");
@@ -248,12 +257,15 @@ class RecommendedScenarioTest {
     void aSingleUnreachableServerLeadsToAQuestionAReplacementOrAFallback() {
         assertThat(recommend(ClusterFixture.healthy().killed("us_2")))
                 .isEqualTo("is us_2 lost? replace us_2 or return --site us_2");
-        assertThat(recommend(ClusterFixture.healthy().killed("us_2").joined("us_2.1"))).isEqualTo("replace us_2");
+        assertThat(recommend(ClusterFixture.healthy().killed("us_2").joined("us_2.1")))
+                .isEqualTo("replace us_2");
         assertThat(recommend(ClusterFixture.healthy()
                         .started("us_2.1")
                         .withMetaMembers(6, "emea_1", "emea_2", "emea_3", "us_1", "us_2.1", "us_3")))
                 .isEqualTo("TECHNIQUE");
-        assertThat(recommend(UnreachableServerFixtures.TOPOLOGY, ClusterFixture.healthy().killed("us_2")))
+        assertThat(recommend(
+                        UnreachableServerFixtures.TOPOLOGY,
+                        ClusterFixture.healthy().killed("us_2")))
                 .isEqualTo("fallback");
     }
 

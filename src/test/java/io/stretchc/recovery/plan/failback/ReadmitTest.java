@@ -2,7 +2,6 @@ package io.stretchc.recovery.plan.failback;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stretchc.recovery.simulate.World;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.compiler.resolve.Role;
@@ -27,6 +26,7 @@ import io.stretchc.recovery.plan.warning.ServerWarning;
 import io.stretchc.recovery.simulate.Proof;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.simulate.StreamGroup;
+import io.stretchc.recovery.simulate.World;
 import io.stretchc.recovery.steps.ClusterAction.MoveMetaLeader;
 import io.stretchc.recovery.steps.MetaCondition.QuorumWithout;
 import io.stretchc.recovery.steps.ServerCondition.Restarted;
@@ -188,8 +188,7 @@ class ReadmitTest {
     @ValueSource(strings = {"2.12.15", "2.14.5"})
     void streamHeldOnlyByStandInsIsPreserved(String version) {
         World recovered = AfterRecovery.recovered(version);
-        World world =
-                written(written(recovered, "usr3", "us_1", "us_2", "us_3"), "r1em", "us_2");
+        World world = written(written(recovered, "usr3", "us_1", "us_2", "us_3"), "r1em", "us_2");
         Plan plan = LostSite.planned(AfterRecovery.result(world, new Scenario.Restore(US, true)));
 
         assertThat(LostSite.ids(plan))
@@ -225,8 +224,7 @@ class ReadmitTest {
     }
 
     /** A stream to which clients have written since the recovery, with all its copies on these servers. */
-    private static io.stretchc.recovery.simulate.World written(
-            World world, String name, String... servers) {
+    private static io.stretchc.recovery.simulate.World written(World world, String name, String... servers) {
         var streams = new TreeMap<>(world.streams());
         var copies = new TreeMap<ServerName, StreamGroup.Replica>();
         Arrays.stream(servers).forEach(s -> copies.put(new ServerName(s), new StreamGroup.Replica(50)));
@@ -243,8 +241,7 @@ class ReadmitTest {
         return with(world, streams);
     }
 
-    private static io.stretchc.recovery.simulate.World with(
-            World world, SortedMap<StreamId, StreamGroup> streams) {
+    private static io.stretchc.recovery.simulate.World with(World world, SortedMap<StreamId, StreamGroup> streams) {
         return io.stretchc.recovery.simulate.Worlds.world(
                 world.uniquePrefix(),
                 world.nodes(),
@@ -261,8 +258,7 @@ class ReadmitTest {
     @ValueSource(strings = {"2.10.27", "2.12.15", "2.15.1"})
     void serversLostTogetherRejoinAndLeadInTheirOwnSites(String version) {
         PlannedScenario lost = PlannedScenario.of("recover-scattered", version);
-        World world =
-                PlannedScenario.counting(AfterRecovery.after(lost.start(), lost.plan()), LostSite.APART);
+        World world = PlannedScenario.counting(AfterRecovery.after(lost.start(), lost.plan()), LostSite.APART);
         Plan plan = LostSite.planned(Planner.plan(
                 new PlanInput(LostSite.APART, LostSite.SOURCE, AfterRecovery.observe(world), "sha256:s", null),
                 new Scenario.Restore(LostSite.SCATTERED, true)));

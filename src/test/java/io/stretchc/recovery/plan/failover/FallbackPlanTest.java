@@ -2,8 +2,8 @@ package io.stretchc.recovery.plan.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.Topologies;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;

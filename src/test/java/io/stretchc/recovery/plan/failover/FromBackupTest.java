@@ -2,7 +2,6 @@ package io.stretchc.recovery.plan.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stretchc.recovery.simulate.World;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.language.topology.SiteName;
@@ -21,6 +20,7 @@ import io.stretchc.recovery.simulate.Proof;
 import io.stretchc.recovery.simulate.SafetyRule;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.simulate.Violation;
+import io.stretchc.recovery.simulate.World;
 import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.Risk;
 import io.stretchc.recovery.steps.Step;
@@ -79,8 +79,7 @@ final class FromBackupTest {
         Plan plan = LostSite.planned(LostSite.recover(seen, Map.of(new StreamId("APP", "usr3"), BACKUP)));
 
         assertThat(plan.losses()).anyMatch(l -> BACKUP.equals(l.backup()) && l.impact() == LossEntry.Impact.NONE_ALIVE);
-        assertThat(Simulator.prove(World.of(seen, LostSite.RICH), plan)
-                        .violations())
+        assertThat(Simulator.prove(World.of(seen, LostSite.RICH), plan).violations())
                 .isEmpty();
     }
 
@@ -97,8 +96,7 @@ final class FromBackupTest {
     void similarStreamsAreEachRestoredFromOwnBackup() {
         ClusterSnapshot seen = withUsr4();
 
-        assertThat(Simulator.prove(World.of(seen, LostSite.RICH), both(seen))
-                        .violations())
+        assertThat(Simulator.prove(World.of(seen, LostSite.RICH), both(seen)).violations())
                 .isEmpty();
     }
 

@@ -2,7 +2,6 @@ package io.stretchc.recovery.plan.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stretchc.recovery.simulate.World;
 import io.stretchc.cluster.snapshot.AccountState;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.ClusterFixture;
@@ -23,6 +22,7 @@ import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.simulate.Violation;
 import io.stretchc.recovery.simulate.ViolationCause;
+import io.stretchc.recovery.simulate.World;
 import io.stretchc.recovery.steps.ClusterAction;
 import java.util.List;
 import java.util.Map;

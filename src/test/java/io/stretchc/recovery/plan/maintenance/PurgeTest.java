@@ -2,7 +2,6 @@ package io.stretchc.recovery.plan.maintenance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stretchc.recovery.simulate.World;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.recovery.plan.ConsumerLoss;
@@ -14,6 +13,7 @@ import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.StalePeerFixtures;
 import io.stretchc.recovery.simulate.Simulator;
+import io.stretchc.recovery.simulate.World;
 import io.stretchc.recovery.steps.Peer;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamAction.AwaitStream;
@@ -217,7 +217,8 @@ class PurgeTest {
 
     @Test
     void arbiterIsNotPurgedWhileServerIsDown() {
-        assertThat(LostSite.refused(plan(ClusterFixture.healthy().joined("emea_4").killed("us_3"))))
+        assertThat(LostSite.refused(
+                        plan(ClusterFixture.healthy().joined("emea_4").killed("us_3"))))
                 .extracting(Refusal::reason)
                 .contains(Reason.UNFINISHED);
     }

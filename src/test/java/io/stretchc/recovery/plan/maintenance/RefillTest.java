@@ -43,7 +43,8 @@ class RefillTest {
 
     @Test
     void serverWithOnlyReplicaOfAnotherStreamIsNotEmptied() {
-        ClusterFixture world = UnreachableServerFixtures.blankLed(VERSION).with("other", new ClusterFixture.Stream("us_1"));
+        ClusterFixture world =
+                UnreachableServerFixtures.blankLed(VERSION).with("other", new ClusterFixture.Stream("us_1"));
 
         PlanResult result = UnreachableServerFixtures.planned(world, new Scenario.Refill());
 
