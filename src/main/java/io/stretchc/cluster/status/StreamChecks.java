@@ -94,8 +94,7 @@ final class StreamChecks {
 
     private static boolean mayHaveUnobservedLeader(CheckContext context, StreamState stream) {
         return stream.live().leader() == null
-                && !possibleHolders(context.membership().partiallyObserved(), stream.members())
-                        .isEmpty();
+                && !context.membership().partiallyObserved(stream.members()).isEmpty();
     }
 
     /** Reports the most likely reason why a stream was not observed. */
@@ -117,7 +116,7 @@ final class StreamChecks {
                     IV204, NO_RAFT_GROUP, stream.account(), stream.name(), servers, text("""
                 %s each run the stream without a Raft group, so it accepts no writes.""", servers));
         } else if (mayHaveUnobservedLeader(context, stream)) {
-            List<ServerName> unobserved = possibleHolders(context.membership().partiallyObserved(), members);
+            List<ServerName> unobserved = context.membership().partiallyObserved(members);
             findings.addStreamProblem(
                     IV201, PARTIALLY_OBSERVED, stream.account(), stream.name(), unobserved, text("""
                     The leader may be on %s, which did not report [its|their] streams.""", unobserved));
