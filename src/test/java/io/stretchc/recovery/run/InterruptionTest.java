@@ -128,7 +128,7 @@ class InterruptionTest {
                 run.loseJournal();
 
                 if (midRestore) {
-                    assertEndsOrKeepsPartialStream(run);
+                    assertEndsOrKeepsPartialStream(uninterrupted, run);
                 } else if (run.hasWorkLeft()) {
                     assertSameEnd(
                             uninterrupted,
@@ -193,11 +193,13 @@ class InterruptionTest {
     /**
      * Only the journal proves that the messages of a partly restored stream came from the backup, and may be deleted.
      */
-    private static void assertEndsOrKeepsPartialStream(SimulatedRun run) throws Exception {
+    private static void assertEndsOrKeepsPartialStream(SimulatedRun uninterrupted, SimulatedRun run) throws Exception {
         try {
             run.runToEnd();
+            assertThat(run.finalState()).isEqualTo(uninterrupted.finalState());
         } catch (ApplyFailure e) {
-            assertThat(e.kind()).isEqualTo(ApplyFailure.Kind.STOPPED);
+            assertThat(e.failureReason()).contains(ApplyFailure.Reason.STEP_TIMED_OUT);
+            assertThat(e.getMessage()).contains("no server has messages of stream `APP/usr3`");
         }
         assertThat(run.cluster().harm()).isEmpty();
     }
