@@ -11,7 +11,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
@@ -28,8 +27,6 @@ final class ManualReader implements AutoCloseable {
     private static final Pattern INTERACTIVE_APPLY = Pattern.compile("(?m)stretchc apply (\\S+)$");
     private static final Pattern PUBLISH = Pattern.compile("nats pub (\\S+) \"(\\w+)\"");
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
-    private static final Duration NATS_CLI_TIMEOUT = Duration.ofMinutes(2);
-    private static final int NATS_CLI_ATTEMPTS = 3;
 
     private final Path home;
     private final int firstPort;
@@ -70,25 +67,11 @@ final class ManualReader implements AutoCloseable {
             publishWithoutCli(block.script());
             return;
         }
-        Optional<String> output = block.needsNatsCli() ? runRepeatingIfHung(block) : run(block, TIMEOUT);
-        block.assertPrinted(output.orElseThrow(() -> new AssertionError(block.script() + "\ntimed out")));
+        block.assertPrinted(run(block));
     }
 
-    /**
-     * Repeats a block of the nats CLI if it hangs. In one of 80 runs of {@code nats sub}, the consumer expires before
-     * the server sees the subscription (2.10.27), and the CLI waits forever. Repeating is safe: these blocks only read,
-     * or publish at the very beginning.
-     */
-    private Optional<String> runRepeatingIfHung(Walkthrough.Block block) throws IOException, InterruptedException {
-        Optional<String> output = Optional.empty();
-        for (int attempt = 0; attempt < NATS_CLI_ATTEMPTS && output.isEmpty(); attempt++) {
-            output = run(block, NATS_CLI_TIMEOUT);
-        }
-        return output;
-    }
-
-    /** Returns the output of a block, or empty if it timed out. */
-    private Optional<String> run(Walkthrough.Block block, Duration timeout) throws IOException, InterruptedException {
+    /** Returns the output of a block. */
+    private String run(Walkthrough.Block block) throws IOException, InterruptedException {
         Path log = home.resolve("block.log");
         var builder = new ProcessBuilder("sh", "-eu", "-c", adapt(block.script()))
                 .directory(home.toFile())
@@ -104,16 +87,15 @@ final class ManualReader implements AutoCloseable {
                 .ifPresent(cli ->
                         environment.put("PATH", cli.toAbsolutePath().getParent() + ":" + environment.get("PATH")));
         Process process = builder.start();
-        boolean hasEnded = process.waitFor(timeout.toSeconds(), TimeUnit.SECONDS);
+        boolean hasEnded = process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         String output = Files.readString(log);
         if (!hasEnded) {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.destroyForcibly().waitFor();
-            LOG.log(System.Logger.Level.WARNING, block.script() + "\ntimed out, and printed\n" + output);
-            return Optional.empty();
+            throw new AssertionError(block.script() + "\ntimed out, and printed\n" + output);
         }
         assertThat(process.exitValue()).as("%s\n%s", block.script(), output).isEqualTo(block.exitCode());
-        return Optional.of(output);
+        return output;
     }
 
     private String adapt(String script) {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nats.client.Options;
+import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.release.ServerFact;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -94,26 +96,30 @@ final class RealCluster implements AutoCloseable {
     /**
      * Waits until one server claims to lead the meta group and reports these peers, all current and online.
      *
-     * <p>On a busy machine, a meta group of 2.10.27 can form without one of its servers (2 of 25 starts under load,
-     * {@code cluster_size 5}). A leader stepdown does not help, but a restart does, so servers that a majority has left
-     * out are restarted once.
-     *
-     * <p>Six new servers of 2.10.27 can also elect no leader at all. In that case all are restarted once, but only
-     * while the group has never formed: later, a missing leader is a result that the test must see.
+     * <p>Where {@link ServerFact#START_CAN_BLOCK_RAFT_MESSAGES}, only a restart helps, as it does for an operator. Servers
+     * that a majority has left out are then restarted once. If so many are affected that no leader is elected, all are,
+     * but only while the group has never formed: later, a missing leader is a result that the test must see.
      *
      * @return the leader's JSZ reply
      */
     JsonNode awaitMetaGroup(SystemView view, List<String> members) {
         Optional<JsonNode> leader = tryAwaitMetaGroup(view, members);
-        if (leader.isEmpty() && !hasFormed && view.metaLeaders().isEmpty()) {
+        boolean mayNeedRestart = leader.isEmpty() && canStartWithoutRaftMessages(view);
+        if (mayNeedRestart && !hasFormed && view.metaLeaders().isEmpty()) {
             names().forEach(this::restart);
             leader = tryAwaitMetaGroup(view, members);
         }
-        if (leader.isEmpty()) {
+        if (mayNeedRestart && leader.isEmpty()) {
             restartServersLeftOut(view, members);
         }
         hasFormed = true;
         return leader.orElseGet(() -> awaitPeers(view, members, FINAL_TIMEOUT));
+    }
+
+    private static boolean canStartWithoutRaftMessages(SystemView view) {
+        return view.requestAll("$SYS.REQ.SERVER.PING.VARZ", "{}").stream()
+                .flatMap(reply -> ServerVersion.parse(reply.at("/server/ver").asText()).stream())
+                .anyMatch(ServerFact.START_CAN_BLOCK_RAFT_MESSAGES::isTrueFor);
     }
 
     private Optional<JsonNode> tryAwaitMetaGroup(SystemView view, List<String> members) {
