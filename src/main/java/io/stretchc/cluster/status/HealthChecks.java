@@ -21,10 +21,15 @@ import java.util.List;
  *   <li>Report to {@link FindingCollector} with a {@link ProblemKind}. A new kind needs a wire name, a position in the
  *       order of severity, and an entry in {@code status.schema.json}.
  *   <li>Pass the {@link Invariant} that is violated, or null for a warning. A new invariant needs a page in {@code
- *       src/docs/codes}, whose last section is the remedy. Plans must establish it unless {@link
- *       Invariant#isEstablishedByPlans} excludes it, so exclude any that no plan repairs. Also
- *       review {@link Invariant#isRequiredForHealth}, {@link Invariant#canBeTransient} and {@link Expectation}.
+ *       src/docs/codes}: a line {@code # CODE: title}, a line {@code verify}, the explanation, and last a line {@code
+ *       What to do} with the remedy, all within 90 columns. Its category decides whether {@linkplain
+ *       Invariant#isEstablishedByPlans plans must establish it}. If no plan repairs it, choose {@code ENVIRONMENT}
+ *       (IV4xx), even for streams or consumers. Also review {@link Invariant#isRequiredForHealth}, {@link
+ *       Invariant#canBeTransient} and {@link Expectation}.
  *   <li>Add a case to {@code HealthChecksTest}, and for a new invariant to {@code StatusAgreesWithVerifyTest}.
+ *   <li>Run {@code ScriptTest} with {@code -Dgolden=write}, and review the new output of {@code verify}, {@code status}
+ *       and {@code explain}. A new kind is also a label of the metrics; if it needs an alert, add a rule to {@code
+ *       alerts.yaml} and a case to {@code AlertsIT}.
  * </ol>
  */
 public final class HealthChecks {
