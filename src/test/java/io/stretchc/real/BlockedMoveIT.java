@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Moves that nats-server does not end: applications create consumers faster than any expires, or the handover stalls. */
 @DisabledOnOs(OS.WINDOWS)
 @ExtendWith(FixedPorts.class)
+@Tag("long")
 final class BlockedMoveIT {
     /** The meta leader replaces a peer that is removed in the large site, which has spare servers, but not in the small one. */
     private static final Map<String, List<Integer>> SITES =
@@ -57,7 +58,6 @@ final class BlockedMoveIT {
         assertMovesBackAndForth("2.12.15", home);
     }
 
-    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.14.11", "2.15.4"})
     void theMoveEndsOnOtherVersions(String version, @TempDir Path home) throws Exception {

@@ -86,7 +86,7 @@ final class ConfigurationIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"2.10.27", "2.11.17", "2.12.15", "2.14.10", "2.15.3"})
+    @ValueSource(strings = {"2.10.27", "2.11.17", "2.12.15", "2.14.11", "2.15.3"})
     void serversAcceptSiteSpecificMappings(String version, @TempDir Path home) throws Exception {
         String topology = Files.readString(Path.of("topologies/stretch.yaml"))
                 .replace("  - name: acc1\n", "  - name: acc1\n    mappings: [{ subject: a, to: b, site: us }]\n");

@@ -35,7 +35,7 @@ final class DrillIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"2.15.1, rescue", "2.12.15, stand-ins"})
+    @CsvSource("2.15.1, rescue")
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void aLostSiteIsRecoveredAndFailsBack(String version, String technique) throws Exception {
         assertRecoveryDrillPasses(version, technique);
@@ -43,7 +43,7 @@ final class DrillIT {
 
     @Tag("long")
     @ParameterizedTest
-    @CsvSource({"2.10.27, arbiter", "2.12.8, new servers"})
+    @CsvSource({"2.10.27, arbiter", "2.12.8, new servers", "2.12.15, stand-ins"})
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void aLostSiteIsRecoveredAndFailsBackOnOlderVersions(String version, String technique) throws Exception {
         assertRecoveryDrillPasses(version, technique);

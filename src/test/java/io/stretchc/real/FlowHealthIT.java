@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Checks that {@code status}, {@code verify} and {@code apply} see whether messages flow. The system properties {@code
  * versions} and {@code servers} select other versions of nats-server, and the size of the cluster.
  */
+@Tag("long")
 final class FlowHealthIT {
     private static final int SERVERS = Integer.getInteger("servers", 3);
 
@@ -92,7 +93,6 @@ final class FlowHealthIT {
         cluster.putConsumer("WIDENED", "crew", "filter_subject: WIDENED.*");
     }
 
-    @Tag("long")
     @ParameterizedTest
     @MethodSource("versions")
     void busyClusterGivesNoAlarm(String version) throws Exception {
@@ -173,7 +173,6 @@ final class FlowHealthIT {
     }
 
     /** Up to 2.10, the followers really keep the messages, which is why the busy cluster's queue has one replica there. */
-    @Tag("long")
     @ParameterizedTest
     @MethodSource("versions")
     void sourcedWorkQueueIsReportedOnlyWhereItsFollowersKeepMessages(String version) throws Exception {
@@ -204,7 +203,6 @@ final class FlowHealthIT {
                 ServerVersion.parse(version).orElseThrow());
     }
 
-    @Tag("long")
     @ParameterizedTest
     @MethodSource("versions")
     void replacedOriginIsReportedAlsoAfterItHasPassedItsCopies(String version) throws Exception {
@@ -248,7 +246,6 @@ final class FlowHealthIT {
         }
     }
 
-    @Tag("long")
     @ParameterizedTest
     @MethodSource("versions")
     void originInAnotherDomainIsComparedWhileItCanBeReached(String version) throws Exception {
@@ -276,7 +273,6 @@ final class FlowHealthIT {
         }
     }
 
-    @Tag("long")
     @ParameterizedTest
     @MethodSource("versions")
     void applyAnswersOnlyForTheCopiesThatItChanges(String version) throws Exception {
@@ -311,7 +307,6 @@ final class FlowHealthIT {
         }
     }
 
-    @Tag("long")
     @ParameterizedTest
     @MethodSource("versions")
     void restoredOriginIsReportedOnlyIfItHasLostMessages(String version) throws Exception {

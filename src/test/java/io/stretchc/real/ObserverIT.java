@@ -36,6 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs {@code observe} on a real cluster while it is healthy, loses a server, and loses its quorum. */
+@Tag("long")
 final class ObserverIT {
     private static final int PORTS = 161;
 
@@ -65,7 +66,6 @@ final class ObserverIT {
         }
     }
 
-    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.10.27", "2.15.1"})
     void snapshotsFollowAClusterFromHealthyToLostQuorumOnOtherVersions(String version, @TempDir Path home)

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The jobs of both shipped pipelines that need no live cluster. The comments also make a page of the manual. */
+@Tag("long")
 final class PipelineReviewIT {
     private static final Path PAGE = Path.of("src/docs/reference/pull-requests.md");
     private static final String FOO = "replicas: 3, placement: ha1";
@@ -78,7 +79,6 @@ final class PipelineReviewIT {
     }
 
     @Test
-    @Tag("long")
     void aDestructiveMergeRequestFailsUntilItIsAcknowledged() throws Exception {
         assertFailsUntilAcknowledged(new GitLabPipeline(home, repository));
     }
@@ -106,7 +106,6 @@ final class PipelineReviewIT {
     }
 
     @Test
-    @Tag("long")
     void aPersonalTokenUpdatesItsOwnComment() throws Exception {
         var github = new GitHubPipeline(home, repository);
         github.token = "personal-token";
@@ -115,13 +114,11 @@ final class PipelineReviewIT {
     }
 
     @Test
-    @Tag("long")
     void aMergeRequestHasOneCommentThatFollowsItsChanges() throws Exception {
         assertOneCommentFromTheFirstTopologyOn(new GitLabPipeline(home, repository));
     }
 
     @Test
-    @Tag("long")
     void theScheduledDrillsNeedNoCredentials() throws Exception {
         commit(topology);
         for (Pipeline pipeline : List.of(new GitHubPipeline(home, repository), new GitLabPipeline(home, repository))) {

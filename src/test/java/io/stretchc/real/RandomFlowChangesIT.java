@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Random changes of sources, mirrors and consumers skip, strand and repeat only messages that their plans announce. */
 @ExtendWith(FixedPorts.class)
+@Tag("long")
 final class RandomFlowChangesIT {
     private static final long SEED = Long.getLong("seed", 1);
     private static final int FLOWS_OF_EACH_KIND = 10;
@@ -39,7 +40,6 @@ final class RandomFlowChangesIT {
         changeAtRandom("2.12.15", directory);
     }
 
-    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.15.4"})
     void theyDoSoOnOtherVersions(String version, @TempDir Path directory) throws Exception {

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@code import} reads from one cluster, {@code apply} creates in an empty one with the same configurations. */
 @ExtendWith(FixedPorts.class)
+@Tag("long")
 final class RoundTripIT {
     private static final long SEED = Long.getLong("seed", 1);
 
@@ -34,7 +35,6 @@ final class RoundTripIT {
         assertRoundTrip(version, directory);
     }
 
-    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"2.11.17", "2.12.15", "2.14.10"})
     void everySettingSurvivesImportAndApplyOnOtherVersions(String version, @TempDir Path directory) throws IOException {

@@ -30,12 +30,14 @@ import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The keys for certificates, connection limits and route authorization have their effect on real servers. */
+@Tag("long")
 final class ServerSettingsIT {
     private static final int FIRST_CLIENT_PORT = 21460;
     private static final int FIRST_ROUTE_PORT = 21470;

@@ -40,6 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A topology is valid exactly if its server starts. The server is really started, because {@code nats-server -t} skips
  * most checks before 2.15, and fails on warnings.
  */
+@Tag("long")
 final class StartupIT {
     private static final Path PROBES = Path.of("src/test/resources/io/stretchc/real/startup-probes.txt");
     private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{(\\w+)}");
@@ -86,7 +87,6 @@ final class StartupIT {
         assertThat(findDisagreements(version, home)).isEmpty();
     }
 
-    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"2.9.25", "2.11.17", "2.12.15", "2.14.11"})
     void otherVersionsAgreeToo(String version, @TempDir Path home) throws Exception {

@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Damages a cluster in operator mode, checks that {@code status} names the damage, and applies the remedy that it
  * prints. The system property {@code versions} selects other versions of nats-server.
  */
+@Tag("long")
 final class StatusRemediesIT {
     private static final String PUSH = "CLAIMS.UPDATE";
 
@@ -92,7 +93,6 @@ final class StatusRemediesIT {
         }
     }
 
-    @Tag("long")
     @ParameterizedTest
     @MethodSource("versions")
     void deletedAccountIsNamedUntilItIsRestoredOrPurged(String version) throws Exception {
@@ -121,7 +121,6 @@ final class StatusRemediesIT {
     }
 
     /** Servers that share the directory of their resolver lose a JWT without noticing it. */
-    @Tag("long")
     @ParameterizedTest
     @MethodSource("versions")
     void accountThatSomeServersStillRunIsReportedAsDeleted(String version) throws Exception {
@@ -143,7 +142,6 @@ final class StatusRemediesIT {
         }
     }
 
-    @Tag("long")
     @ParameterizedTest
     @MethodSource("versions")
     void replicaThatLacksAMessageIsNamedUntilItIsRebuilt(String version) throws Exception {
@@ -182,7 +180,6 @@ final class StatusRemediesIT {
     }
 
     /** From 2.15 on, a stream with two replicas moves its consumers only after the new replica has caught up. */
-    @Tag("long")
     @Test
     void interestReplicaThatDiscardedItsMessagesIsNamedUntilItIsCopiedAgain() throws Exception {
         try (var cluster = new TenantCluster("2.15.4", home)) {
@@ -225,7 +222,6 @@ final class StatusRemediesIT {
         return cluster.stretchc("observe").snapshot().streams().get(0);
     }
 
-    @Tag("long")
     @ParameterizedTest
     @MethodSource("versions")
     void damagedConsumersAndMirrorsAreNamedUntilTheyAreReplaced(String version) throws Exception {

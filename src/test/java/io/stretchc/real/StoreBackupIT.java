@@ -53,6 +53,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * them, and starts servers on the backup.
  */
 @DisabledOnOs(OS.WINDOWS)
+@Tag("long")
 final class StoreBackupIT {
     private static final String SURVIVOR = "n0";
     private static final List<String> OTHERS = List.of("n1", "n2");
@@ -102,7 +103,6 @@ final class StoreBackupIT {
         assertServersOnBackupHaveAllMessages(streams);
     }
 
-    @Tag("long")
     @ParameterizedTest
     @CsvSource({"2.9.10,", "2.12.15,", "2.14.11,", "2.10.27,secret", "2.15.4,secret"})
     void backupSurvivesOnOtherVersionsAndWithEncryption(String version, @Nullable String key) throws Exception {
@@ -110,7 +110,6 @@ final class StoreBackupIT {
         backupSurvivesDeletionPurgeLimitsAndRemovalOfTheReplica(version);
     }
 
-    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27"})
     void backupSurvivesAnEmptyLeader(String version) throws Exception {
@@ -120,7 +119,6 @@ final class StoreBackupIT {
         assertServersOnBackupHaveAllMessages(List.of("ORDERS"));
     }
 
-    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27"})
     void emptyLeaderThatHasDiscardedMoreThanABlockIsReported(String version) throws Exception {
@@ -170,7 +168,6 @@ final class StoreBackupIT {
         awaitDestruction("ORDERS");
     }
 
-    @Tag("long")
     @ParameterizedTest
     @CsvSource({"2.10.27,true", "2.12.15,false"})
     void blockThatTheServerRewritesInPlaceIsReported(String version, boolean erasesInPlace) throws Exception {

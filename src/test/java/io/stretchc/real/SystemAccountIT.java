@@ -23,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Failover, failback, drain and rebalance on servers from compiled files, with only the system account. */
+@Tag("long")
 final class SystemAccountIT {
     private static final List<String> STREAMS = List.of("free", "tagged", "local");
 
@@ -34,7 +35,6 @@ final class SystemAccountIT {
         loseAndRestoreSite("2.10.27");
     }
 
-    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"2.9.25", "2.11.17", "2.12.15", "2.15.4"})
     void aSiteIsLostAndRestoredOnOtherVersions(String version) throws Exception {
@@ -89,7 +89,6 @@ final class SystemAccountIT {
         rebalanceAndDrain("2.15.4");
     }
 
-    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.12.15"})
     void replicasAreRebalancedAndDrainedOnOtherVersions(String version) throws Exception {
@@ -151,7 +150,6 @@ final class SystemAccountIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.15.4"})
-    @Tag("long")
     void withCredentialsLeadersFollowThePreferredSite(String version) throws Exception {
         try (var cluster = new SharedCluster(version, home)) {
             List<String> streams = List.of("s1", "s2", "s3", "s4");

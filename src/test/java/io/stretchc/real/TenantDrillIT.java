@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Drills in operator mode, with credentials for the system account and one tenant. */
+@Tag("long")
 final class TenantDrillIT {
     private static final int FIRST_PORT = 26_300;
 
@@ -31,7 +32,6 @@ final class TenantDrillIT {
         assertDrillPasses("2.15.4", 3, 20);
     }
 
-    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.12.15", "2.15.4"})
     @Timeout(value = 40, unit = TimeUnit.MINUTES)
