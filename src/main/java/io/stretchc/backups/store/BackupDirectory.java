@@ -6,6 +6,7 @@ import io.stretchc.platform.system.AtomicFile;
 import io.stretchc.platform.system.OwnerOnly;
 import io.stretchc.platform.text.Messages;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -113,7 +114,7 @@ public record BackupDirectory(Path root, FileChannel lock) implements AutoClosea
                     AtomicFile.delete(root.resolve(PARTIAL));
                 }
             }
-        } catch (IOException e) {
+        } catch (IOException | UncheckedIOException e) {
             // The next run cleans up what is left.
         }
     }
