@@ -206,6 +206,7 @@ final class StreamCollector {
         private final SortedSet<ServerName> leaders = new TreeSet<>();
         private final List<StreamState.Replica> replicas = new ArrayList<>();
         private final TreeMap<String, ConsumerReport> consumers = new TreeMap<>();
+        private final TreeMap<String, ConsumerReport> consumersWithAssignment = new TreeMap<>();
         private final SortedSet<ServerName> serversWithoutAssignment = new TreeSet<>();
         private final TreeSet<Instant> creationTimes = new TreeSet<>();
         private StreamReport bestReport;
@@ -225,6 +226,8 @@ final class StreamCollector {
             Optional.ofNullable(report.created()).ifPresent(creationTimes::add);
             if (report.isLeader()) {
                 leaders.add(report.server());
+            }
+            if (report.isLeader() && !(report.lacksAssignment() && hasLeaderWithAssignment())) {
                 origins = report.origins();
                 pendingChange = report.pendingChange();
             }
@@ -234,14 +237,28 @@ final class StreamCollector {
             } else {
                 bestReportWithAssignment =
                         PICK_STREAM_REPORT.apply(Objects.requireNonNullElse(bestReportWithAssignment, report), report);
+                addConsumers(report, consumersWithAssignment);
             }
-            report.consumers().forEach(c -> consumers.merge(c.state().name(), c, PICK_CONSUMER_REPORT));
+            addConsumers(report, consumers);
+            if (hasLeaderWithAssignment()) {
+                discardClaimsWithoutAssignment();
+            }
+        }
+
+        private static void addConsumers(StreamReport report, Map<String, ConsumerReport> merged) {
+            report.consumers().forEach(c -> merged.merge(c.state().name(), c, PICK_CONSUMER_REPORT));
+        }
+
+        /** Such a leader disproves the claim of a server that has restarted, and is behind in the meta group's log. */
+        private boolean hasLeaderWithAssignment() {
+            return bestReportWithAssignment != null && bestReportWithAssignment.isLeader();
         }
 
         void discardClaimsWithoutAssignment() {
             leaders.removeAll(serversWithoutAssignment);
             unassigned = bestReportWithAssignment == null;
             bestReport = Objects.requireNonNullElse(bestReportWithAssignment, bestReport);
+            consumers.putAll(consumersWithAssignment);
         }
 
         private List<Member> members() {

@@ -32,6 +32,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Observes fake clusters that reply as servers of several versions do, or with malformed data. */
 final class ObserverTest {
@@ -138,6 +140,26 @@ final class ObserverTest {
         assertThat(stream.live().unassigned()).isFalse();
         assertThat(stream.live().leader()).isNull();
         assertThat(stream.members()).extracting(Member::label).containsExactlyInAnyOrder("a", "b");
+    }
+
+    /** The server has restarted, and has not applied the log of the meta group yet (2.10.27). */
+    @ParameterizedTest
+    @CsvSource({"a, b", "b, a"})
+    void aServerThatLacksTheAssignmentDoesNotRivalTheLeader(String restarted, String leader) throws QueryFault {
+        String stale = withoutPeers(restarted, ",\"consumer_detail\":[{\"name\":\"C\"}]");
+        String group = "{\"leader\":\"%s\",\"replicas\":[{\"name\":\"%s\"}]}".formatted(leader, restarted);
+        String led = """
+                {"id":"A","stream_detail":[{"name":"S","cluster":%s,"config":{"num_replicas":2},
+                 "consumer_detail":[{"name":"C","cluster":%s}]}]}""".formatted(group, group);
+        ClusterSnapshot snapshot = Snapshots.of(new FixedReplies(
+                List.of(ping("a"), ping("b")),
+                Map.of("N" + restarted, jsz(restarted, leader, stale), "N" + leader, jsz(leader, leader, led))));
+
+        StreamState stream = snapshot.streams().get(0);
+        assertThat(stream.live().leader()).isEqualTo(new ServerName(leader));
+        assertThat(stream.members()).extracting(Member::label).containsExactlyInAnyOrder("a", "b");
+        assertThat(stream.consumers().get(0).members()).hasSize(2);
+        assertThat(snapshot.gaps()).extracting(Gap::kind).doesNotContain(Gap.Kind.STREAM);
     }
 
     @Test
