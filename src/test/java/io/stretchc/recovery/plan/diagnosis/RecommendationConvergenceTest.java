@@ -25,14 +25,19 @@ import io.stretchc.recovery.plan.UnreachableServerFixtures;
 import io.stretchc.recovery.simulate.Meta;
 import io.stretchc.recovery.simulate.PlanVerifier;
 import io.stretchc.recovery.simulate.Simulator;
+import io.stretchc.recovery.simulate.StreamGroup;
 import io.stretchc.recovery.simulate.World;
 import io.stretchc.recovery.simulate.Worlds;
+import io.stretchc.recovery.steps.DeleteStream;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StopServer;
+import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -253,12 +258,30 @@ class RecommendationConvergenceTest {
             if (answers == 0) {
                 problems.add("no answer: " + route + " " + question);
             }
+        } else if (recommendation instanceof PlanResult.Refused refused && isRefusedForLostStream(refused, world)) {
+            var deletion = new DeleteStream(findLostStream(world).orElseThrow(), List.of());
+            walk(AfterRecovery.after(world, deletion), topology, path, route + " > delete " + deletion.stream());
         } else if (recommendation instanceof PlanResult.Refused refused && !needsOperator(refused)) {
             problems.add("refused: " + route + "\n    "
                     + refused.reasons().stream()
                             .map(r -> r.reason() + " " + r.problem() + " " + r.remedy())
                             .collect(Collectors.joining("\n    ")));
         }
+    }
+
+    /** Such a refusal tells the operator to delete the stream. */
+    private static boolean isRefusedForLostStream(PlanResult.Refused refused, World world) {
+        return findLostStream(world).isPresent()
+                && refused.reasons().stream()
+                        .allMatch(refusal -> refusal.remedy().contains("or delete it"));
+    }
+
+    private static Optional<StreamId> findLostStream(World world) {
+        return world.streams().values().stream()
+                .filter(stream -> Collections.disjoint(
+                        stream.peers().keySet(), world.meta().peers()))
+                .map(StreamGroup::id)
+                .findFirst();
     }
 
     private static boolean needsOperator(PlanResult.Refused refused) {
