@@ -2,6 +2,7 @@ package io.stretchc.cluster.status;
 
 import static io.stretchc.cluster.status.DisplayedArgument.quote;
 
+import io.stretchc.cluster.snapshot.BlockedPeers;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.IncompleteReplicas;
@@ -30,6 +31,12 @@ record DamageAdvisor(StatusInputs inputs) {
                 steps.add(NextStep.manual(Messages.format("""
                     Restart %s, one at a time. Servers do not create the Raft groups of an account that becomes usable
                     again while they run.""", withoutGroups)));
+            }
+            List<ServerName> blocked = BlockedPeers.in(inputs.context().snapshot());
+            if (!blocked.isEmpty()) {
+                steps.add(NextStep.manual(Messages.format("""
+                    Restart %s. On this version, a server can start in a state in which it sends no Raft messages,
+                    and then never catches up.""", blocked)));
             }
             adviseFirst(ProblemKind.REPLICAS_DIFFER, this::rebuildReplica).ifPresent(steps::add);
             adviseFirst(ProblemKind.CONSUMER_UNAVAILABLE, this::deleteLostConsumer)

@@ -2,6 +2,7 @@ package io.stretchc.recovery.run;
 
 import static io.stretchc.recovery.steps.Trait.CONFIRMS_META_LEADER;
 
+import io.stretchc.cluster.snapshot.BlockedPeers;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Member;
@@ -24,12 +25,14 @@ import io.stretchc.recovery.steps.StreamAction.MoveStream;
 import io.stretchc.recovery.steps.StreamAction.ScaleStream;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.Quorum;
+import io.stretchc.release.ServerFact;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -40,6 +43,9 @@ final class StepRepairs {
     private static final Duration REELECTION_PERIOD = Duration.ofMinutes(10);
 
     private static final int MAX_RESTARTS = 5;
+
+    /** With the delay of the repair, this must fit into the timeout of a step that waits for several servers. */
+    private static final Duration PAUSE_AFTER_RESTART = Duration.ofSeconds(10);
 
     private final ApplySession session;
     private final Step step;
@@ -64,7 +70,8 @@ final class StepRepairs {
     /** Returns the rules that apply to the step, in the order of their priority. */
     List<RepairRule> rules() {
         var rules = new ArrayList<RepairRule>();
-        findServersToJoin().forEach(restart -> rules.add(new RestartServerRule(restart)));
+        findServersToJoin().forEach(restart -> rules.add(new RestartServerRule(restart, this::hasNotJoined)));
+        findAwaitedStarts().forEach(restart -> rules.add(new RestartServerRule(restart, StepRepairs::isBlocked)));
         rules.add(new ReplaceStalledLeaderRule());
         StreamId stream = step.action().stream();
         if (stream == null) {
@@ -113,13 +120,51 @@ final class StepRepairs {
                     .toList();
         }
         return Stream.ofNullable(action.startedServer() != null ? action.startedServer() : action.restartedServer())
-                .map(server -> new RestartServer(server, Objects.requireNonNullElse(action.role(), Role.SERVER)))
+                .map(server -> restartOf(server, action))
                 .toList();
+    }
+
+    /** Finds the servers that other steps of the plan start, and for whose joining this one waits. */
+    private List<RestartServer> findAwaitedStarts() {
+        List<ServerName> awaited = step.action().awaitedMembers();
+        return session.plan().steps().stream()
+                .map(Step::action)
+                .flatMap(action -> Stream.ofNullable(action.startedServer())
+                        .filter(awaited::contains)
+                        .map(server -> restartOf(server, action)))
+                .distinct()
+                .toList();
+    }
+
+    private static RestartServer restartOf(ServerName server, Action start) {
+        return new RestartServer(server, Objects.requireNonNullElse(start.role(), Role.SERVER));
     }
 
     private boolean awaitsFirstMetaLeader() {
         return step.action().is(CONFIRMS_META_LEADER)
                 && step.action().awaitedMembers().isEmpty();
+    }
+
+    private boolean hasNotJoined(ServerName server, ClusterSnapshot snapshot) {
+        boolean hasMetaLeader = new MetaCondition.MetaLeaderElected().holds(snapshot);
+        if (awaitsFirstMetaLeader()) {
+            return !hasMetaLeader;
+        }
+        return stepHasCalled.getAsBoolean() && hasMetaLeader && !new MetaCurrent(List.of(server)).holds(snapshot);
+    }
+
+    /** Streams may need the vote of a server that an earlier step has started, unless it cannot send any. */
+    private static boolean isBlocked(ServerName server, ClusterSnapshot snapshot) {
+        return isUnheardByMetaLeader(server, snapshot)
+                && snapshot.server(server)
+                        .filter(state -> ServerFact.START_CAN_BLOCK_RAFT_MESSAGES.isTrueFor(state.version()))
+                        .isPresent();
+    }
+
+    private static boolean isUnheardByMetaLeader(ServerName server, ClusterSnapshot snapshot) {
+        boolean isUnlisted =
+                snapshot.meta().live().leader() != null && !Peer.of(server).isListedByMetaLeader(snapshot);
+        return isUnlisted || BlockedPeers.in(snapshot).contains(server);
     }
 
     private RepairRule.Request request(Call call) {
@@ -138,11 +183,13 @@ final class StepRepairs {
      */
     private final class RestartServerRule implements RepairRule {
         private final RestartServer restart;
+        private final BiPredicate<ServerName, ClusterSnapshot> needsRestart;
         private final boolean wasBegunByEarlierRun = session.progress.hasRepair(step.id(), RepairKind.RESTART_SERVER);
         private int restarts;
 
-        RestartServerRule(RestartServer restart) {
+        RestartServerRule(RestartServer restart, BiPredicate<ServerName, ClusterSnapshot> needsRestart) {
             this.restart = restart;
+            this.needsRestart = needsRestart;
         }
 
         @Override
@@ -152,24 +199,10 @@ final class StepRepairs {
 
         @Override
         public Optional<Request> findRepair(ClusterSnapshot snapshot) {
-            boolean mayRestart = restarts == 0 || (restarts < MAX_RESTARTS && isUnknownToMetaLeader(snapshot));
-            boolean isStuck = mayRestart && snapshot.server(restart.server()).isPresent() && hasNotJoined(snapshot);
+            ServerName server = restart.server();
+            boolean mayRestart = restarts == 0 || (restarts < MAX_RESTARTS && isUnheardByMetaLeader(server, snapshot));
+            boolean isStuck = mayRestart && snapshot.server(server).isPresent() && needsRestart.test(server, snapshot);
             return isStuck ? restartRequest(snapshot) : Optional.empty();
-        }
-
-        private boolean isUnknownToMetaLeader(ClusterSnapshot snapshot) {
-            return snapshot.meta().live().leader() != null
-                    && !Peer.of(restart.server()).isListedByMetaLeader(snapshot);
-        }
-
-        private boolean hasNotJoined(ClusterSnapshot snapshot) {
-            boolean hasMetaLeader = new MetaCondition.MetaLeaderElected().holds(snapshot);
-            if (awaitsFirstMetaLeader()) {
-                return !hasMetaLeader;
-            }
-            return stepHasCalled.getAsBoolean()
-                    && hasMetaLeader
-                    && !new MetaCurrent(List.of(restart.server())).holds(snapshot);
         }
 
         /** A run that was killed during the restart leaves the server down. The driver then only starts it. */
@@ -182,15 +215,17 @@ final class StepRepairs {
             return isLeftDown ? restartRequest(snapshot) : Optional.empty();
         }
 
+        /** Several servers may need a restart, one after the other. */
         @Override
         public void beforeCall() {
             restarts++;
+            watchdog.restartTimeout();
         }
 
         private Optional<Request> restartRequest(ClusterSnapshot snapshot) {
             Call call = session.actionCalls(snapshot).driverCalls().restart(restart);
             // A driver's call is normally the last of its step, but another restart may follow this one.
-            return Optional.of(request(call.withRetryInterval(policy().delay())));
+            return Optional.of(request(call.withRetryInterval(PAUSE_AFTER_RESTART)));
         }
     }
 

@@ -624,27 +624,52 @@ class EngineTest {
     void aServerThatDoesNotJoinTheMetaGroupIsRestarted() throws Exception {
         var run = SimulatedRun.of("readmit", "2.10.27");
         run.runUntil("lead-meta-emea_2");
-        var id = new ServerName("us_1").peerId();
-        run.cluster().snapshotFilter = snapshot -> hasRestarted(run, "us_1")
-                ? snapshot
-                : new ClusterSnapshot(
-                        snapshot.cluster(),
-                        snapshot.domain(),
-                        snapshot.servers(),
-                        new MetaGroup(
-                                snapshot.meta().size(),
-                                snapshot.meta().members().stream()
-                                        .filter(m -> !m.peer().equals(id))
-                                        .toList(),
-                                snapshot.meta().live()),
-                        snapshot.streams(),
-                        snapshot.gaps());
+        hideFromMetaGroupUntilRestart(run, "us_1");
 
         run.runToEnd();
 
         assertThat(hasRestarted(run, "us_1")).isTrue();
         assertThat(Progress.of(run.cluster().journal).finished().orElseThrow().millis())
                 .isLessThan(100_000);
+    }
+
+    /** The steps that start these servers only wait until they are reachable. */
+    @Test
+    void awaitedServersThatDoNotJoinTheMetaGroupAreRestartedInTurn() throws Exception {
+        var run = SimulatedRun.of("return", "2.10.27");
+        run.runUntil("start-us_3");
+        hideFromMetaGroupUntilRestart(run, "us_1", "us_2");
+
+        run.runToEnd();
+
+        assertThat(run.cluster().calls())
+                .filteredOn(call -> call.startsWith("restart "))
+                .containsExactly("restart us_1", "restart us_2");
+    }
+
+    @Test
+    void anAwaitedServerIsNotRestartedOnAVersionThatCannotBlockIt() throws Exception {
+        var run = SimulatedRun.of("return", "2.12.8");
+        run.runUntil("start-us_3");
+        hideFromMetaGroupUntilRestart(run, "us_1");
+
+        assertThatThrownBy(run::runToEnd).isInstanceOf(ApplyFailure.class);
+        assertThat(hasRepair(run, RepairKind.RESTART_SERVER)).isFalse();
+    }
+
+    private static void hideFromMetaGroupUntilRestart(SimulatedRun run, String... servers) {
+        run.cluster().snapshotFilter = snapshot -> {
+            List<ServerName> hidden = Stream.of(servers)
+                    .filter(server -> !hasRestarted(run, server))
+                    .map(ServerName::new)
+                    .toList();
+            MetaGroup meta = snapshot.meta();
+            List<Member> listed = meta.members().stream()
+                    .filter(peer -> !peer.isAnyOf(hidden))
+                    .toList();
+            return snapshot.with(
+                    snapshot.servers(), new MetaGroup(meta.size(), listed, meta.live()), snapshot.streams());
+        };
     }
 
     /** Seen after an upgrade to 2.15.3, beside servers of 2.14.10. */
