@@ -231,11 +231,11 @@ final class StatusRemediesIT {
             String server = cluster.request("OWN", "$JS.API.CONSUMER.INFO.JOBS.single", "")
                     .at("/cluster/leader")
                     .asText();
-            awaitHealthy(cluster);
+            moveMetaLeaderOff(server, cluster);
             Path consumer = cluster.streamDirectory(server, "OWN", "JOBS").resolve("obs/single");
             cluster.stop(server);
             Files.move(consumer, home.resolve("single"));
-            Files.createFile(consumer); // the server cannot create the consumer again
+            Files.createFile(consumer); // the next attempt to create the consumer fails, and deletes this file
             cluster.start(server);
             cluster.runAs("OWN", awaitCommand(cluster, "consumer rm"));
             awaitHealthy(cluster);
@@ -254,6 +254,16 @@ final class StatusRemediesIT {
             cluster.runAs("SHOP", awaitCommand(cluster, "--mirror"));
             cluster.runAs("SHOP", "nats stream rm --force COPY");
             awaitHealthy(cluster);
+        }
+    }
+
+    /**
+     * A former meta leader can be sent all assignments again when it returns, and then makes a second attempt to create
+     * its consumers (2.12.15).
+     */
+    private static void moveMetaLeaderOff(String server, TenantCluster cluster) throws Exception {
+        while (awaitHealthy(cluster).at("/meta/leader").asText().equals(server)) {
+            cluster.request("SYS", "$JS.API.META.LEADER.STEPDOWN", "");
         }
     }
 
