@@ -62,7 +62,7 @@ final class AlertsIT {
         if (exporter != null) {
             exporter.destroyForcibly();
         }
-        stretchc("lab", "down");
+        LabTeardown.run(home);
     }
 
     @Test

@@ -82,6 +82,6 @@ record BackupLab(Path home, String topology, Map<String, String> environment, La
 
     @Override
     public void close() {
-        run("lab", "down");
+        LabTeardown.run(home.resolve("state"));
     }
 }

@@ -187,7 +187,7 @@ final class LabIT {
             assertThat(start.code()).as(start.err()).isZero();
             assertThat(lab("audit", STRETCH, "--ledger", ledger).code()).isZero();
         } finally {
-            lab("down"); // Unmounts the disk.
+            LabTeardown.run(home);
         }
     }
 

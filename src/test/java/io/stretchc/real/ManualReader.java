@@ -131,9 +131,7 @@ final class ManualReader implements AutoCloseable {
     public void close() throws IOException {
         Files.deleteIfExists(home.resolve("stretchc"));
         Files.deleteIfExists(home.resolve("topologies"));
-        Map<String, String> environment = new TreeMap<>(System.getenv());
-        environment.put("STRETCHC_STATE", home.resolve("state").toString());
-        CommandRun.run(environment, "lab", "down"); // Also removes network namespaces.
+        LabTeardown.run(home.resolve("state"));
         TestProcesses.killAllUnder(home);
     }
 }

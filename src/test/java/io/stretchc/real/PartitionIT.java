@@ -44,7 +44,7 @@ final class PartitionIT {
 
     @AfterEach
     void stopLab() {
-        stretchc("lab", "down");
+        LabTeardown.run(home);
     }
 
     @Test
