@@ -35,13 +35,16 @@ class LoadTest {
     /** Long enough for even a busy machine to send many more messages than a test needs. */
     private static final Duration LOAD_DURATION = Duration.ofSeconds(2);
 
+    /** Enough for four retries of each message in flight, and for many more messages if there were no limit. */
+    private static final int ATTEMPTS_BEYOND_THE_LIMIT = 640;
+
     @TempDir
     Path home;
 
     @Test
     void unacknowledgedMessagesAreRetriedUntilAcknowledged() throws Exception {
         var transport = new ScriptedTransport(StreamKind.LOG, LoadTest::unreliableReply);
-        AuditReport report = run(transport, StreamKind.LOG, LOAD_DURATION, LONG_DRAIN_TIMEOUT);
+        AuditReport report = run(transport, StreamKind.LOG);
 
         var audit = report.streams().get(0);
         assertThat(report.verdict()).isEqualTo(AuditReport.Verdict.PASSED);
@@ -58,7 +61,7 @@ class LoadTest {
     void valuesOfAKeyAreStoredInOrderDespiteRetries() throws Exception {
         var transport = new ScriptedTransport(StreamKind.LATEST, n -> n % 3 == 0 ? Reply.REFUSED : Reply.STORED);
 
-        run(transport, StreamKind.LATEST, LOAD_DURATION, LONG_DRAIN_TIMEOUT);
+        run(transport, StreamKind.LATEST);
 
         var last = new TreeMap<String, Long>();
         for (int i = 0; i < transport.stored().size(); i++) {
@@ -74,10 +77,19 @@ class LoadTest {
     @Tag("exhaustive")
     @Test
     void messagesInFlightAreLimitedWhileAStreamRefusesAll() throws Exception {
-        var transport = new ScriptedTransport(StreamKind.LOG, n -> Reply.REFUSED);
+        var running = new CompletableFuture<Load>();
+        var transport = new ScriptedTransport(StreamKind.LOG, publishNumber -> {
+            if (publishNumber == ATTEMPTS_BEYOND_THE_LIMIT) {
+                running.join().stop();
+            }
+            return Reply.REFUSED;
+        });
+        try (var ledger = LedgerFile.create(ledgerFile())) {
+            running.complete(load(transport, ledger, StreamKind.LOG, Duration.ofHours(1)));
+            running.join().run(p -> ledger.flush());
+        }
 
-        AuditReport report = run(transport, StreamKind.LOG, LOAD_DURATION, Duration.ofSeconds(1));
-
+        AuditReport report = audit(transport);
         var audit = report.streams().get(0);
         assertThat(audit.counts().messages())
                 .as("64 open messages of each of two writers")
@@ -97,14 +109,13 @@ class LoadTest {
 
     @Test
     void stoppedLoadWritesACompleteLedger() throws Exception {
-        Path file = home.resolve("ledger.jsonl");
+        Path file = ledgerFile();
         try (var ledger = LedgerFile.create(file)) {
             var load = load(
                     new ScriptedTransport(StreamKind.QUEUE, n -> Reply.STORED),
                     ledger,
                     StreamKind.QUEUE,
-                    Duration.ofHours(1),
-                    LONG_DRAIN_TIMEOUT);
+                    Duration.ofHours(1));
             var running = CompletableFuture.supplyAsync(() -> {
                 try {
                     return load.run(p -> ledger.flush());
@@ -126,13 +137,19 @@ class LoadTest {
         }
     }
 
-    private AuditReport run(ScriptedTransport transport, StreamKind kind, Duration length, Duration drain)
-            throws Exception {
-        Path file = home.resolve("ledger.jsonl");
-        try (var ledger = LedgerFile.create(file)) {
-            load(transport, ledger, kind, length, drain).run(p -> ledger.flush());
+    private Path ledgerFile() {
+        return home.resolve("ledger.jsonl");
+    }
+
+    private AuditReport run(ScriptedTransport transport, StreamKind kind) throws Exception {
+        try (var ledger = LedgerFile.create(ledgerFile())) {
+            load(transport, ledger, kind, LOAD_DURATION).run(p -> ledger.flush());
         }
-        try (InputStream in = Files.newInputStream(file)) {
+        return audit(transport);
+    }
+
+    private AuditReport audit(ScriptedTransport transport) throws Exception {
+        try (InputStream in = Files.newInputStream(ledgerFile())) {
             LedgerIndex book = new LedgerCodec().read(in);
             assertThat(book.isComplete()).isTrue();
             var replica = new ReplicaContent(book, "us_1");
@@ -145,8 +162,7 @@ class LoadTest {
         }
     }
 
-    private static Load load(
-            ScriptedTransport transport, LedgerSink ledger, StreamKind kind, Duration length, Duration drain) {
+    private static Load load(ScriptedTransport transport, LedgerSink ledger, StreamKind kind, Duration length) {
         var settings = new LoadSettings(
                 "run1",
                 "acc1",
@@ -157,7 +173,7 @@ class LoadTest {
                 length,
                 Duration.ofSeconds(1),
                 Duration.ofSeconds(60),
-                drain);
+                LONG_DRAIN_TIMEOUT);
         return new Load(settings, transport, ledger, System::nanoTime, () -> Instant.parse("2026-01-31T12:00:00Z"));
     }
 
