@@ -98,7 +98,7 @@ public sealed interface MetaCondition extends Condition {
         /** Requires the entries that exist now. While there is a meta leader, applications keep adding others. */
         public static MetaSnapshotSaved ofPresentEntries(List<ServerName> servers, ClusterSnapshot snapshot) {
             long lastIndex = servers.stream()
-                    .flatMap(server -> findUnsavedLog(snapshot, server).stream())
+                    .flatMap(server -> findLog(snapshot, server).stream())
                     .mapToLong(ServerState.MetaLog::lastIndex)
                     .reduce(0, Math::max);
             return new MetaSnapshotSaved(servers, lastIndex);
@@ -106,16 +106,14 @@ public sealed interface MetaCondition extends Condition {
 
         @Override
         public boolean holds(ClusterSnapshot snapshot, ServerName server) {
-            return findUnsavedLog(snapshot, server)
+            return findLog(snapshot, server)
+                    .filter(log -> log.entriesSinceSnapshot() > 0)
                     .map(log -> throughIndex > 0 && log.lastIndex() - log.entriesSinceSnapshot() >= throughIndex)
                     .orElse(true);
         }
 
-        private static Optional<ServerState.MetaLog> findUnsavedLog(ClusterSnapshot snapshot, ServerName server) {
-            return snapshot.server(server)
-                    .map(state -> state.live().meta())
-                    .map(ServerState.MetaView::log)
-                    .filter(log -> log.entriesSinceSnapshot() > 0);
+        private static Optional<ServerState.MetaLog> findLog(ClusterSnapshot snapshot, ServerName server) {
+            return snapshot.server(server).map(state -> state.live().meta()).map(ServerState.MetaView::log);
         }
 
         @Override

@@ -22,11 +22,18 @@ final class MetaSnapshotSavedTest {
         assertThat(condition.holds(withLog(130, 30))).isTrue();
     }
 
+    /** A busy cluster has no unsaved entries either, for a moment in every minute. */
     @Test
-    void aPlanForAQuietClusterRequiresAllEntries() {
+    void laterEntriesNeedNoSnapshotIfThePlanWasCreatedJustAfterOne() {
         MetaSnapshotSaved condition = MetaSnapshotSaved.ofPresentEntries(SERVERS, withLog(100, 0));
 
-        assertThat(condition).isEqualTo(new MetaSnapshotSaved(SERVERS));
+        assertThat(condition.holds(withLog(130, 30))).isTrue();
+    }
+
+    @Test
+    void withoutAnIndexAllEntriesAreRequired() {
+        var condition = new MetaSnapshotSaved(SERVERS);
+
         assertThat(condition.holds(withLog(101, 1))).isFalse();
         assertThat(condition.holds(withLog(101, 0))).isTrue();
     }

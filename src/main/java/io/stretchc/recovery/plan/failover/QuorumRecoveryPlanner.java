@@ -61,8 +61,11 @@ abstract class QuorumRecoveryPlanner extends AbstractScenarioPlanner {
 
     private void startStandIns() {
         UnassignedStreams.warnAboutEmptyLeaders(context, findings);
+        // With stand-ins of an earlier plan, the meta group may have a leader, and its log keeps growing.
+        MetaSnapshotSaved snapshotIsSaved = context.standInsForSite().isEmpty()
+                ? new MetaSnapshotSaved(context.survivors())
+                : MetaSnapshotSaved.ofPresentEntries(context.survivors(), context.snapshot());
         // Stand-ins that start before a leader has noticed its loss can leave streams without a leader (2.12.15).
-        var snapshotIsSaved = new MetaSnapshotSaved(context.survivors());
         List<Condition> lossWasNoticed = context.standInsForSite().isEmpty()
                 ? List.of(new NoMetaLeaderClaim(), snapshotIsSaved)
                 : List.of(snapshotIsSaved);
