@@ -5,6 +5,7 @@ import io.stretchc.application.session.LiveCluster;
 import io.stretchc.cluster.observe.ExpectedCluster;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.Timeouts;
+import io.stretchc.cluster.snapshot.BlockedPeers;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.ServerState;
@@ -150,7 +151,9 @@ public final class Readiness {
                     lastProgress.plus(STALL_TIMEOUT).isBefore(console.clock().now());
             if (stalled && snapshot != null && observation.staleMetaPeer != null) {
                 checkNotRemoved(snapshot, servers);
-                if (restarted.add(observation.staleMetaPeer)) {
+                // The fault that blocks a server's Raft messages can recur at its restart (2.10.27).
+                if (restarted.add(observation.staleMetaPeer)
+                        || BlockedPeers.mayInclude(observation.staleMetaPeer, snapshot)) {
                     restart(servers, observation.staleMetaPeer);
                 }
             }
@@ -305,5 +308,6 @@ public final class Readiness {
                 .toList();
         Processes.terminate(matching.get(0));
         lab.start(matching);
+        lastProgress = console.clock().now();
     }
 }

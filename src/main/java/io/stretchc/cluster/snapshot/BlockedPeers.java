@@ -18,12 +18,25 @@ public final class BlockedPeers {
     /** Finds the peers that know the meta leader, although that has not heard from them since they started. */
     public static List<ServerName> in(ClusterSnapshot snapshot) {
         return snapshot.ownClusterServers().stream()
-                .filter(server -> ServerFact.START_CAN_BLOCK_RAFT_MESSAGES.isTrueFor(server.version()))
+                .filter(BlockedPeers::hasAffectedVersion)
                 .filter(server -> followsMetaLeader(server, snapshot))
                 .filter(server -> snapshot.meta().members().stream()
                         .anyMatch(peer -> peer.is(server.name()) && hasNeverResponded(peer, server)))
                 .map(ServerState::name)
                 .toList();
+    }
+
+    /** Returns whether the server is a blocked peer, or may be kept by the same fault from becoming a peer at all. */
+    public static boolean mayInclude(ServerName server, ClusterSnapshot snapshot) {
+        boolean isUnlisted =
+                snapshot.meta().live().leader() != null && !snapshot.meta().hasMember(server.peerId());
+        boolean canBeBlocked =
+                snapshot.server(server).filter(BlockedPeers::hasAffectedVersion).isPresent();
+        return (isUnlisted && canBeBlocked) || in(snapshot).contains(server);
+    }
+
+    private static boolean hasAffectedVersion(ServerState server) {
+        return ServerFact.START_CAN_BLOCK_RAFT_MESSAGES.isTrueFor(server.version());
     }
 
     private static boolean followsMetaLeader(ServerState server, ClusterSnapshot snapshot) {

@@ -25,7 +25,6 @@ import io.stretchc.recovery.steps.StreamAction.MoveStream;
 import io.stretchc.recovery.steps.StreamAction.ScaleStream;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.Quorum;
-import io.stretchc.release.ServerFact;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,7 +70,7 @@ final class StepRepairs {
     List<RepairRule> rules() {
         var rules = new ArrayList<RepairRule>();
         findServersToJoin().forEach(restart -> rules.add(new RestartServerRule(restart, this::hasNotJoined)));
-        findAwaitedStarts().forEach(restart -> rules.add(new RestartServerRule(restart, StepRepairs::isBlocked)));
+        findAwaitedStarts().forEach(restart -> rules.add(new RestartServerRule(restart, BlockedPeers::mayInclude)));
         rules.add(new ReplaceStalledLeaderRule());
         StreamId stream = step.action().stream();
         if (stream == null) {
@@ -124,7 +123,10 @@ final class StepRepairs {
                 .toList();
     }
 
-    /** Finds the servers that other steps of the plan start, and for whose joining this one waits. */
+    /**
+     * Finds the servers that other steps of the plan start, and for whose joining this one waits. Streams may need their
+     * votes by now, so only those that cannot send any may be restarted.
+     */
     private List<RestartServer> findAwaitedStarts() {
         List<ServerName> awaited = step.action().awaitedMembers();
         return session.plan().steps().stream()
@@ -151,14 +153,6 @@ final class StepRepairs {
             return !hasMetaLeader;
         }
         return stepHasCalled.getAsBoolean() && hasMetaLeader && !new MetaCurrent(List.of(server)).holds(snapshot);
-    }
-
-    /** Streams may need the vote of a server that an earlier step has started, unless it cannot send any. */
-    private static boolean isBlocked(ServerName server, ClusterSnapshot snapshot) {
-        return isUnheardByMetaLeader(server, snapshot)
-                && snapshot.server(server)
-                        .filter(state -> ServerFact.START_CAN_BLOCK_RAFT_MESSAGES.isTrueFor(state.version()))
-                        .isPresent();
     }
 
     private static boolean isUnheardByMetaLeader(ServerName server, ClusterSnapshot snapshot) {

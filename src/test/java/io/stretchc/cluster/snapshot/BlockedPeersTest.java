@@ -33,6 +33,18 @@ final class BlockedPeersTest {
         assertThat(BlockedPeers.in(snapshot)).as(state).isEqualTo(isBlocked ? List.of(PEER) : List.of());
     }
 
+    @ParameterizedTest
+    @CsvSource({"2.10.27, true", "2.12.15, false"})
+    void aRunningServerThatIsNoPeerMayBeBlockedOnAnAffectedVersion(String version, boolean mayBeBlocked) {
+        ClusterFixture cluster =
+                ClusterFixture.healthy().withMetaMembers(6, "emea_1", "emea_2", "emea_3", "us_1", "us_3");
+        cluster.server(PEER.text()).version = version;
+
+        assertThat(BlockedPeers.mayInclude(PEER, cluster.snapshot())).isEqualTo(mayBeBlocked);
+        assertThat(BlockedPeers.mayInclude(new ServerName("us_1"), cluster.snapshot()))
+                .isFalse();
+    }
+
     @Test
     void statusAdvisesTheRestartOfABlockedPeer() {
         ClusterSnapshot snapshot = withLaggingPeer("2.10.27", 20, 25);
