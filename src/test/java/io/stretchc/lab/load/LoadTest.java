@@ -94,7 +94,10 @@ class LoadTest {
         assertThat(audit.counts().messages())
                 .as("64 open messages of each of two writers")
                 .isEqualTo(128);
-        assertThat(audit.counts().refused()).isEqualTo(128);
+        assertThat(audit.counts().acked()).isZero();
+        assertThat(audit.counts().refused())
+                .as("all but those whose retry the end of the load cuts off, one on each of its two threads")
+                .isBetween(126L, 128L);
         assertThat(report.verdict()).isEqualTo(AuditReport.Verdict.PASSED);
     }
 
