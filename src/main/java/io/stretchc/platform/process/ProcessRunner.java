@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  */
 public record ProcessRunner(Map<String, String> environment) {
     private static final Logger LOG = LoggerFactory.getLogger(ProcessRunner.class);
-    private static final Duration OUTPUT_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration OUTPUT_POLL_INTERVAL = Duration.ofMillis(5);
 
     private static final int MAX_MESSAGE_BYTES = 64 * 1024;
     private static final int MAX_RESPONSE_BYTES = 16 * 1024 * 1024;
@@ -81,6 +81,9 @@ public record ProcessRunner(Map<String, String> environment) {
             kill(process.toHandle());
             Thread.currentThread().interrupt();
             return new ProcessResult(Ending.TIMED_OUT, -1, "", "");
+        } catch (IOException e) {
+            kill(process.toHandle());
+            return new ProcessResult(Ending.EXITED, -1, "", "cannot read its output: " + e.getMessage());
         } finally {
             onExit.close();
         }
@@ -94,16 +97,26 @@ public record ProcessRunner(Map<String, String> environment) {
         }
     }
 
-    private static ProcessResult await(Process process, int maxOutput, Duration timeout) throws InterruptedException {
+    private static ProcessResult await(Process process, int maxOutput, Duration timeout)
+            throws InterruptedException, IOException {
         var out = new OutputTail(process.getInputStream(), maxOutput);
         var err = new OutputTail(process.getErrorStream(), MAX_MESSAGE_BYTES);
-        boolean hasExited = process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        long deadline = System.nanoTime() + timeout.toNanos();
+        // A program blocks when its pipe is full, so it is read from while it runs.
+        while (process.isAlive() && System.nanoTime() - deadline < 0) {
+            if (out.readAvailable() + err.readAvailable() == 0) {
+                process.waitFor(OUTPUT_POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+            }
+        }
+        boolean hasExited = !process.isAlive();
         if (!hasExited) {
             kill(process.toHandle());
         }
-        Ending ending = hasExited ? Ending.EXITED : Ending.TIMED_OUT;
-        return new ProcessResult(
-                ending, hasExited ? process.exitValue() : -1, out.text(OUTPUT_TIMEOUT), err.text(OUTPUT_TIMEOUT));
+        out.readAvailable();
+        err.readAvailable();
+        return hasExited
+                ? new ProcessResult(Ending.EXITED, process.exitValue(), out.text(), err.text())
+                : new ProcessResult(Ending.TIMED_OUT, -1, out.text(), err.text());
     }
 
     /** Extracts the operating system's error from the end of Java's message: {@code error=13, Permission denied}. */

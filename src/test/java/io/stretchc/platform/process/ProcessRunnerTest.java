@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import io.stretchc.binary.Script;
 import io.stretchc.golden.GoldenFile;
 import io.stretchc.platform.process.ProcessResult.Ending;
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -59,6 +61,21 @@ class ProcessRunnerTest {
 
         assertThat(result.isSuccess()).isTrue();
         assertThat(result.out()).hasSize(64 * 1024).endsWith("x\nthe end\n");
+    }
+
+    @Test
+    void aLargeResponseIsCompleteAlthoughTheProgramExitsRightAfterIt() {
+        String request = "0123456789abcde\n".repeat(256 * 1024);
+
+        ProcessResult result = runner.exchange(
+                List.of("cat"), new ByteArrayInputStream(request.getBytes(StandardCharsets.UTF_8)), GENEROUS_TIMEOUT);
+
+        assertThat(result.out()).hasSameSizeAs(request);
+    }
+
+    @Test
+    void aProgramThatNeverStopsWritingTimesOut() {
+        assertThat(run("exec yes", Duration.ofMillis(200)).ending()).isEqualTo(Ending.TIMED_OUT);
     }
 
     @Test
