@@ -28,11 +28,15 @@ public final class BlockedPeers {
 
     /** Returns whether the server is a blocked peer, or may be kept by the same fault from becoming a peer at all. */
     public static boolean mayInclude(ServerName server, ClusterSnapshot snapshot) {
+        return snapshot.server(server).filter(BlockedPeers::hasAffectedVersion).isPresent()
+                && isUnheardByMetaLeader(server, snapshot);
+    }
+
+    /** Returns whether there is a meta leader that does not list the server, or lists it as a blocked peer. */
+    public static boolean isUnheardByMetaLeader(ServerName server, ClusterSnapshot snapshot) {
         boolean isUnlisted =
                 snapshot.meta().live().leader() != null && !snapshot.meta().hasMember(server.peerId());
-        boolean canBeBlocked =
-                snapshot.server(server).filter(BlockedPeers::hasAffectedVersion).isPresent();
-        return (isUnlisted && canBeBlocked) || in(snapshot).contains(server);
+        return isUnlisted || in(snapshot).contains(server);
     }
 
     private static boolean hasAffectedVersion(ServerState server) {

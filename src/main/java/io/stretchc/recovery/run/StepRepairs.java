@@ -17,7 +17,6 @@ import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.MetaCondition;
 import io.stretchc.recovery.steps.MetaCondition.MetaCurrent;
-import io.stretchc.recovery.steps.Peer;
 import io.stretchc.recovery.steps.Repair;
 import io.stretchc.recovery.steps.RestartServer;
 import io.stretchc.recovery.steps.Step;
@@ -155,12 +154,6 @@ final class StepRepairs {
         return stepHasCalled.getAsBoolean() && hasMetaLeader && !new MetaCurrent(List.of(server)).holds(snapshot);
     }
 
-    private static boolean isUnheardByMetaLeader(ServerName server, ClusterSnapshot snapshot) {
-        boolean isUnlisted =
-                snapshot.meta().live().leader() != null && !Peer.of(server).isListedByMetaLeader(snapshot);
-        return isUnlisted || BlockedPeers.in(snapshot).contains(server);
-    }
-
     private RepairRule.Request request(Call call) {
         return new RepairRule.Request(step, call);
     }
@@ -194,7 +187,8 @@ final class StepRepairs {
         @Override
         public Optional<Request> findRepair(ClusterSnapshot snapshot) {
             ServerName server = restart.server();
-            boolean mayRestart = restarts == 0 || (restarts < MAX_RESTARTS && isUnheardByMetaLeader(server, snapshot));
+            boolean mayRestart =
+                    restarts == 0 || (restarts < MAX_RESTARTS && BlockedPeers.isUnheardByMetaLeader(server, snapshot));
             boolean isStuck = mayRestart && snapshot.server(server).isPresent() && needsRestart.test(server, snapshot);
             return isStuck ? restartRequest(snapshot) : Optional.empty();
         }
