@@ -105,7 +105,9 @@ final class RaftGroupParser {
         var members = new ArrayList<Member>();
         boolean listsSelf = false;
         for (JsonNode replica : group.path("replicas")) {
-            Member member = parseMember(replica, isLeader);
+            Member.Live state =
+                    isLeader ? parseReplicationState(replica, group) : Member.Live.withoutLag(/* current= */ false);
+            Member member = parseMember(replica, state);
             listsSelf |= member.peer().equals(self.peerId());
             members.add(member);
         }
@@ -115,27 +117,31 @@ final class RaftGroupParser {
         return members;
     }
 
-    private static Member parseMember(JsonNode replica, boolean isReportedByLeader) {
+    private static Member parseMember(JsonNode replica, Member.Live state) {
         String name = replica.path("name").asText("");
         Matcher unknown = UNKNOWN_NAME.matcher(name);
         String peer = replica.path("peer").asText("");
         if (name.isEmpty() || unknown.matches()) {
-            return new Member(
-                    null, peer.isEmpty() ? unknown.group(1) : peer, parseReplicationState(replica, isReportedByLeader));
+            return new Member(null, peer.isEmpty() ? unknown.group(1) : peer, state);
         }
         var server = new ServerName(name);
-        return new Member(
-                server, peer.isEmpty() ? server.peerId() : peer, parseReplicationState(replica, isReportedByLeader));
+        return new Member(server, peer.isEmpty() ? server.peerId() : peer, state);
     }
 
-    private static Member.Live parseReplicationState(JsonNode replica, boolean isReportedByLeader) {
-        if (!isReportedByLeader) {
-            return Member.Live.withoutLag(/* current= */ false);
-        }
+    private static Member.Live parseReplicationState(JsonNode replica, JsonNode group) {
         return new Member.Live(
-                replica.path("current").asBoolean(),
+                replica.path("current").asBoolean() && !awaitsFirstCommit(group),
                 replica.path("offline").asBoolean(),
                 replica.path("lag").asLong(),
                 Duration.ofNanos(replica.path("active").asLong()));
+    }
+
+    /**
+     * Returns whether the leader has won its election, but has not applied an entry of its term. It serves no requests
+     * yet, and can call a follower current that has acknowledged nothing (2.12.15). Only servers that report
+     * {@code traffic_account} show this state, by omitting {@code leader_since}: 2.11.9 added both.
+     */
+    private static boolean awaitsFirstCommit(JsonNode group) {
+        return group.has("traffic_account") && !group.has("leader_since");
     }
 }
