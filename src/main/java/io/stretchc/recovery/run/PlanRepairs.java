@@ -45,8 +45,8 @@ final class PlanRepairs {
         this.splitBrainGuard = splitBrainGuard;
         this.runningChains = runningChains;
         this.lapseRunners = List.of(
-                new RepairRunner(session, List.of(new RepeatRescueRule())),
-                new RepairRunner(session, List.of(new RepeatLeaderMoveRule())));
+                new RepairRunner(session, new RepeatRescueRule()),
+                new RepairRunner(session, new RepeatLeaderMoveRule()));
     }
 
     /** Starts another rescue or leader move if one is due. It does not wait for the result. */
@@ -100,7 +100,7 @@ final class PlanRepairs {
         session.note(removal, "Server " + server + " rejoined the meta group after its removal. Removing it again.");
         var conditions = new StepConditions(session, removal);
         var watchdog = new StepWatchdog(session, removal, conditions, new ReloadVerifier(session, removal.action()));
-        var runner = new RepairRunner(session, List.of(new RepeatRemovalRule(removal, conditions)));
+        var runner = new RepairRunner(session, new RepeatRemovalRule(removal, conditions));
         var sinceWaitReport = new ElapsedTimer(session.clock());
         ClusterSnapshot snapshot = poller.latest();
         while (runner.hasUnfinishedRepair(snapshot) || !conditions.postconditionsHold(snapshot)) {

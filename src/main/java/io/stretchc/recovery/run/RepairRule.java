@@ -67,7 +67,7 @@ interface RepairRule {
 
     /**
      * Returns the call that finishes a half-done repair of this run or an earlier one. It is made without delay, and
-     * before any new repair.
+     * before any new repair. Each different one restarts the step's timeout.
      */
     default Optional<Request> findCompletion(ClusterSnapshot snapshot) {
         return Optional.empty();

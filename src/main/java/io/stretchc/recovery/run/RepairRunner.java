@@ -22,19 +22,32 @@ final class RepairRunner {
 
     private final ApplySession session;
     private final List<RepairRule> rules;
+    private final Runnable onProgress;
     private final ConditionTimer guardTimers;
     private final Map<TrackerKey, CallTracker> trackers = new HashMap<>();
     private final Set<TrackerKey> noted = new HashSet<>();
+
+    /** The details of the completions so far. Repeating one is not progress. */
+    private final Set<String> completions = new HashSet<>();
 
     /** The tracker of the latest repair call; null before the first. */
     private @Nullable CallTracker latest;
 
     private record TrackerKey(RepairKind kind, StepId step) {}
 
-    /** The order of the rules is their priority. */
-    RepairRunner(ApplySession session, List<RepairRule> rules) {
+    RepairRunner(ApplySession session, RepairRule rule) {
+        this(session, List.of(rule), () -> {});
+    }
+
+    /**
+     * The order of the rules is their priority.
+     *
+     * @param onProgress runs before each new completion. A stream can have any number of consumers to restore
+     */
+    RepairRunner(ApplySession session, List<RepairRule> rules, Runnable onProgress) {
         this.session = session;
         this.rules = rules;
+        this.onProgress = onProgress;
         this.guardTimers = new ConditionTimer(session.clock());
     }
 
@@ -83,6 +96,9 @@ final class RepairRunner {
                         "Repair {} for step {}: completing",
                         rule.policy().kind(),
                         completion.get().step().id());
+                if (completions.add(completion.get().call().detail())) {
+                    onProgress.run();
+                }
                 start(rule, completion.get());
                 return;
             }

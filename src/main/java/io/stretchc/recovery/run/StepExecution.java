@@ -92,7 +92,8 @@ final class StepExecution {
                 session,
                 step.action().completionEvidence() == Action.CompletionEvidence.INVARIANTS
                         ? List.of(new RestoreConsumersRule(session, step), incompleteReplicas)
-                        : new StepRepairs(session, step, conditions, watchdog, calls::hasCalled).rules());
+                        : new StepRepairs(session, step, conditions, watchdog, calls::hasCalled).rules(),
+                watchdog::restartTimeout);
         this.sinceViolationsChanged = new ElapsedTimer(session.clock());
         this.sinceSuccessorSearch = new ElapsedTimer(session.clock());
         this.hasSentBackup = session.progress.hasBegunSending(step.id());

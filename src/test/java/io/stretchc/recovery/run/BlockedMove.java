@@ -1,13 +1,16 @@
 package io.stretchc.recovery.run;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.platform.json.JsonText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * A failover whose stream {@code foo} keeps a stand-in as an extra peer, because a consumer was created on that peer
@@ -37,37 +40,45 @@ final class BlockedMove {
     boolean isOldPeerUnlisted;
 
     private boolean isBlocked = true;
-    private int billingReplicas = 1;
-    private boolean wasBillingReset;
+    private final Map<String, Integer> replicasByOlderConsumer = new TreeMap<>();
+    private boolean wasOlderConsumerReset;
     private boolean hasStrayReplica;
 
     BlockedMove(Blocker blocker) throws Exception {
         this.blocker = blocker;
+        addOlderConsumer("billing");
         run.runUntil("move-APP-foo");
         run.cluster().intercept = this::respond;
         run.cluster().snapshotFilter = snapshot -> StuckClusters.withFoo(snapshot, this::addSymptoms);
     }
 
+    void addOlderConsumer(String name) {
+        replicasByOlderConsumer.put(name, 1);
+    }
+
     boolean hasEndedUnharmed() {
-        return !isBlocked && !hasStrayReplica && billingReplicas == 1 && !wasBillingReset;
+        boolean haveOneReplica = replicasByOlderConsumer.values().stream().allMatch(replicas -> replicas == 1);
+        return !isBlocked && !hasStrayReplica && haveOneReplica && !wasOlderConsumerReset;
     }
 
     private Optional<String> respond(String subject, String payload) {
         isOldPeerUnlisted &= !subject.equals("$JS.API.STREAM.UPDATE.foo");
         switch (subject) {
             case "$JS.API.CONSUMER.DELETE.foo.new" -> isBlocked = blocker != Blocker.EPHEMERAL;
-            case "$JS.API.CONSUMER.DURABLE.CREATE.foo.billing" ->
-                billingReplicas = JsonText.parseOrMissing(payload)
-                        .at("/config/num_replicas")
-                        .asInt();
             case "$JS.API.CONSUMER.DURABLE.CREATE.foo.new" -> hasStrayReplica = false;
             case "$JS.API.STREAM.PEER.REMOVE.foo" -> {
-                wasBillingReset |= billingReplicas == 1;
+                wasOlderConsumerReset |= replicasByOlderConsumer.containsValue(1);
                 hasStrayReplica = blocker == Blocker.DURABLE_THAT_KEEPS_THE_PEER;
                 isBlocked = false;
             }
             default -> {
-                return Optional.empty();
+                if (!subject.startsWith("$JS.API.CONSUMER.DURABLE.CREATE.foo.")) {
+                    return Optional.empty();
+                }
+                JsonNode config = JsonText.parseOrMissing(payload).path("config");
+                replicasByOlderConsumer.put(
+                        config.path("durable_name").asText(),
+                        config.path("num_replicas").asInt());
             }
         }
         requests.add(subject.substring("$JS.API.".length()));
@@ -76,8 +87,9 @@ final class BlockedMove {
 
     private StreamState addSymptoms(StreamState stream) {
         var peers = new ArrayList<>(stream.members());
-        var consumers =
-                new ArrayList<>(List.of(consumer("billing", "durable_name", peers.subList(0, billingReplicas))));
+        var consumers = new ArrayList<ConsumerState>();
+        replicasByOlderConsumer.forEach(
+                (name, replicas) -> consumers.add(consumer(name, "durable_name", peers.subList(0, replicas))));
         if (hasStrayReplica) {
             Member stray = StuckClusters.currentPeer(OLD_PEER).withKeepsUp(false);
             consumers.add(consumer("new", "durable_name", List.of(peers.get(0), peers.get(1), stray)));

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -49,6 +50,16 @@ class BlockedMoveRuleTest {
         move.run.runToEnd();
 
         assertThat(move.requests).containsExactly(SCALE_BILLING, REMOVE_PEER, SCALE_BILLING);
+        assertThat(move.hasEndedUnharmed()).isTrue();
+    }
+
+    @Test
+    void scalingManyConsumersBackDoesNotUseUpTheTimeout() throws Exception {
+        var move = new BlockedMove(Blocker.DURABLE);
+        IntStream.range(0, 30).forEach(number -> move.addOlderConsumer("older" + number));
+
+        move.run.runToEnd();
+
         assertThat(move.hasEndedUnharmed()).isTrue();
     }
 
