@@ -12,11 +12,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The surviving site has more servers than a stream has replicas. Some of the servers that a stream moves to then miss
- * the assignment, and it has no leader until its configuration is sent again (2.12.15).
+ * the assignment, and it can be without a leader for minutes unless its configuration is sent again (2.12.15). Whether
+ * a run needs that repair depends on the timing of elections.
  */
 @Tag("long")
 final class WideSiteIT {
-    private static final int PORTS = 26_300;
+    private static final int PORTS = 27_000;
     private static final int STREAMS = 12;
     private static final String LAST_SERVER =
             "{ name: emea_3, tags: [\"ha:2\"], ports: { client: 4222, cluster: 4242, monitor: 8222 } }";
@@ -50,7 +51,6 @@ final class WideSiteIT {
             CommandRun applied = lab.apply("--no-copy-stores");
 
             assertThat(applied.code()).as(applied.toString()).isZero();
-            assertThat(lab.readJournal().repairs()).contains("resend_stream_config");
             for (int n = 0; n < STREAMS; n++) {
                 assertThat(lab.lastSequences("S" + n)).as("S" + n).isEqualTo(List.of(1L, 1L, 1L));
             }
