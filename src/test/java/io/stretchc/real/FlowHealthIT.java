@@ -279,7 +279,8 @@ final class FlowHealthIT {
         try (var cluster = new FlowCluster(version, SERVERS, home)) {
             cluster.create("APP", "BIG", "");
             cluster.create("APP", "EMPTY", "");
-            cluster.publish("BIG", 200, 20_000);
+            // Without flow control, each reconnection copies another 2 MB, every 20 s (2.10.27). That must not suffice.
+            cluster.publish("BIG", 1000, 20_000);
             cluster.create("APP", "ORPHAN", "mirror: { name: GONE }");
             cluster.create("NOFC", "SUM", "");
             strandMessages(cluster);
