@@ -447,6 +447,8 @@
       <properties>
         <tests.excluded></tests.excluded>
         <its.excluded></its.excluded>
+        <!-- Some long tests need both cores: beside a drill, the servers of BlockedMoveIT fall behind the meta log. -->
+        <its.forks>1</its.forks>
         <jacoco.skip>false</jacoco.skip>
         <!-- The exhaustive tests run long enough for the optimising compiler to pay off. -->
         <unit-tests.jvm>-XX:+UseSerialGC</unit-tests.jvm>
