@@ -72,6 +72,7 @@ public record JnatsQuery(Connection connection, ConnectionMonitor monitor, Strin
                         .apply(o)
                         .pingInterval(ConnectionMonitor.PING_INTERVAL)
                         .maxPingsOut(0)
+                        .reportNoResponders()
                         .statisticsCollector(monitor));
         monitor.start(connection);
         return new JnatsQuery(connection, monitor, settings.apiPrefix(), greetings);
@@ -208,8 +209,10 @@ public record JnatsQuery(Connection connection, ConnectionMonitor monitor, Strin
                     return message.isStatusMessage()
                             ? new Reply.NobodyThere()
                             : new Reply.Answer(decodePayload(message));
-                } catch (CancellationException | ExecutionException e) {
-                    return new Reply.NobodyThere(); // the library cancels a request without responders
+                } catch (ExecutionException e) {
+                    return new Reply.NobodyThere(); // the only failure that the library reports this way
+                } catch (CancellationException e) {
+                    throw new IOException("closing", e);
                 } catch (TimeoutException e) {
                     if (connection.getStatus() == Connection.Status.CLOSED) {
                         throw new IOException("closed", e);

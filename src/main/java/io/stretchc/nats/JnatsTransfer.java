@@ -3,8 +3,10 @@ package io.stretchc.nats;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.nats.client.Connection;
 import io.nats.client.Message;
+import io.nats.client.Options;
 import io.nats.client.Subscription;
 import io.nats.client.api.Source;
+import io.nats.client.support.NatsRequestCompletableFuture;
 import io.nats.client.support.Status;
 import io.stretchc.backups.store.Transfer;
 import io.stretchc.backups.store.TransferException;
@@ -45,7 +47,8 @@ public record JnatsTransfer(Connection connection, String apiPrefix) implements 
 
     /** Connects, reusing greetings that were already collected for the same addresses. */
     public static JnatsTransfer connect(ConnectionSettings settings, Greetings greetings) throws QueryFault {
-        return new JnatsTransfer(Connector.connect(settings, greetings, more -> more), settings.apiPrefix());
+        return new JnatsTransfer(
+                Connector.connect(settings, greetings, Options.Builder::reportNoResponders), settings.apiPrefix());
     }
 
     @Override
@@ -191,23 +194,20 @@ public record JnatsTransfer(Connection connection, String apiPrefix) implements 
         return message;
     }
 
-    /**
-     * Awaits a reply. Returns null if there are no responders, which the library signals by cancelling the request well
-     * before its timeout.
-     */
+    /** Awaits a reply. Returns null if there are no responders. */
     private static @Nullable Message awaitReplyOrNull(CompletableFuture<Message> reply, Duration timeout)
             throws TransferException {
-        long start = System.nanoTime();
         try {
             Message message = reply.get(timeout.toMillis() + 1000, TimeUnit.MILLISECONDS);
             return message.isStatusMessage() ? null : message;
         } catch (InterruptedException e) {
             throw interruptedException();
-        } catch (CancellationException | ExecutionException | TimeoutException e) {
-            if (e instanceof CancellationException && System.nanoTime() - start < timeout.toNanos() / 2) {
-                return null;
-            }
-            throw TransferException.retryable("no response within " + timeout.toSeconds() + " s");
+        } catch (ExecutionException e) {
+            return null;
+        } catch (CancellationException | TimeoutException e) {
+            boolean isClosing = reply instanceof NatsRequestCompletableFuture request && request.wasCancelledClosing();
+            throw TransferException.retryable(
+                    isClosing ? "connection lost" : "no response within " + timeout.toSeconds() + " s");
         }
     }
 

@@ -1,12 +1,15 @@
 package io.stretchc.real;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.nats.client.Connection;
 import io.nats.client.NKey;
+import io.nats.client.Subscription;
 import io.stretchc.application.session.LiveAccounts;
 import io.stretchc.cluster.observe.ClusterQuery.Reply;
+import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.nats.ClusterConnectionSettings;
 import io.stretchc.nats.ConnectionSettings;
 import io.stretchc.nats.Connector;
@@ -163,6 +166,30 @@ final class ConnectionIT {
 
             assertThat(n1.isAlive()).isTrue();
             assertThat(dropped.get()).isInstanceOf(Reply.TimedOut.class);
+        }
+    }
+
+    /** The library closes a connection whose password is rejected twice, and cancels the requests that wait on it. */
+    @Test
+    void aRequestOnAConnectionThatIsTurnedAwayIsLostAndDoesNotLackResponders() throws Exception {
+        var settings = new ConnectionSettings(List.of("nats://127.0.0.1:24530"), "sys", "right");
+        try (var n1 = startServer("n1", 24530, USERS);
+                var query = JnatsQuery.connect(settings)) {
+            assertThat(query.ask("nobody", "", Duration.ofMinutes(1))).isInstanceOf(Reply.NobodyThere.class);
+            Subscription unanswered = query.connection().subscribe("unanswered");
+            var request = new FutureTask<>(() -> query.ask("unanswered", "", Duration.ofMinutes(1)));
+            Threads.start("request", request);
+            assertThat(unanswered.nextMessage(Duration.ofMinutes(1))).isNotNull();
+            n1.kill();
+
+            try (var restarted = startServer("n1", 24530, USERS.replace("right", "rotated"))) {
+                assertThatThrownBy(request::get)
+                        .cause()
+                        .isInstanceOfSatisfying(
+                                QueryFault.class,
+                                fault -> assertThat(fault.reason()).isEqualTo(QueryFault.Reason.LOST));
+                assertThat(restarted.log()).contains("authentication error");
+            }
         }
     }
 
