@@ -250,8 +250,7 @@ public abstract class AbstractScenarioPlanner {
         boolean peersChange = projected.hasPeerChanges(stream)
                 || stream.peers().size() < stream.replicas()
                 || !finalHosts().containsAll(stream.peers());
-        List<ServerName> possiblePeers =
-                peersChange ? placements.candidates(projected.effectiveTags(stream)) : stream.peers();
+        List<ServerName> possiblePeers = peersChange ? possiblePeersAfterChanges(stream) : stream.peers();
         List<ServerName> preferred = placements.inPreferredSite(stream.state(), possiblePeers);
         ServerName leader = stream.leader();
         if (leader != null && preferred.contains(leader) && !projected.mayHaveNewLeader(stream)) {
@@ -269,6 +268,18 @@ public abstract class AbstractScenarioPlanner {
                             + " is in its preferred site.",
                     List.of(new OwnerCommands(context, stream).stepDown()));
         }
+    }
+
+    /** New replicas go to servers with the stream's tags. One on another server stays until the placement changes. */
+    private List<ServerName> possiblePeersAfterChanges(StreamAssessment stream) {
+        ProjectedState projected = steps.projected();
+        List<String> tags = projected.effectiveTags(stream);
+        if (projected.hasNewPlacement(stream)) {
+            return placements.candidates(tags);
+        }
+        List<ServerName> stayingPeers =
+                placements.filterHosts(Lists.without(stream.peers(), projected.removedPeers(stream)));
+        return Lists.concat(placements.candidates(tags), placements.peersOutside(stayingPeers, tags));
     }
 
     /** The step is needed only if a peer may be outside the preferred site, and safe only if one must be inside it. */
