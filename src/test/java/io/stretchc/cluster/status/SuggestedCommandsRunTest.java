@@ -21,12 +21,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs each stretchc command that {@code status} suggests for a damaged cluster, on the snapshot of that cluster. */
+/** Runs each stretchc command that {@code status} or a refused {@code plan} suggests for a damaged cluster, on the snapshot of that cluster. */
 final class SuggestedCommandsRunTest {
     private static final String[] US = {"us_1", "us_2", "us_3"};
 
@@ -39,6 +40,23 @@ final class SuggestedCommandsRunTest {
             Invariant.IV303,
             Invariant.IV404,
             Invariant.IV408);
+
+    /** The options of plans that an operator may ask for, whether or not they suit the state. */
+    private static final List<String> REQUESTS = List.of(
+            "",
+            "--lost us",
+            "--lost us_2",
+            "--unavailable us",
+            "--unavailable us_2",
+            "--drain us",
+            "--drain emea_1",
+            "--restart",
+            "--rebalance",
+            "--rebuild us",
+            "--rebuild us --same-names",
+            "--rejoin us_2",
+            "--remove-stale-peers",
+            "--upgrade-to 2.12.15");
 
     private record State(String name, String topology, ClusterFixture world) {
         @Override
@@ -74,11 +92,13 @@ final class SuggestedCommandsRunTest {
         states.add(stretch("two meta leaders", ClusterFixture.healthy().claimedBy("emea_1", "us_1")));
         states.add(stretch("incomplete observation", ClusterFixture.healthy().withoutJszReply("us_1")));
         states.add(stretch("unfinished failover", withoutUs(ClusterFixture.healthy())));
-        states.add(stretch(
-                "failed over",
-                withoutUs(ClusterFixture.healthy()
-                        .with("foo", new ClusterFixture.Stream("emea_1", "emea_2", "emea_3")))));
+        states.add(failedOver());
         return states;
+    }
+
+    private static State failedOver() {
+        var foo = new ClusterFixture.Stream("emea_1", "emea_2", "emea_3");
+        return stretch("failed over", withoutUs(ClusterFixture.healthy().with("foo", foo)));
     }
 
     private static State stretch(String name, ClusterFixture world) {
@@ -92,14 +112,42 @@ final class SuggestedCommandsRunTest {
     @ParameterizedTest
     @MethodSource("damagedStates")
     void suggestedCommandSucceedsAndWritesItsPlan(State state) throws IOException {
-        for (Stretchc command : commandsSuggestedFor(state)) {
-            Invocation result = run(command);
+        commandsSuggestedFor(state).forEach(this::assertSucceeds);
+    }
 
-            assertThat(result.exit()).as("%s: %s", command, result.err()).isZero();
-            if (command.outputFile() != null) {
-                assertThat(directory.resolve(command.outputFile())).isNotEmptyFile();
-            }
+    @ParameterizedTest
+    @MethodSource("damagedStates")
+    @Tag("exhaustive")
+    void commandInARefusalSucceeds(State state) throws IOException {
+        // Without this stand-in, the failover from losses in both sites rightly asks for it next.
+        write(new State(state.name(), LostSite.withStandInForEmea1(state.topology()), state.world()));
+
+        for (String request : REQUESTS) {
+            commandsInRefusalOf(request).forEach(this::assertSucceeds);
         }
+    }
+
+    @Test
+    void refusedRebuildOfAPartlyRunningSiteSuggestsLosingOnlyItsUnreachableServer() throws IOException {
+        write(stretch("lost server", ClusterFixture.healthy().killed("us_3")));
+
+        assertThat(commandsInRefusalOf("--rebuild us"))
+                .contains(Stretchc.plan("--lost", "us_3"))
+                .allSatisfy(this::assertSucceeds);
+    }
+
+    @Test
+    void refusedRebuildSuggestsNoTemporaryFailoverOnAVersionWithoutOne() throws IOException {
+        write(new State("lost site", LostSite.TEXT.replace("2.10.27", "2.12.15"), LostSite.of("2.12.15")));
+
+        assertThat(commandsInRefusalOf("--rebuild us")).containsExactly(Stretchc.plan("--lost", "us"));
+    }
+
+    @Test
+    void failbackIsPlannedForAStreamOnServersThatLackItsTags() throws IOException {
+        write(failedOver());
+
+        assertSucceeds(Stretchc.plan().withOutputFile("plan.yaml"));
     }
 
     @Test
@@ -121,12 +169,33 @@ final class SuggestedCommandsRunTest {
         assertThat(run(Stretchc.plan()).exit()).isEqualTo(ExitCode.REFUSED.number());
     }
 
-    /** Writes the files of the state, and returns the commands in the next steps of its status. */
-    private Set<Stretchc> commandsSuggestedFor(State state) throws IOException {
+    private void assertSucceeds(Stretchc command) {
+        Invocation result = run(command);
+
+        assertThat(result.exit()).as("%s: %s", command, result.err()).isZero();
+        if (command.outputFile() != null) {
+            assertThat(directory.resolve(command.outputFile())).isNotEmptyFile();
+        }
+    }
+
+    private void write(State state) throws IOException {
         Files.writeString(topologyFile(), state.topology());
         try (OutputStream out = Files.newOutputStream(snapshotFile())) {
             new SnapshotCodec().write(state.world().snapshot(), out);
         }
+    }
+
+    /** Returns the commands that {@code plan} suggests if it refuses these options; none if it makes a plan. */
+    private List<Stretchc> commandsInRefusalOf(String options) {
+        Invocation result = run(options.isEmpty() ? Stretchc.plan() : Stretchc.plan(options.split(" ")));
+
+        assertThat(result.exit()).as("plan %s: %s", options, result.err()).isNotEqualTo(ExitCode.BUG.number());
+        return result.exit() == 0 ? List.of() : commandsIn(result.err());
+    }
+
+    /** Writes the files of the state, and returns the commands in the next steps of its status. */
+    private Set<Stretchc> commandsSuggestedFor(State state) throws IOException {
+        write(state);
         Invocation status = run(Stretchc.status("--format", "json"));
         assertThat(status.exit()).as(status.err()).isZero();
         JsonNode steps = JsonText.parse(status.out()).path("next");

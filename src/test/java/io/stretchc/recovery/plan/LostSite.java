@@ -42,20 +42,12 @@ public final class LostSite {
 
     /** The topology with a stand-in for each of them, and a placement that the others fill. */
     public static final ResolvedTopology WHOLE = Topologies.resolve(
-            TEXT.replaceFirst("  server_version: .*\n", "").replace("""
+            withStandInForEmea1(TEXT).replaceFirst("  server_version: .*\n", "").replace("""
                 placements:
                 """, """
                 placements:
                   - { name: ha2, tags: ["ha:2"] }
-                """).replace("""
-                      - name: emea
-                        dc: 2
-                    """, """
-                        stand_ins:
-                          - { for: emea_1, ports: { client: 4233, cluster: 4253, monitor: 8233 } }
-                      - name: emea
-                        dc: 2
-                    """));
+                """));
 
     /** The topology in which the servers that are lost together form a site. */
     public static final ResolvedTopology APART = FailureScope.regroupIfKnown(WHOLE, SCATTERED);
@@ -63,6 +55,19 @@ public final class LostSite {
     public static final Plan.Source SOURCE = Topologies.source(TEXT);
 
     private LostSite() {}
+
+    /** Adds a stand-in for {@code emea_1} to the site {@code us} of a topology. */
+    public static String withStandInForEmea1(String topology) {
+        return topology.replace("""
+                      - name: emea
+                        dc: 2
+                    """, """
+                        stand_ins:
+                          - { for: emea_1, ports: { client: 4233, cluster: 4253, monitor: 8233 } }
+                      - name: emea
+                        dc: 2
+                    """);
+    }
 
     /** Returns a cluster with streams of every impact, after all servers of {@code us} were killed. */
     public static ClusterFixture of(String version) {

@@ -48,7 +48,7 @@ final class MetaGroupPreconditions {
     }
 
     List<Refusal> checkLostSiteIsDown() {
-        List<ServerName> running = context.findRunning(server -> context.isLost(server.name()));
+        List<ServerName> running = context.runningLostServers();
         if (running.isEmpty()) {
             return List.of();
         }
@@ -57,7 +57,7 @@ final class MetaGroupPreconditions {
         String alternative = "";
         if (!context.hasQuorum() && !unreachable.isEmpty()) {
             alternative = " To declare only " + Messages.quoteAll(unreachable) + " lost, run "
-                    + SuggestedCommands.plan("--lost", List.of(FailureScope.encode(unreachable))) + ".";
+                    + SuggestedCommands.declareLost(unreachable) + ".";
         }
         return List.of(Refusal.of(Reason.LOST_SERVER_RUNNING, """
                 Cannot fail over from %s: %s [is|are] up. If the outage is over, no failover is needed.
@@ -158,9 +158,10 @@ final class MetaGroupPreconditions {
         if (leader != null) {
             return List.of();
         }
-        String remedy = purpose == Purpose.RESTORE
-                ? SuggestedCommands.failOverFirst(context)
-                : "Run `stretchc status TOPOLOGY` for the next step.";
+        String remedy =
+                purpose == Purpose.RESTORE && context.runningLostServers().isEmpty()
+                        ? SuggestedCommands.failOverFirst(context)
+                        : "Run `stretchc status TOPOLOGY` for the next step.";
         return List.of(Refusal.of(Reason.NO_LEADER, """
                 The meta group has no leader or no quorum.
 

@@ -214,6 +214,11 @@ public final class PlanningContext {
         return models.keySet().stream().filter(this::isLost).toList();
     }
 
+    /** Returns the servers that run under a {@linkplain #isLost lost} name, and so rule out a failover from the site. */
+    public List<ServerName> runningLostServers() {
+        return findRunning(server -> isLost(server.name()));
+    }
+
     /** Returns the site's members of the meta group that still must be removed, or get a stand-in. */
     public List<ServerName> lostMembers() {
         return metaMembers.stream().filter(this::isLost).toList();

@@ -115,21 +115,28 @@ final class RejoinPreconditions {
                 || readmission().needsAdmission()
                 || !readmission().stoppedMembers().isEmpty();
         List<ServerName> deadMembers = isRestore ? findDeadMembersOfSite() : List.of();
-        List<StreamId> withoutQuorum = context.streamIds(stream ->
-                stream.hasOnlyMinorityLeft() && !isBackEmpty(stream) && context.hasCredentialsFor(stream.id()));
+        List<StreamId> withoutQuorum = context.streamIds(this::needsFailover);
         if (!context.hasMetaLeader() || !startsServers || (deadMembers.isEmpty() && withoutQuorum.isEmpty())) {
             return List.of();
         }
         String problem = deadMembers.isEmpty()
                 ? "Streams have no quorum: " + Messages.quoteAll(withoutQuorum)
                 : "The meta group still has unreachable peers: " + Messages.quoteAll(deadMembers);
-        String remedy = isRestore
+        List<ServerName> deadPeers = context.streams(this::needsFailover)
+                .flatMap(stream -> context.filterUnreachable(stream.peers()).stream())
+                .toList();
+        String remedy = isRestore && context.runningLostServers().isEmpty()
                 ? SuggestedCommands.failOverFirst(context)
-                : "Fail over from their unreachable servers first: `stretchc plan --lost SERVER,SERVER" + " TOPOLOGY`.";
+                : "Fail over from the unreachable servers first: "
+                        + SuggestedCommands.declareLost(Lists.concat(deadMembers, deadPeers)) + ".";
         return List.of(Refusal.of(Reason.UNFINISHED, """
                     %s.
 
                     %s""", problem, remedy));
+    }
+
+    private boolean needsFailover(StreamAssessment stream) {
+        return stream.hasOnlyMinorityLeft() && !isBackEmpty(stream) && context.hasCredentialsFor(stream.id());
     }
 
     /** Returns whether a stream had all its peers in the site, and only servers that have rejoined empty report it. */
@@ -167,15 +174,15 @@ final class RejoinPreconditions {
         }
         boolean stillMembers = originals.stream().anyMatch(context.reachableMembers()::contains);
         if (stillMembers) {
-            return List.of(Refusal.of(
-                    Reason.SITE_NOT_GIVEN_UP,
-                    """
+            // Without a meta leader, `--unavailable` asks for a failover, which running servers rule out.
+            String remedy = context.hasMetaLeader()
+                    ? "To rejoin after a temporary outage, run "
+                            + SuggestedCommands.planForSite("--unavailable", context) + "."
+                    : "Restore the quorum of the meta group instead.";
+            return List.of(Refusal.of(Reason.SITE_NOT_GIVEN_UP, """
                 There is nothing to rebuild: %s was not declared lost, and %s [is|are] up.
 
-                To rejoin after a temporary outage, run %s.""",
-                    context.describeScope(),
-                    originals,
-                    SuggestedCommands.planForSite("--unavailable", context)));
+                %s""", context.describeScope(), originals, remedy));
         }
         return List.of(Refusal.of(Reason.FORMER_NAME_RUNNING, """
                 %s [is|are] running, although %s was declared lost.

@@ -1,8 +1,10 @@
 package io.stretchc.recovery.plan.context;
 
+import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.steps.ShellWord;
+import io.stretchc.release.Technique;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -38,10 +40,16 @@ public final class SuggestedCommands {
         return plan(arguments, List.of(context.failureScope()));
     }
 
-    /** Returns the advice to fail over from the site before it is restored. */
+    /** Formats the command that declares servers lost. If their names are unknown, the operator must fill them in. */
+    public static String declareLost(Collection<ServerName> servers) {
+        return plan("--lost", List.of(servers.isEmpty() ? "SERVER,SERVER" : FailureScope.encode(servers)));
+    }
+
+    /** Returns the advice to fail over from the site, which is down, before it is restored. */
     public static String failOverFirst(PlanningContext context) {
         boolean noneRemoved = context.metaMembers().containsAll(context.declaredVotersInSite());
-        String alternative = noneRemoved
+        boolean needsStandIns = !context.hasMetaLeader() && Technique.bestOn(context.version()) == Technique.STAND_INS;
+        String alternative = noneRemoved && !needsStandIns
                 ? " If the outage is temporary, run " + planForSite("--unavailable", context) + " instead."
                 : "";
         return "Fail over first: " + planForSite("--lost", context) + "." + alternative;

@@ -94,11 +94,14 @@ public final class PurgePlanner extends AbstractScenarioPlanner {
                 && peers.stream().noneMatch(peer -> stalePeers.isMetaMember(peer.id()))) {
             new OwnerCommands(context, stream).leaveStalePeers(findings, context.filterUnreachable(stream.peers()));
         } else if (stream.hasOnlyMinorityLeft() || stream.leader() == null) {
-            refuseForStream(stream, Reason.UNFINISHED, """
+            refuseForStream(
+                    stream,
+                    Reason.UNFINISHED,
+                    """
                 It has no quorum without them.
 
-                Start its servers. If they are permanently lost, run `stretchc plan --lost SERVER,SERVER
-                TOPOLOGY`.""");
+                Start its servers. If they are permanently lost, run %s.""",
+                    SuggestedCommands.declareLost(context.filterUnreachable(stream.peers())));
         } else if (peers.stream().map(Peer::name).toList().containsAll(stream.holders())) {
             refuseForStream(
                     stream,
