@@ -14,7 +14,9 @@ import io.stretchc.nats.ClusterConnectionSettings;
 import io.stretchc.nats.ConnectionSettings;
 import io.stretchc.nats.Connector;
 import io.stretchc.nats.Credentials;
+import io.stretchc.nats.Greetings;
 import io.stretchc.nats.JnatsQuery;
+import io.stretchc.nats.JnatsTransfer;
 import io.stretchc.nats.TlsFiles;
 import io.stretchc.platform.system.Threads;
 import java.io.IOException;
@@ -34,6 +36,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -188,6 +191,26 @@ final class ConnectionIT {
                         .isInstanceOfSatisfying(
                                 QueryFault.class,
                                 fault -> assertThat(fault.reason()).isEqualTo(QueryFault.Reason.LOST));
+                assertThat(restarted.log()).contains("authentication error");
+            }
+        }
+    }
+
+    @Test
+    void aTransferTellsAClosingConnectionFromALackOfResponders() throws Exception {
+        var settings = new ConnectionSettings(List.of("nats://127.0.0.1:24530"), "sys", "right");
+        try (var n1 = startServer("n1", 24530, USERS);
+                var transfer = JnatsTransfer.connect(settings, Greetings.collect(settings))) {
+            Callable<String> restore = () -> transfer.restore("S", "{}", Duration.ofMinutes(1), size -> new byte[0]);
+            assertThatThrownBy(restore::call).hasMessageContaining("no responders");
+            Subscription unanswered = transfer.connection().subscribe("$JS.API.STREAM.RESTORE.S");
+            var request = new FutureTask<>(restore);
+            Threads.start("request", request);
+            assertThat(unanswered.nextMessage(Duration.ofMinutes(1))).isNotNull();
+            n1.kill();
+
+            try (var restarted = startServer("n1", 24530, USERS.replace("right", "rotated"))) {
+                assertThatThrownBy(request::get).cause().hasMessage("connection lost");
                 assertThat(restarted.log()).contains("authentication error");
             }
         }
