@@ -418,6 +418,8 @@
           <trimStackTrace>false</trimStackTrace>
           <!-- they wait for elections more than they work; each has ports of its own, or FixedPorts -->
           <forkCount>${its.forks}</forkCount>
+          <!-- In the order of the file system, PipelineIT may start last and run alone for minutes. -->
+          <runOrder>reversealphabetical</runOrder>
           <argLine>${tests.jvm}</argLine>
           <systemPropertyVariables>
             <!-- A test that fails keeps its directory with the logs of the servers, and prints its path. -->

@@ -50,6 +50,7 @@ final class DrillIT {
     }
 
     /** The storage type of a stream cannot change, so {@code plan} refuses while the servers run. */
+    @Tag("long")
     @Test
     @Timeout(value = 5, unit = TimeUnit.MINUTES)
     void aDrillThatFailsKeepsTheServerLogs() throws Exception {

@@ -11,6 +11,7 @@ import io.stretchc.release.ServerFact;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Shows on which versions the tags of a rejected move stay in the meta leader's copy of the placement. */
+@Tag("long")
 @DisabledOnOs(OS.WINDOWS)
 @ExtendWith(FixedPorts.class)
 final class RejectedMoveIT {
