@@ -151,12 +151,15 @@ final class LabIT {
         assertThat(lab("down").code()).isZero();
     }
 
-    /** Skipped without the right to mount. */
+    /**
+     * Skipped without the right to mount. nats-server 2.10.27 does not keep this promise: if the write to the stream
+     * fails before one to the Raft log, the replica counts the message as rejected and never stores it.
+     */
     @Test
     @Tag("long")
     @EnabledIf("io.stretchc.lab.process.Lab#canFill")
     void aFullDiskDisablesJetStreamAndNothingIsLostOnceItIsFreed() {
-        assertThat(up().code()).isZero();
+        assertThat(up("--server-version", "2.15.1").code()).isZero();
         assertFails(lab("fill", "us_1"), 4, "stretchc lab kill us_1");
         assertThat(lab("kill", "us_1").code()).isZero();
         assertChanged(lab("fill", "us_1"), "us_1");
