@@ -152,8 +152,8 @@ final class LabIT {
     }
 
     /**
-     * Skipped without the right to mount. nats-server 2.10.27 does not keep this promise: if the write to the stream
-     * fails before one to the Raft log, the replica counts the message as rejected and never stores it.
+     * Skipped without the right to mount. On nats-server 2.10.27 the replica can lose a message: if the write to the
+     * stream fails before one to the Raft log, the replica counts the message as rejected and never stores it.
      */
     @Test
     @Tag("long")
