@@ -2,15 +2,22 @@ package io.stretchc.real;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.application.lab.LabAccess;
+import io.stretchc.application.lab.LabCatalog;
 import io.stretchc.application.session.ExitCode;
+import io.stretchc.lab.process.LabState;
+import io.stretchc.nats.JnatsQuery;
+import io.stretchc.platform.json.JsonText;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -57,6 +64,22 @@ final class TenantLabIT {
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(Path.of(creds.group(1)))))
                 .isEqualTo("rw-------");
         assertThat(run("lab", "up", TOPOLOGY, "--ports", FIRST_PORT).code()).isEqualTo(ExitCode.REFUSED.number());
+    }
+
+    /** Servers load an account on its first use, and can reject the JetStream requests that arrive meanwhile. */
+    @Test
+    @Tag("long")
+    void everyServerHasJetStreamForEveryTenantBeforeItsFirstClient() throws Exception {
+        runOk("lab", "up", TOPOLOGY, "--tenants", "5", "--no-streams", "--ports", FIRST_PORT);
+        LabState lab = LabCatalog.of(Map.of("STRETCHC_STATE", home.toString())).select(null);
+
+        try (var system = JnatsQuery.connect(
+                LabAccess.connectionSettingsFor(lab, lab.backbone()).system())) {
+            assertThat(system.askAll("$SYS.REQ.SERVER.PING.JSZ", "{}", Duration.ofSeconds(2), Duration.ofSeconds(10)))
+                    .extracting(reply ->
+                            JsonText.parseOrMissing(reply).at("/data/accounts").asInt())
+                    .containsExactly(5, 5, 5, 5, 5, 5);
+        }
     }
 
     private CommandRun run(String... arguments) {

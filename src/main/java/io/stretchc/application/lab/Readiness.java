@@ -14,10 +14,13 @@ import io.stretchc.driver.process.LocalServer;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.driver.process.Processes;
 import io.stretchc.lab.process.Lab;
+import io.stretchc.lab.process.LabOperator;
 import io.stretchc.lab.process.LabState;
 import io.stretchc.lab.process.WanProfile;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.nats.ClusterConnectionSettings;
+import io.stretchc.nats.JnatsQuery;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.platform.text.StreamPath;
 import io.stretchc.recovery.steps.MetaCondition;
@@ -34,7 +37,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Waits until the clusters of a lab are ready. A cluster is ready when its servers are reachable, its meta group has
- * one leader and counts each of them as a current peer, and every stream has a leader and current replicas.
+ * one leader and counts each of them as a current peer, and every stream has a leader and current replicas. In a lab
+ * with tenants, each server must also have enabled JetStream for them.
  */
 public final class Readiness {
     static final Duration POLL_INTERVAL = Duration.ofMillis(150);
@@ -179,12 +183,28 @@ public final class Readiness {
     }
 
     private Observation observe(LabState.Cluster cluster, List<LocalServer> servers) {
-        try (var live = LiveCluster.connect(console.clock(), LabAccess.connectionSettingsFor(lab.state(), cluster))) {
+        ClusterConnectionSettings settings = LabAccess.connectionSettingsFor(lab.state(), cluster);
+        try (var live = LiveCluster.connect(console.clock(), settings)) {
             ClusterSnapshot snapshot = live.observe(expected(cluster, servers), timeouts);
-            return evaluate(snapshot, servers.stream().map(LocalServer::name).toList());
+            List<ServerName> names = servers.stream().map(LocalServer::name).toList();
+            Observation observation = evaluate(snapshot, names);
+            LabOperator operator = cluster.operator();
+            if (operator == null || !observation.unmetCondition.isEmpty()) {
+                return observation;
+            }
+            try (var system = JnatsQuery.connect(settings.system())) {
+                var loader = new TenantLoader(system, operator, timeouts.request());
+                return new Observation(snapshot, loader.load(withJetStream(snapshot, names)), null);
+            }
         } catch (QueryFault e) {
             return new Observation(null, "a server accepts connections", null);
         }
+    }
+
+    private static List<ServerState> withJetStream(ClusterSnapshot snapshot, List<ServerName> names) {
+        return snapshot.ownClusterServers().stream()
+                .filter(server -> names.contains(server.name()) && server.jetstream() != ServerState.JetStream.DISABLED)
+                .toList();
     }
 
     private void showProgress(String unmetCondition) {

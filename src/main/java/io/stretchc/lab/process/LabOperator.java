@@ -1,6 +1,7 @@
 package io.stretchc.lab.process;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.Access;
 import io.stretchc.language.topology.AccountName;
@@ -9,7 +10,10 @@ import io.stretchc.language.topology.Setting;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Topology;
 import io.stretchc.nats.Credentials;
+import io.stretchc.platform.json.JsonText;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 
@@ -39,6 +43,15 @@ public record LabOperator(
             @JsonProperty("user_seed") String userSeed) {
         public Credentials credentials() {
             return new Credentials.UserJwt(userJwt, userSeed);
+        }
+
+        /** Returns whether the account's claims allow it any storage, which is how servers decide on JetStream. */
+        public boolean hasJetStream() {
+            byte[] claims = Base64.getUrlDecoder().decode(jwt.split("\\.", -1)[1]);
+            JsonNode limits = JsonText.parseOrMissing(new String(claims, StandardCharsets.UTF_8))
+                    .at("/nats/limits");
+            return limits.path("mem_storage").asLong() != 0
+                    || limits.path("disk_storage").asLong() != 0;
         }
 
         /** Returns the path of the user's creds file, relative to the lab's directory. */
