@@ -205,6 +205,7 @@ final class StreamCollector {
     private static final class Entry {
         private final SortedSet<ServerName> leaders = new TreeSet<>();
         private final List<StreamState.Replica> replicas = new ArrayList<>();
+        private final Map<StreamState.Replica, Instant> lastMessageTimes = new HashMap<>();
         private final TreeMap<String, ConsumerReport> consumers = new TreeMap<>();
         private final TreeMap<String, ConsumerReport> consumersWithAssignment = new TreeMap<>();
         private final SortedSet<ServerName> serversWithoutAssignment = new TreeSet<>();
@@ -223,6 +224,8 @@ final class StreamCollector {
             if (!replicas.contains(report.replica())) {
                 replicas.add(report.replica());
             }
+            Optional.ofNullable(report.lastMessageTime())
+                    .ifPresent(time -> lastMessageTimes.put(report.replica(), time));
             Optional.ofNullable(report.created()).ifPresent(creationTimes::add);
             if (report.isLeader()) {
                 leaders.add(report.server());
@@ -296,7 +299,18 @@ final class StreamCollector {
                     .isPresent();
         }
 
+        /** Replicas store each message with the timestamp that the leader gave it, whatever their sequence for it. */
+        private boolean isRenumbered(StreamState.Replica replica) {
+            Instant time = lastMessageTimes.get(replica);
+            return time != null
+                    && leaderReplica()
+                            .filter(leader -> replica.lastSequence() < leader.lastSequence())
+                            .filter(leader -> time.equals(lastMessageTimes.get(leader)))
+                            .isPresent();
+        }
+
         void updateLeader(Entry later) {
+            lastMessageTimes.putAll(later.lastMessageTimes);
             later.replicas.stream()
                     .filter(c -> c.server().equals(leaders.first()))
                     .forEach(c -> replicas.replaceAll(old -> old.server().equals(c.server()) ? c : old));
@@ -312,7 +326,9 @@ final class StreamCollector {
             var live = new StreamState.Live(
                     listed.isListed(account, name),
                     leader,
-                    replicas,
+                    replicas.stream()
+                            .map(replica -> isRenumbered(replica) ? replica.asRenumbered() : replica)
+                            .toList(),
                     null,
                     leaderOrigins,
                     pendingChange,

@@ -46,7 +46,8 @@ final class StreamDetailParser {
                 consumers,
                 parseOrigins(stream),
                 pendingChange,
-                StreamReading.parseTime(stream.path("created")).orElse(null));
+                StreamReading.parseTime(stream.path("created")).orElse(null),
+                StreamReading.parseTime(state.path("last_ts")).orElse(null));
     }
 
     /**

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param members the members as this server sees them, including itself
  * @param origins the streams that it mirrors or sources
  * @param pendingChange what a membership change is waiting for; null if none is reported
+ * @param lastMessageTime the timestamp of the replica's last message; null if it never had one
  */
 record StreamReport(
         String account,
@@ -30,7 +31,8 @@ record StreamReport(
         List<ConsumerReport> consumers,
         List<StreamState.Origin> origins,
         @Nullable String pendingChange,
-        @Nullable Instant created) {
+        @Nullable Instant created,
+        @Nullable Instant lastMessageTime) {
     ServerName server() {
         return replica.server();
     }

@@ -271,11 +271,29 @@ public record StreamState(
         }
     }
 
-    /** One server's replica of a stream, as that server reports it. */
+    /**
+     * One server's replica of a stream, as that server reports it.
+     *
+     * @param renumbered whether its last message has the timestamp of the leader's last message, but a lower sequence.
+     *     A server that counts a failed write as a rejected message numbers all later ones too low (2.10.27). A replica
+     *     that is catching up has the leader's sequences
+     */
     public record Replica(
             @JsonProperty("server") ServerName server,
             @JsonProperty("messages") long messages,
             @JsonProperty("bytes") long bytes,
             @JsonProperty("first_sequence") long firstSequence,
-            @JsonProperty("last_sequence") long lastSequence) {}
+            @JsonProperty("last_sequence") long lastSequence,
+
+            @JsonProperty("renumbered") @Stored(optional = true)
+            boolean renumbered) {
+        /** Creates a replica that numbers its messages as the leader does. */
+        public Replica(ServerName server, long messages, long bytes, long firstSequence, long lastSequence) {
+            this(server, messages, bytes, firstSequence, lastSequence, /* renumbered= */ false);
+        }
+
+        public Replica asRenumbered() {
+            return new Replica(server, messages, bytes, firstSequence, lastSequence, /* renumbered= */ true);
+        }
+    }
 }

@@ -6,6 +6,7 @@ import io.stretchc.cluster.snapshot.BlockedPeers;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.IncompleteReplicas;
+import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.OriginProgress;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.status.Instruction.Nats;
@@ -60,6 +61,10 @@ record DamageAdvisor(StatusInputs inputs) {
 
     /** This needs neither a spare server, nor credentials for the account, nor another replica tier. */
     private Optional<NextStep> rebuildReplica(StreamState stream) {
+        List<Member> renumbered = ReplicaChecks.findRenumbered(stream);
+        if (!renumbered.isEmpty()) {
+            return Optional.of(rebuildWithRaftGroup(stream, renumbered.get(0)));
+        }
         if (!IncompleteReplicas.in(stream).isEmpty()) {
             return Optional.of(copyAgain(stream));
         }
@@ -74,13 +79,28 @@ record DamageAdvisor(StatusInputs inputs) {
         if (deviating.isEmpty()) {
             return Optional.empty();
         }
-        String directory = "jetstream/" + stream.account() + "/streams/" + stream.name();
         String discard = stream.config().isMemoryStorage()
                 ? ""
-                : ", move the directory " + quote(directory) + " out of its store and keep it";
+                : ", move the directory " + directoryOf(stream) + " out of its store and keep it";
         return Optional.of(NextStep.manual(Messages.format("""
             Rebuild the replica of %s on `%s`, which differs from the most common one: stop that server%s, and start
             it again. It then copies the stream from the leader.""", pathOf(stream), deviating.get(0), discard)));
+    }
+
+    /** The replica's own Raft snapshot has the count of rejected messages, and would restore the wrong sequences. */
+    private NextStep rebuildWithRaftGroup(StreamState stream, Member member) {
+        String procedure =
+                stream.config().isMemoryStorage() ? "restart that server." : Messages.format("""
+            find the stream's Raft group with `nats server request jetstream --streams --raft`. Stop that server, move
+            the directory %s and that of the group in `jetstream/*/_js_` out of its store and keep them, and start it
+            again.""", directoryOf(stream));
+        return NextStep.manual(Messages.format("""
+            Rebuild the replica of %s on `%s`, which differs from the leader's: %s The server then copies the stream
+            from the leader. Do not elect another leader before that.""", pathOf(stream), member.label(), procedure));
+    }
+
+    private static String directoryOf(StreamState stream) {
+        return quote("jetstream/" + stream.account() + "/streams/" + stream.name());
     }
 
     private boolean keepsCopiedWorkOnFollowers(StreamState stream) {

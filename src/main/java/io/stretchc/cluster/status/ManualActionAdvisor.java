@@ -38,10 +38,13 @@ record ManualActionAdvisor(StatusInputs inputs, String commandSuffix, List<NextS
         steps.addAll(new DamageAdvisor(inputs).steps());
         boolean hasMetaLeader = inputs.meta().size() == 0 || inputs.meta().leader() != null;
         if (hasMetaLeader && inputs.isCatchingUp()) {
+            // An election could choose a damaged replica.
+            String election = inputs.hasProblem(ProblemKind.REPLICAS_DIFFER)
+                    ? ""
+                    : " If one lags for minutes, elect another leader with `nats stream cluster step-down STREAM`.";
             steps.add(NextStep.run(
                     NextStep.Kind.CHECK_AGAIN,
-                    "Wait for the replicas to catch up. If one lags for minutes, elect another leader with"
-                            + " `nats stream cluster step-down STREAM`. To follow the progress, run:",
+                    "Wait for the replicas to catch up." + election + " To follow the progress, run:",
                     Stretchc.status("--watch"),
                     commandSuffix));
         }

@@ -40,6 +40,13 @@ final class ReplicaChecks {
             findings.addStreamProblem(IV209, LEADER_BEHIND, stream.account(), stream.name(), servers, text);
             return;
         }
+        List<Member> renumbered = findRenumbered(stream);
+        if (!renumbered.isEmpty()) {
+            findings.addStreamProblem(IV209, REPLICAS_DIFFER, stream, renumbered, """
+                    The replicas differ: %s [has|have] the leader's last message under a lower sequence, and will not
+                    catch up. A failed write, as on a full disk, causes this.""", renumbered);
+            return;
+        }
         List<Member> current = stream.members().stream()
                 .filter(context.membership()::isCurrent)
                 .toList();
@@ -67,13 +74,31 @@ final class ReplicaChecks {
         }
     }
 
+    /** Returns the members that are {@linkplain #isRenumbered renumbered}. */
+    static List<Member> findRenumbered(StreamState stream) {
+        return stream.members().stream()
+                .filter(member -> isRenumbered(stream, member))
+                .toList();
+    }
+
+    /**
+     * Returns whether a member has all Raft entries, but stays behind because it gives messages lower sequences than its
+     * leader. The timestamp alone does not prove that: with a coarse clock, consecutive messages can have the same one.
+     * Nor does a lack of progress: a replica that waits for its turn to fetch messages has no Raft lag either.
+     */
+    static boolean isRenumbered(StreamState stream, Member member) {
+        return member.hasNoLag()
+                && !member.keepsUp()
+                && stream.replicaOn(member.name()).filter(Replica::renumbered).isPresent();
+    }
+
     /**
      * Returns the servers whose replica differs from the one that most servers have. Among equally common ones, the
-     * most complete counts as right.
+     * most complete counts as right. Replicas that are catching up are left out.
      */
     static List<ServerName> findDeviatingServers(StreamState stream) {
         List<Replica> replicas = stream.live().replicas().stream()
-                .filter(replica -> stream.hasMember(replica.server()))
+                .filter(replica -> stream.members().stream().anyMatch(m -> m.is(replica.server()) && m.keepsUp()))
                 .toList();
         Optional<Replica> mostCommon = replicas.stream()
                 .max(Comparator.comparingLong((Replica replica) -> replicas.stream()

@@ -355,6 +355,7 @@ final class StreamChecks {
         }
         List<Member> lagging = stream.members().stream()
                 .filter(context.membership()::isLagging)
+                .filter(m -> !ReplicaChecks.isRenumbered(stream, m))
                 .toList();
         List<Member> full = withFullStorage(context, stream, lagging);
         List<Member> stuck = lagging.stream()

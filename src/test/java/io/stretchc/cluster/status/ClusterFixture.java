@@ -109,6 +109,11 @@ public final class ClusterFixture {
         /** Members that lag by a few entries but keep up. */
         public List<String> following = new ArrayList<>();
 
+        /** Members that have all Raft entries, but do not reach the leader's last sequence. */
+        public List<String> lackingMessages = new ArrayList<>();
+        /** Members whose last message has the timestamp of the leader's. */
+        public List<String> renumbered = new ArrayList<>();
+
         public TreeMap<String, Long> messages = new TreeMap<>();
         public int replicas = 3;
         public List<String> placement = List.of("ha:1");
@@ -366,7 +371,8 @@ public final class ClusterFixture {
                 s.discarded.contains(server) ? 0 : n - s.first + 1,
                 n * 10,
                 n == 0 && server.endsWith("3") ? 0 : s.first, // servers report either for an empty stream
-                n)));
+                n,
+                s.renumbered.contains(server))));
         ServerName leader = s.leader == null ? null : new ServerName(s.leader);
         var consumer = new ConsumerState(
                 "dur",
@@ -402,6 +408,9 @@ public final class ClusterFixture {
     private static Member.Live replicationState(Stream stream, String member) {
         if (stream.following.contains(member)) {
             return new Member.Live(/* current= */ false, /* offline= */ false, 3, stream.heard, /* keepsUp= */ true);
+        }
+        if (stream.lackingMessages.contains(member)) {
+            return new Member.Live(/* current= */ true, /* offline= */ false, 0, stream.heard, /* keepsUp= */ false);
         }
         boolean isBehind = stream.behind.contains(member);
         return new Member.Live(
