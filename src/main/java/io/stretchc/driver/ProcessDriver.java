@@ -75,8 +75,8 @@ public record ProcessDriver(
                 .close();
     }
 
-    private static void startProcess(LocalServer server) throws LocalServerException {
-        Processes.startAndWatch(server, Path.of("").toAbsolutePath());
+    private void startProcess(LocalServer server) throws LocalServerException {
+        Processes.startAndWatch(server, Path.of("").toAbsolutePath(), LinkVariables.derive(cluster, System.getenv()));
     }
 
     @Override

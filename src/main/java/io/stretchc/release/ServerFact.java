@@ -29,6 +29,11 @@ public enum ServerFact {
     /** A process can start in a state in which it sends no Raft messages. */
     START_CAN_BLOCK_RAFT_MESSAGES,
 
+    // Mirrored clusters
+
+    /** A consumer can be reset to a sequence without losing its configuration, which a promotion of its mirror needs. */
+    CONSUMERS_CAN_BE_RESET,
+
     // Streams
     /** An update of a stream without a quorum is not answered. */
     UPDATES_NEED_QUORUM,

@@ -71,7 +71,7 @@ record OutputWriter(Console console, OutputOptions options) {
         var sourceByCluster = new TreeMap<String, String>();
         for (TopologyLoader.Loaded file : loaded) {
             ResolvedTopology topology = Objects.requireNonNull(file.checked().topology());
-            String cluster = topology.backbone().name();
+            String cluster = topology.name();
             String source = file.source().name();
             String otherSource = sourceByCluster.putIfAbsent(cluster, source);
             if (otherSource != null) {

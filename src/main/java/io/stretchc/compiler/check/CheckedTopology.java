@@ -1,5 +1,6 @@
 package io.stretchc.compiler.check;
 
+import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Resolver;
 import io.stretchc.language.diag.Diagnostic;
@@ -16,6 +17,7 @@ import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.Topology;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +59,10 @@ public record CheckedTopology(
             return unread(exceededLimits);
         }
         SchemaCheck.Verdict schemaFindings = new SchemaCheck(topologySchema).check(document);
-        ResolvedTopology topology = Resolver.resolve(declared, schemaFindings.invalidPaths());
+        ResolvedTopology topology = MirroredTopology.of(declared)
+                .filter(mirrored -> schemaFindings.invalidPaths().isEmpty())
+                .map(MirroredTopology::resolveBoth)
+                .orElseGet(() -> Resolver.resolve(declared, schemaFindings.invalidPaths()));
         RuleSet.Result ruleFindings = RuleSet.check(document, topology);
         var diagnostics = new ArrayList<>(parsed.diagnostics());
         diagnostics.addAll(schemaFindings.diagnostics());
@@ -74,6 +79,11 @@ public record CheckedTopology(
     /** Returns the {@linkplain SourceDocument#hash hash of the content}, or an empty string if parsing failed. */
     public String hash() {
         return document == null ? "" : document.hash();
+    }
+
+    /** Returns the two clusters of a valid topology with {@code cluster.mirroring}; empty for any other. */
+    public Optional<MirroredTopology> mirrored() {
+        return topology == null || failed() ? Optional.empty() : MirroredTopology.of(topology.source());
     }
 
     /** Returns whether errors make the topology unusable. */

@@ -65,7 +65,11 @@ public final class RuleSet {
         }
         // Rules do not report on a value that already has a schema error; the checks of raw text always do.
         var ruleFindings = new Diagnostics(document, topology.doubts()::hasErrorAt);
-        RULES.forEach(rule -> rule.check(topology, ruleFindings));
+        if (topology.isMirrored()) {
+            MirroringRules.check(topology, RULES, ruleFindings);
+        } else {
+            RULES.forEach(rule -> rule.check(topology, ruleFindings));
+        }
         var textFindings = new Diagnostics(document);
         TextRules.check(document.root(), textFindings);
 

@@ -2,6 +2,7 @@ package io.stretchc.compiler.compile;
 
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.HostPort;
+import io.stretchc.compiler.resolve.LinkCredentials;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.RouteAuthorization;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -128,6 +129,11 @@ final class ServerView {
             String scheme = remote.tls() ? "tls://" : "nats-leaf://";
             var values =
                     leafRemote(server, remote.account(), quotedUrls(scheme, remote.addresses()), remote.credsFile());
+            LinkCredentials link = remote.link();
+            if (link != null) {
+                values.put("variable", link.urlsVariable());
+                values.put("form", link.urls(remote.addresses(), LinkCredentials.PLACEHOLDER));
+            }
             if (remote.nkeyFile() != null) {
                 put(values, "nkey", ConfText.quotedName("../" + server.expandPlaceholders(remote.nkeyFile())));
             }
@@ -149,6 +155,7 @@ final class ServerView {
     private static Map<String, Object> leafRemote(
             ServerModel server, AccountName account, List<String> urls, @Nullable String credentials) {
         var values = new LinkedHashMap<String, Object>();
+        values.put("variable", "");
         values.put("nkey", "");
         values.put("tls", "");
         values.put("urls", urls);

@@ -202,6 +202,25 @@ public record ClusterModel(
         return withServers(servers.stream().filter(s -> !selected.contains(s)).toList(), standbys);
     }
 
+    /** Returns a copy with another output directory and other leaf connections. */
+    public ClusterModel withDirectoryAndRemotes(String otherDirectory, List<LeafRemote> otherRemotes) {
+        return new ClusterModel(
+                name,
+                domain,
+                version,
+                uniqueTag,
+                otherDirectory,
+                servers,
+                standbys,
+                routes,
+                access,
+                leafAccount,
+                gateway,
+                tls,
+                otherRemotes,
+                path);
+    }
+
     ClusterModel withAccess(Access otherAccess) {
         return new ClusterModel(
                 name,
@@ -242,11 +261,24 @@ public record ClusterModel(
      * A connection from a leaf cluster to the backbone.
      *
      * @param addresses the leaf listeners of the backbone
+     * @param link the credentials of the link between mirrored sites; null for any other connection
      */
     public record LeafRemote(
             AccountName account,
             List<HostPort> addresses,
             @Nullable String nkeyFile,
             @Nullable String credsFile,
-            boolean tls) {}
+            boolean tls,
+            @Nullable LinkCredentials link) {
+
+        /** Creates a connection that is not the link between mirrored sites. */
+        public LeafRemote(
+                AccountName account,
+                List<HostPort> addresses,
+                @Nullable String nkeyFile,
+                @Nullable String credsFile,
+                boolean tls) {
+            this(account, addresses, nkeyFile, credsFile, tls, null);
+        }
+    }
 }

@@ -21,6 +21,16 @@ import java.util.stream.Stream;
  * @param doubts the paths that have schema errors
  */
 public record ResolvedTopology(Topology source, ClusterModel backbone, List<ClusterModel> leafClusters, Doubts doubts) {
+    /** Returns the declared name. It is that of the backbone, unless the topology has mirrored clusters. */
+    public String name() {
+        return source.cluster().name();
+    }
+
+    /** Returns whether this is a pair of mirrored clusters. Commands for one cluster need the topology of one site. */
+    public boolean isMirrored() {
+        return source.cluster().mirroring() != null;
+    }
+
     /** Returns a copy with these streams instead of the declared ones. */
     public ResolvedTopology withStreams(Collection<StreamSpec> streams) {
         return new ResolvedTopology(source.withStreams(streams), backbone, leafClusters, doubts);

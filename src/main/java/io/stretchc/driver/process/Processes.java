@@ -168,8 +168,9 @@ public final class Processes {
      * Starts a server like {@link #startAndWait}, and fails if it exits at once, as it does on an invalid configuration or
      * a busy port. Only the cluster can show that it works.
      */
-    public static void startAndWatch(LocalServer server, Path directory) throws LocalServerException {
-        Process process = start(server, directory, Map.of());
+    public static void startAndWatch(LocalServer server, Path directory, Map<String, String> environment)
+            throws LocalServerException {
+        Process process = start(server, directory, environment);
         awaitIdentifiable(Map.of(server, process));
         if (hasExitedWithin(process.toHandle(), STARTUP_FAILURE_TIME)) {
             throw LocalServerException.unreachable("Server `" + server.name()

@@ -7,7 +7,7 @@ import static io.stretchc.language.diag.Severity.WARNING;
 /**
  * The kinds of diagnostics. The two letters name the area: {@code YM} YAML, {@code SC} schema, {@code TP} topology,
  * {@code AC} access, {@code NW} network, {@code QM} quorum, {@code PL} placement, {@code ST} streams, {@code DU}
- * durability, {@code FS} files. Each code has a page in {@code src/docs/codes}, which {@code stretchc explain} prints.
+ * durability, {@code MR} mirrored clusters, {@code FS} files. Each code has a page in {@code src/docs/codes}, which {@code stretchc explain} prints.
  */
 public enum Code {
     YM101(ERROR, "Invalid YAML"),
@@ -113,6 +113,9 @@ public enum Code {
     ST114(WARNING, "Mirror or source lacks an import"),
     ST115(WARNING, "Mirror or source keeps what its origin removes"),
     ST116(HINT, "Duplicate window of a mirror does not last"),
+    MR101(ERROR, "Topology cannot be mirrored"),
+    MR102(ERROR, "Stream or consumer cannot be promoted"),
+
     DU101(WARNING, "Acknowledged messages can be lost on power failure");
 
     private final Severity severity;

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.platform.json.JsonText;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -83,6 +84,13 @@ public final class DeclaredSettings {
     /** Returns the names of the settings under {@link #EXTRA}. */
     public List<String> extraNames() {
         return values.path(EXTRA).propertyStream().map(Map.Entry::getKey).toList();
+    }
+
+    /** Returns a copy with the changes that the editor makes to the values. */
+    public DeclaredSettings edit(Consumer<ObjectNode> editor) {
+        ObjectNode edited = values.deepCopy();
+        editor.accept(edited);
+        return new DeclaredSettings(edited, writtenKeys);
     }
 
     /** Returns a mutable copy of all values. */

@@ -38,7 +38,8 @@ final class StreamSpecReader {
                 fields.getInteger(fields.has("num_replicas") ? "num_replicas" : "replicas", 1),
                 fields.getName("placement", PlacementName::new),
                 new StreamSpec.Config(settings),
-                fields.getObjects("consumers", StreamSpecReader::readConsumer));
+                fields.getObjects("consumers", StreamSpecReader::readConsumer),
+                fields.isNotFalse("mirroring"));
     }
 
     private static Kind readKind(Fields fields) {

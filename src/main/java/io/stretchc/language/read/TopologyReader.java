@@ -8,6 +8,7 @@ import io.stretchc.language.topology.KubernetesSettings;
 import io.stretchc.language.topology.LeafCluster;
 import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.language.topology.Limits;
+import io.stretchc.language.topology.Mirroring;
 import io.stretchc.language.topology.Monitoring;
 import io.stretchc.language.topology.Password;
 import io.stretchc.language.topology.Placement;
@@ -73,7 +74,17 @@ public final class TopologyReader {
                 readRouteSeeds(fields.child("routes")),
                 fields.child("routes").getObject("authorization", TopologyReader::readRouteCredentials),
                 readRecovery(fields),
-                fields.getBoolean("fencing"));
+                fields.getBoolean("fencing"),
+                fields.getObject("mirroring", TopologyReader::readMirroring));
+    }
+
+    private static Mirroring readMirroring(Fields fields) {
+        Fields authorization = fields.child("authorization");
+        return new Mirroring(
+                new SiteName(fields.getRequiredString("primary")),
+                authorization.getRequiredString("user"),
+                new Password.Environment(authorization.child("password").getRequiredString("env")),
+                fields.getStrings("move_clients"));
     }
 
     /** The schema rejects the key {@code version}, but its value still serves the checks that depend on the version. */

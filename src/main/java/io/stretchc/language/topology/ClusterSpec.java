@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
  * The cluster-wide settings.
  *
  * @param version the nats-server version; null if it is missing or invalid
+ * @param mirroring null if the sites form one cluster
  */
 public record ClusterSpec(
         String name,
@@ -15,7 +16,8 @@ public record ClusterSpec(
         RouteSeeds routes,
         @Nullable RouteCredentials routeCredentials,
         Recovery recovery,
-        @Nullable Boolean fencing) {
+        @Nullable Boolean fencing,
+        @Nullable Mirroring mirroring) {
     /** Returns whether a server must prove that it is still a member before it starts after a boot. On by default. */
     public boolean isFencingEnabled() {
         return !Boolean.FALSE.equals(fencing);

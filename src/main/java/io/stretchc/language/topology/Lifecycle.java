@@ -1,6 +1,7 @@
 package io.stretchc.language.topology;
 
 import java.util.List;
+import java.util.TreeMap;
 
 /**
  * How {@code apply} operates servers: manually, as local processes, through commands, over SSH, or on Kubernetes. Each command is a list of
@@ -53,6 +54,24 @@ public record Lifecycle(
     /** Returns whether the driver inspects the hosts or pods of servers, and installs their configurations itself. */
     public boolean managesHosts() {
         return kind == Kind.SSH || kind == Kind.KUBERNETES;
+    }
+
+    /** Returns the lifecycle of a topology that has only this site. */
+    public Lifecycle forSite(SiteName site) {
+        var targets = new TreeMap<>(kubernetes.sites());
+        targets.keySet().retainAll(List.of(site));
+        return new Lifecycle(
+                kind,
+                start,
+                stop,
+                copy,
+                reload,
+                deploy,
+                install,
+                revert,
+                setAside,
+                ssh,
+                new KubernetesSettings(targets));
     }
 
     /** Returns whether {@code stop} or {@code start} cannot tell the servers of one host apart. */

@@ -35,6 +35,22 @@ public record ServerSettings(
                 extra.mergeOver(base.extra));
     }
 
+    /** Returns a copy that also has those of these ports that it does not set itself. */
+    public ServerSettings withDefaultPorts(Ports defaults) {
+        return new ServerSettings(
+                host,
+                listen,
+                advertise,
+                ports.inheritFrom(defaults),
+                storeDir,
+                monitoring,
+                limits,
+                jetstream,
+                syncInterval,
+                tags,
+                extra);
+    }
+
     public ServerSettings withExtra(Setting.Block newExtra) {
         return new ServerSettings(
                 host, listen, advertise, ports, storeDir, monitoring, limits, jetstream, syncInterval, tags, newExtra);

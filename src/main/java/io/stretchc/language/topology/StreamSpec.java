@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param placement where its replicas may be placed; null for anywhere
  * @param consumers its declared consumers, including those that must not exist
+ * @param isMirrored whether the standby site mirrors it, if the topology has {@link Mirroring}
  */
 public record StreamSpec(
         StreamName name,
@@ -20,7 +21,8 @@ public record StreamSpec(
         int replicas,
         @Nullable PlacementName placement,
         Config config,
-        List<ConsumerSpec> consumers) {
+        List<ConsumerSpec> consumers,
+        boolean isMirrored) {
 
     /** The other settings of the stream, with accessors for those that many rules need. */
     public record Config(DeclaredSettings settings) {
@@ -101,6 +103,16 @@ public record StreamSpec(
     }
 
     public StreamSpec withId(AccountName otherAccount, StreamName otherName) {
-        return new StreamSpec(otherName, otherAccount, presence, replicas, placement, config, consumers);
+        return new StreamSpec(otherName, otherAccount, presence, replicas, placement, config, consumers, isMirrored);
+    }
+
+    /** Returns a copy with other settings. */
+    public StreamSpec withSettings(DeclaredSettings settings) {
+        return new StreamSpec(
+                name, account, presence, replicas, placement, new Config(settings), consumers, isMirrored);
+    }
+
+    public StreamSpec withoutConsumers() {
+        return new StreamSpec(name, account, presence, replicas, placement, config, List.of(), isMirrored);
     }
 }

@@ -1,0 +1,230 @@
+package io.stretchc.compiler.mirroring;
+
+import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.HostPort;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.compiler.resolve.Resolver;
+import io.stretchc.language.topology.AccountName;
+import io.stretchc.language.topology.AccountSpec;
+import io.stretchc.language.topology.ClusterSpec;
+import io.stretchc.language.topology.Mirroring;
+import io.stretchc.language.topology.Placement;
+import io.stretchc.language.topology.Ports;
+import io.stretchc.language.topology.Presence;
+import io.stretchc.language.topology.Setting;
+import io.stretchc.language.topology.Site;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.language.topology.Tls;
+import io.stretchc.language.topology.TlsBlock;
+import io.stretchc.language.topology.Topology;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * A topology with two mirrored clusters. Each site resolves to an ordinary topology with one cluster, so that everything
+ * that works on one cluster works on it.
+ *
+ * <p>The link does not depend on the roles, so a switchover changes no server. The site whose name sorts first listens,
+ * and the other one connects to it with a leaf node connection for each account.
+ */
+public final class MirroredTopology {
+    private static final Ports LISTENER_PORTS = new Ports(Map.of("leaf", 7422));
+
+    private final Topology source;
+    private final Mirroring mirroring;
+    private final List<SiteName> sites;
+
+    private MirroredTopology(Topology source, Mirroring mirroring) {
+        this.source = source;
+        this.mirroring = mirroring;
+        this.sites = source.sites().stream().map(Site::name).sorted().toList();
+    }
+
+    /** Returns empty unless the topology has {@code cluster.mirroring} and two sites, one of which is the primary. */
+    public static Optional<MirroredTopology> of(Topology source) {
+        Mirroring mirroring = source.cluster().mirroring();
+        boolean hasTwoSites = source.sites().size() == 2
+                && !source.sites().get(0).name().equals(source.sites().get(1).name());
+        return mirroring != null
+                        && hasTwoSites
+                        && source.site(mirroring.primary()).isPresent()
+                ? Optional.of(new MirroredTopology(source, mirroring))
+                : Optional.empty();
+    }
+
+    public Topology source() {
+        return source;
+    }
+
+    public Mirroring mirroring() {
+        return mirroring;
+    }
+
+    public String name() {
+        return source.cluster().name();
+    }
+
+    /** Returns both sites, ordered by name. */
+    public List<SiteName> sites() {
+        return sites;
+    }
+
+    public SiteName otherSite(SiteName site) {
+        return sites.get(sites.get(0).equals(site) ? 1 : 0);
+    }
+
+    /** Returns the name of a site's cluster. nats-server refuses a leaf node connection between clusters of one name. */
+    public String clusterName(SiteName site) {
+        return name() + "-" + site;
+    }
+
+    public Optional<SiteName> findSiteOfCluster(String cluster) {
+        return sites.stream().filter(site -> clusterName(site).equals(cluster)).findFirst();
+    }
+
+    /** Returns the accounts that have declared streams, and therefore a {@link ControlBucket}. */
+    public List<AccountName> streamAccounts() {
+        return source.streamEntries().stream()
+                .map(StreamSpec::account)
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the control buckets of a site, with these roles in their metadata. */
+    public List<StreamSpec> controlBuckets(SiteName site, SiteRoles roles) {
+        int servers = source.site(site).orElseThrow().servers().size();
+        return streamAccounts().stream()
+                .map(account -> ControlBucket.declare(account, site, servers, roles))
+                .toList();
+    }
+
+    /**
+     * Returns both clusters, for compiling them: the listening site as the backbone, and the other as its leaf cluster.
+     * The streams of the result are the declared ones, and belong to neither.
+     */
+    public ResolvedTopology resolveBoth() {
+        List<ResolvedTopology> both = sites.stream().map(this::resolveInPlace).toList();
+        return new ResolvedTopology(
+                source,
+                both.get(0).backbone(),
+                List.of(both.get(1).backbone()),
+                both.get(0).doubts());
+    }
+
+    /** The other site stays in the list without its servers, so that the paths of these servers match the file. */
+    private ResolvedTopology resolveInPlace(SiteName site) {
+        Topology alone = project(SiteView.ofServers(site));
+        List<Site> inPlace = source.sites().stream()
+                .map(each -> each.name().equals(site) ? alone.sites().get(0) : each.withServers(List.of()))
+                .toList();
+        return resolve(site, alone.withSites(inPlace));
+    }
+
+    /** Returns the ordinary topology of one site. */
+    public ResolvedTopology resolve(SiteView view) {
+        return resolve(view.site(), project(view));
+    }
+
+    private ResolvedTopology resolve(SiteName site, Topology projected) {
+        ResolvedTopology resolved = Resolver.resolve(projected, List.of());
+        ClusterModel cluster = resolved.backbone()
+                .withDirectoryAndRemotes(name() + "/" + site, isListener(site) ? List.of() : linkRemotes());
+        return new ResolvedTopology(projected, cluster, List.of(), resolved.doubts());
+    }
+
+    private boolean isListener(SiteName site) {
+        return site.equals(sites.get(0));
+    }
+
+    private List<ClusterModel.LeafRemote> linkRemotes() {
+        List<HostPort> addresses = resolve(SiteView.ofServers(sites.get(0))).backbone().servers().stream()
+                .map(server -> new HostPort(
+                        server.host(), Objects.requireNonNull(server.ports().leaf())))
+                .toList();
+        boolean usesTls = siteTls().forKind("leaf") != null;
+        return SiteAccess.linkedAccounts(source).stream()
+                .map(AccountSpec::name)
+                .map(account -> new ClusterModel.LeafRemote(
+                        account, addresses, null, null, usesTls, SiteAccess.linkCredentials(mirroring, account)))
+                .toList();
+    }
+
+    private Topology project(SiteView view) {
+        SiteName site = view.site();
+        ClusterSpec declared = source.cluster();
+        var cluster = new ClusterSpec(
+                clusterName(site),
+                site.text(),
+                declared.version(),
+                declared.uniqueTag(),
+                declared.routes(),
+                declared.routeCredentials(),
+                declared.recovery(),
+                declared.fencing(),
+                null);
+        return new Topology(
+                cluster,
+                isListener(site) ? source.defaults().withDefaultPorts(LISTENER_PORTS) : source.defaults(),
+                List.of(source.site(site).orElseThrow()),
+                source.placements().stream()
+                        .map(placement ->
+                                new Placement(placement.name(), placement.tags(), null, placement.fallbacks()))
+                        .toList(),
+                new SiteAccess(source, mirroring, site).derive(view),
+                null,
+                streamsOf(view),
+                List.of(),
+                null,
+                siteTls(),
+                source.lifecycle().forSite(site),
+                source.accepted());
+    }
+
+    /** Without {@code tls.leaf}, the link uses the certificates of the routes, which servers also present to each other. */
+    private Tls siteTls() {
+        TlsBlock routes = source.tls().forKind("cluster");
+        if (routes == null || source.tls().forKind("leaf") != null) {
+            return source.tls();
+        }
+        var blocks = new LinkedHashMap<>(source.tls().blocks());
+        blocks.put(
+                "leaf",
+                new TlsBlock(
+                        routes.certificates(),
+                        routes.listsCertificates(),
+                        routes.caFile(),
+                        /* verify= */ true,
+                        /* verifyAndMap= */ false,
+                        routes.timeout(),
+                        /* handshakeFirst= */ false,
+                        Setting.Block.EMPTY));
+        return new Tls(blocks);
+    }
+
+    /** The control buckets come last, so that the other streams keep their positions in the file. */
+    private List<StreamSpec> streamsOf(SiteView view) {
+        SiteRoles roles = view.roles();
+        if (roles == null) {
+            return List.of();
+        }
+        Set<String> omitted = Set.copyOf(view.omittedStreams());
+        Stream<StreamSpec> declared =
+                source.streamEntries().stream().flatMap(stream -> inRole(stream, view.site(), roles).stream());
+        return Stream.concat(declared, controlBuckets(view.site(), roles).stream())
+                .filter(stream -> !omitted.contains(stream.qualifiedName()))
+                .toList();
+    }
+
+    private static Optional<StreamSpec> inRole(StreamSpec stream, SiteName site, SiteRoles roles) {
+        if (site.equals(roles.primary()) || stream.presence() == Presence.ABSENT) {
+            return Optional.of(stream);
+        }
+        return stream.isMirrored() ? Optional.of(StreamForms.mirror(stream, roles.primary())) : Optional.empty();
+    }
+}

@@ -1,0 +1,120 @@
+package io.stretchc.compiler.mirroring;
+
+import io.stretchc.compiler.resolve.LinkCredentials;
+import io.stretchc.language.jetstream.JetStreamDomain;
+import io.stretchc.language.topology.Access;
+import io.stretchc.language.topology.AccountName;
+import io.stretchc.language.topology.AccountSpec;
+import io.stretchc.language.topology.AllowDeny;
+import io.stretchc.language.topology.ContextSpec;
+import io.stretchc.language.topology.Mirroring;
+import io.stretchc.language.topology.Permissions;
+import io.stretchc.language.topology.Setting;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.language.topology.Topology;
+import io.stretchc.language.topology.UserSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Derives the accounts of one mirrored site from the declared ones. */
+record SiteAccess(Topology topology, Mirroring mirroring, SiteName site) {
+    private static final Permissions UNRESTRICTED = new Permissions(
+            new AllowDeny(List.of(), List.of()), new AllowDeny(List.of(), List.of()), /* allowResponses= */ false);
+
+    /** Returns the accounts that are linked to the other site. Not only those with streams: a new link needs restarts. */
+    static List<AccountSpec> linkedAccounts(Topology topology) {
+        return topology.access().accounts().stream()
+                .filter(SiteAccess::isLinked)
+                .toList();
+    }
+
+    private static boolean isLinked(AccountSpec account) {
+        return !account.system() && !account.isGlobal() && account.jetstream().enabled();
+    }
+
+    static LinkCredentials linkCredentials(Mirroring mirroring, AccountName account) {
+        return new LinkCredentials(mirroring.user(), account, mirroring.password());
+    }
+
+    Access derive(SiteView view) {
+        Access declared = topology.access().forSite(site);
+        List<AccountSpec> accounts = declared.accounts().stream()
+                .map(account -> account.withUsersAndExtra(usersOf(account, view), account.extra()))
+                .toList();
+        return new Access(accounts, declared.hubs(), declared.operator(), declared.noAuthUser());
+    }
+
+    private List<UserSpec> usersOf(AccountSpec account, SiteView view) {
+        var users = new ArrayList<UserSpec>();
+        for (UserSpec user : account.users()) {
+            users.add(new UserSpec(
+                    user.user(),
+                    user.password(),
+                    user.nkey(),
+                    view.deniesWrites() ? denyWrites(user, account) : user.permissions(),
+                    withSiteInName(user.context()),
+                    user.extra()));
+        }
+        if (isLinked(account)) {
+            users.add(linkUser(account));
+        }
+        return users;
+    }
+
+    /** The nats CLI has one directory for the contexts of both clusters. */
+    private @Nullable ContextSpec withSiteInName(@Nullable ContextSpec context) {
+        return context == null
+                ? null
+                : new ContextSpec(
+                        context.name() + "-" + site,
+                        context.passwordEnv(),
+                        context.nkeyFile(),
+                        context.credsFile(),
+                        context.tlsCa(),
+                        context.tlsCert(),
+                        context.tlsKey());
+    }
+
+    private @Nullable Permissions denyWrites(UserSpec user, AccountSpec account) {
+        List<String> subjects = topology.streams().stream()
+                .filter(stream -> stream.account().equals(account.name()))
+                .flatMap(stream -> stream.storedSubjects().stream())
+                .toList();
+        if (subjects.isEmpty()) {
+            return user.permissions();
+        }
+        Permissions declared = Objects.requireNonNullElse(
+                user.permissions(), Objects.requireNonNullElse(account.defaultPermissions(), UNRESTRICTED));
+        List<String> denied = Stream.concat(declared.publish().deny().stream(), subjects.stream())
+                .distinct()
+                .toList();
+        return new Permissions(
+                new AllowDeny(declared.publish().allow(), denied), declared.subscribe(), declared.allowResponses());
+    }
+
+    /**
+     * The link carries only the requests with which a mirror manages its consumer, their replies, the mirrored messages
+     * and their flow control. On an open link, both sites would store each message, and share acknowledgements.
+     */
+    private UserSpec linkUser(AccountSpec account) {
+        Stream<String> requests = topology.sites().stream()
+                .map(each -> JetStreamDomain.apiPrefix(each.name().text()))
+                .sorted()
+                .flatMap(api -> Stream.of(api + ".CONSUMER.CREATE.>", api + ".CONSUMER.DELETE.>"));
+        var subjects = new AllowDeny(
+                Stream.concat(requests, Stream.of("$JSC.R.>", "$JS.M.>", "$JS.FC.>"))
+                        .toList(),
+                List.of());
+        return new UserSpec(
+                linkCredentials(mirroring, account.name()).user(),
+                mirroring.password(),
+                null,
+                new Permissions(subjects, subjects, /* allowResponses= */ false),
+                null,
+                Setting.Block.of(
+                        "allowed_connection_types", new Setting.Sequence(List.of(new Setting.Text("LEAFNODE")))));
+    }
+}

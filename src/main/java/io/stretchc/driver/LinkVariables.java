@@ -1,0 +1,44 @@
+package io.stretchc.driver;
+
+import io.stretchc.compiler.conf.ConfException;
+import io.stretchc.compiler.conf.ConfReader;
+import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.LinkCredentials;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Derives the environment variables from which servers read the URLs of the link to the other mirrored site. */
+public final class LinkVariables {
+    private LinkVariables() {}
+
+    /**
+     * Returns the variables with their values. One that is set already is left out, and so are all if the password is not
+     * set. The values are secret.
+     */
+    public static SortedMap<String, String> derive(ClusterModel cluster, Map<String, String> environment) {
+        var variables = new TreeMap<String, String>();
+        for (ClusterModel.LeafRemote remote : cluster.remotes()) {
+            LinkCredentials link = remote.link();
+            if (link != null && !environment.containsKey(link.urlsVariable())) {
+                Optional.ofNullable(environment.get(link.password().variable()))
+                        .map(LinkVariables::readAsServerDoes)
+                        .ifPresent(password ->
+                                variables.put(link.urlsVariable(), link.urls(remote.addresses(), password)));
+            }
+        }
+        return variables;
+    }
+
+    /** nats-server parses a variable as a configuration value, so quotes around it are not part of the password. */
+    private static String readAsServerDoes(String value) {
+        try {
+            return ConfReader.standalone().read("", "password: " + value).get("password") instanceof String text
+                    ? text
+                    : value;
+        } catch (ConfException e) {
+            return value; // The server reports that.
+        }
+    }
+}
