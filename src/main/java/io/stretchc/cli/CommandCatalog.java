@@ -7,6 +7,7 @@ import io.stretchc.cli.common.AbstractCommand;
 import io.stretchc.cli.drill.DrillCommand;
 import io.stretchc.cli.lab.LabCommand;
 import io.stretchc.cli.plan.ApplyCommand;
+import io.stretchc.cli.plan.CheckpointCommand;
 import io.stretchc.cli.plan.PlanCommand;
 import io.stretchc.cli.plan.ShowCommand;
 import io.stretchc.cli.status.DriftCommand;
@@ -74,6 +75,7 @@ final class CommandCatalog {
                     new Entry(ObserveCommand.class, "Save a snapshot of the cluster's state", "Querying the cluster")),
             group(
                     "Recover (to fail over, use status, plan --lost and apply)",
+                    new Entry(CheckpointCommand.class, "Save consumer positions in a mirrored standby", "Saving"),
                     new Entry(BackupCommand.class, "Back up streams and their consumers", "Backing up"),
                     new Entry(RestoreStreamCommand.class, "Restore streams from backups", "Verifying the backups"),
                     new Entry(SalvageCommand.class, "Extract a stream from the store of a lost server", "Salvaging"),

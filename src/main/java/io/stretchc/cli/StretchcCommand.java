@@ -7,6 +7,8 @@ import io.stretchc.cli.common.AbstractCommand;
 import io.stretchc.cli.common.DebugLogging;
 import io.stretchc.cli.common.RootCommand;
 import io.stretchc.cli.common.UsageException;
+import io.stretchc.compiler.mirroring.SiteView;
+import io.stretchc.language.topology.SiteName;
 import java.util.List;
 import java.util.Objects;
 import picocli.CommandLine.Command;
@@ -46,7 +48,7 @@ import picocli.CommandLine.ScopeType;
             "Run `stretchc COMMAND --help` for the options of a command."
         })
 final class StretchcCommand extends AbstractCommand implements RootCommand {
-    private final Console console;
+    private Console console;
     /** Is set by picocli before any command runs, wherever the option stands. */
     @Option(
             names = DebugLogging.OPTION,
@@ -80,6 +82,11 @@ final class StretchcCommand extends AbstractCommand implements RootCommand {
     @Override
     public Console console() {
         return console;
+    }
+
+    @Override
+    public void selectSite(SiteName site) {
+        console = console.withSiteView(SiteView.ofServers(site));
     }
 
     @Override

@@ -47,6 +47,7 @@ public final class InputKindDetector {
             withKeys(InputKind.SNAPSHOT, "format", "servers", "meta"),
             withKeys(InputKind.PLAN, "format", "id", "scenario"),
             withKeys(InputKind.PLAN, "format", "steps"),
+            withKeys(InputKind.PLAN, "format", "id", "operation"),
             withKeys(InputKind.TERRAFORM, "terraform_version"),
             withKeys(InputKind.CLOUDFORMATION, "AWSTemplateFormatVersion"),
             withKeys(InputKind.MONITORING_OUTPUT, "server_id", "now"));

@@ -61,9 +61,14 @@ public record JetStreamClient(Connection connection, String apiPrefix) {
         return connection.keyValue(bucket, KeyValueOptions.builder(options()).build());
     }
 
-    private JetStreamOptions options() {
+    JetStreamOptions options() {
         var options = JetStreamOptions.builder().requestTimeout(REQUEST_TIMEOUT);
         return (apiPrefix.equals(ConnectionSettings.DEFAULT_API_PREFIX) ? options : options.prefix(apiPrefix)).build();
+    }
+
+    /** Publishes a message to a stream, and waits for the acknowledgement. */
+    public void publish(String subject, String payload) throws IOException, JetStreamApiException {
+        connection.jetStream(options()).publish(subject, payload.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Returns the ack floor of a consumer; empty if its leader does not respond. */

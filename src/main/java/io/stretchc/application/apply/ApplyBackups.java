@@ -25,6 +25,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -33,21 +34,29 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** The backups from which a plan restores streams. Each is verified in full before the first step. */
-final class ApplyBackups {
+public final class ApplyBackups {
 
-    private final Plan plan;
+    private final List<Step> steps;
     private final @Nullable String directory;
     private final TreeMap<StreamId, StoredBackup.Verified> verified = new TreeMap<>();
 
     ApplyBackups(Plan plan, @Nullable String directory) {
-        this.plan = plan;
+        this(plan.steps(), directory);
+    }
+
+    static ApplyBackups none() {
+        return new ApplyBackups(List.of(), null);
+    }
+
+    private ApplyBackups(List<Step> steps, @Nullable String directory) {
+        this.steps = steps;
         this.directory = directory;
     }
 
     /** Returns the backups that the plan names, so that planning again can give the same plan. */
     SortedMap<StreamId, Backup> plannedBackups() {
         var kept = new TreeMap<StreamId, Backup>();
-        for (Step step : plan.steps()) {
+        for (Step step : steps) {
             StreamId stream = step.action().stream();
             Backup backup = step.action().backup();
             if (stream != null && backup != null) {
@@ -113,6 +122,12 @@ final class ApplyBackups {
             return Call.Reply.permanentFailure(
                     "The backup of stream " + Messages.quote(action.stream().path()) + " was not verified.");
         }
+        return restore(verifiedBackup, action, transfer, sending);
+    }
+
+    /** Restores a stream from a given backup. */
+    public static Call.Reply restore(
+            StoredBackup.Verified verifiedBackup, RestoreStream action, Transfer transfer, Cluster.Sending sending) {
         try {
             verifiedBackup.restore(transfer, action.tags(), action.replicas(), notifyOnce(sending));
             return Call.Reply.success(

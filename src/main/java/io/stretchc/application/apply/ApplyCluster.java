@@ -50,7 +50,7 @@ import org.jspecify.annotations.Nullable;
  * steps act, each opened on first use. After a failed observation it reconnects and reads the credentials again, since
  * servers may be gone and credentials may have been renewed.
  */
-final class ApplyCluster implements Cluster, AutoCloseable {
+public final class ApplyCluster implements Cluster, AutoCloseable {
     private static final Timeouts POLLING_TIMEOUTS = new Timeouts(
             Duration.ofMillis(250), Duration.ofSeconds(3), Duration.ofSeconds(4), Duration.ofSeconds(20), 16);
 
@@ -58,17 +58,30 @@ final class ApplyCluster implements Cluster, AutoCloseable {
     private final Console console;
     private final ResolvedTopology topology;
     private final ApplyBackups backups;
-    /** Whether snapshots need the servers' configurations, which take one more request to each server. */
-    private final boolean needsConfigurations;
-
-    private final boolean needsRunningCluster;
-    private final boolean changesOnlyHosts;
+    private final Needs needs;
     private final ApplyLock lock;
     private Hosts.@Nullable Lock hostLock;
     private @Nullable LiveAccounts accounts;
     private @Nullable ClusterConnectionSettings credentials;
     private @Nullable ServerPingMonitor system;
     private volatile List<ServerState> lastMembers = List.of();
+
+    /**
+     * What the steps need of the observations.
+     *
+     * @param configurations whether snapshots have the servers' configurations, which take one more request to each server
+     */
+    private record Needs(boolean configurations, boolean runningCluster, boolean onlyHosts) {
+        static final Needs OF_STREAM_CHANGES =
+                new Needs(/* configurations= */ false, /* runningCluster= */ true, /* onlyHosts= */ false);
+
+        static Needs of(Plan plan) {
+            boolean configurations = plan.steps().stream()
+                    .anyMatch(s -> s.action().is(CONFIGURES_SERVER)
+                            || s.after().stream().anyMatch(Condition::needsConfigurations));
+            return new Needs(configurations, plan.needsRunningCluster(), plan.changesOnlyHosts());
+        }
+    }
 
     ApplyCluster(
             Connection connection,
@@ -77,34 +90,51 @@ final class ApplyCluster implements Cluster, AutoCloseable {
             Plan plan,
             ApplyBackups backups,
             ClusterLock.Holder lockHolder) {
-        needsConfigurations = plan.steps().stream()
-                .anyMatch(s -> s.action().is(CONFIGURES_SERVER)
-                        || s.after().stream().anyMatch(Condition::needsConfigurations));
-        this.needsRunningCluster = plan.needsRunningCluster();
-        this.changesOnlyHosts = plan.changesOnlyHosts();
+        this(connection, console, topology, Needs.of(plan), backups, lockHolder);
+    }
+
+    private ApplyCluster(
+            Connection connection,
+            Console console,
+            ResolvedTopology topology,
+            Needs needs,
+            ApplyBackups backups,
+            ClusterLock.Holder lockHolder) {
+        this.needs = needs;
         this.backups = backups;
         this.connection = connection;
         this.console = console;
         this.topology = topology;
         lock = new ApplyLock(() -> ClusterLock.connect(
-                credentials().system(), accounts().greetings(credentials().system()), plan.cluster(), lockHolder));
+                credentials().system(),
+                accounts().greetings(credentials().system()),
+                topology.backbone().name(),
+                lockHolder));
+    }
+
+    /** Creates the connection to a running cluster for plans that only change streams, and restore none by themselves. */
+    public ApplyCluster(
+            Connection connection, Console console, ResolvedTopology topology, ClusterLock.Holder lockHolder) {
+        this(connection, console, topology, Needs.OF_STREAM_CHANGES, ApplyBackups.none(), lockHolder);
     }
 
     /** Retries once through another server if the connected one stalls; observing changes nothing. */
     @Override
     public ClusterSnapshot look() throws QueryFault {
-        return look(observer -> needsConfigurations ? observer : observer.withoutConfigurations());
+        return look(observer -> needs.configurations() ? observer : observer.withoutConfigurations());
     }
 
     /** Takes a snapshot that also has the limits of accounts, on which the plan depends. */
     ClusterSnapshot lookWithAccounts() throws QueryFault {
         UnsettledGroups.Observation observation =
                 topology.backbone().access().operator() == null ? this::look : () -> look(Observer::withAccounts);
-        return needsRunningCluster ? UnsettledGroups.observeAndConfirm(this::pause, observation) : observation.take();
+        return needs.runningCluster()
+                ? UnsettledGroups.observeAndConfirm(this::pause, observation)
+                : observation.take();
     }
 
     /** Takes a snapshot as {@code plan} does, with the streams and consumers that only the meta leader knows. */
-    ClusterSnapshot lookWithListings() throws QueryFault {
+    public ClusterSnapshot lookWithListings() throws QueryFault {
         Observer observer = new Observer(
                         systemConnection(),
                         connectAllAccounts(new ArrayList<>()),
@@ -119,13 +149,13 @@ final class ApplyCluster implements Cluster, AutoCloseable {
     }
 
     private ClusterSnapshot look(UnaryOperator<Observer> scope) throws QueryFault {
-        if (changesOnlyHosts) {
+        if (needs.onlyHosts()) {
             return ClusterSnapshot.ofStoppedCluster(topology.backbone()); // It must work on a split cluster too.
         }
         try {
             return observe(scope);
         } catch (QueryFault e) {
-            if (!needsRunningCluster && lastMembers.isEmpty() && e.reason() == QueryFault.Reason.UNREACHABLE) {
+            if (!needs.runningCluster() && lastMembers.isEmpty() && e.reason() == QueryFault.Reason.UNREACHABLE) {
                 disconnect();
                 return ClusterSnapshot.ofStoppedCluster(topology.backbone());
             }
@@ -230,11 +260,11 @@ final class ApplyCluster implements Cluster, AutoCloseable {
     }
 
     /** Starts connecting to those of the accounts for which there are credentials. */
-    void connectAccounts(Collection<String> names) throws QueryFault {
+    public void connectAccounts(Collection<String> names) throws QueryFault {
         accounts().open(names);
     }
 
-    synchronized LiveAccounts accounts() throws QueryFault {
+    public synchronized LiveAccounts accounts() throws QueryFault {
         LiveAccounts cached = accounts;
         if (cached == null) {
             cached = new LiveAccounts(credentials());
@@ -278,8 +308,13 @@ final class ApplyCluster implements Cluster, AutoCloseable {
     }
 
     /** Acquires the cluster lock, which is held until this object is closed. The cluster must have been observed. */
-    void lock() throws ApplyFailure, QueryFault {
+    public void lock() throws ApplyFailure, QueryFault {
         lock.acquire(lastMembers);
+    }
+
+    /** Makes {@link #otherRun} report a holder of the lock, without acquiring it. */
+    public void watchLock() throws QueryFault {
+        lock.watch();
     }
 
     /** Includes the lock of the hosts in every check of the cluster lock. */

@@ -7,6 +7,7 @@ import io.stretchc.driver.HostException;
 import io.stretchc.driver.HostProblem;
 import io.stretchc.driver.Hosts;
 import io.stretchc.driver.ServerRuntime;
+import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.Plan;
@@ -51,6 +52,12 @@ final class ApplyHosts implements AutoCloseable {
         return topology;
     }
 
+    /** Returns whether the servers are processes on this machine. Their driver itself leaves a running one alone. */
+    boolean areLocalProcesses() {
+        return topology.localCluster().isEmpty()
+                && topology.topology().source().lifecycle().kind() == Lifecycle.Kind.PROCESS;
+    }
+
     /** Takes the lock of a plan that may begin while the cluster is down. */
     Hosts.Lock lock() throws ApplyFailure {
         Hosts hosts = requireHosts().hosts();
@@ -73,7 +80,7 @@ final class ApplyHosts implements AutoCloseable {
     /** Refuses to start servers if the hosts have changed in a way that forbids it. */
     void checkStartIsSafe() throws ApplyFailure {
         Optional<Scenario.Start> start = PlanGoal.of(plan).startRequest();
-        if (start.isPresent()) {
+        if (start.isPresent() && !areLocalProcesses()) {
             Optional<Refusal> obstacle = requireHosts().diagnose().findObstacle(start.get());
             if (obstacle.isPresent()) {
                 throw ApplyFailure.refused(

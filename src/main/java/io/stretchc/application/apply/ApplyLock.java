@@ -25,6 +25,11 @@ final class ApplyLock implements AutoCloseable {
         this.connector = connector;
     }
 
+    /** Connects without acquiring the lock, for a run that gives way to any apply. */
+    void watch() throws QueryFault {
+        held = connector.connect();
+    }
+
     /** Acquires the lock, or refuses to apply. */
     void acquire(List<ServerState> servers) throws ApplyFailure, QueryFault {
         ClusterLock lock = connector.connect();

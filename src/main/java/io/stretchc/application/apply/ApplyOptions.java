@@ -4,6 +4,7 @@ import io.stretchc.application.session.Connection;
 import io.stretchc.application.session.Console;
 import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.run.Consent;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +57,39 @@ public record ApplyOptions(
         long moveMegabytes,
         boolean isPlanShown,
         Connection connection) {
+    /** Returns the options for the plan of one mirrored site, which the approval of the whole plan covers. */
+    public ApplyOptions forSitePlan(
+            SiteName site,
+            String topologyFile,
+            String planId,
+            String journalFile,
+            Consent consent,
+            List<SiteName> sitesToAttest) {
+        return new ApplyOptions(
+                file,
+                topologyFile,
+                planId,
+                /* yes= */ false,
+                sitesToAttest,
+                consent.attested().values().stream().findFirst().orElse(null),
+                copiesMade,
+                noCopies,
+                storesEmpty,
+                copies,
+                backups,
+                /* backupTo= */ null,
+                dryRun,
+                exact,
+                noLock,
+                /* pauseAfter= */ null,
+                journalFile,
+                out,
+                moves,
+                moveMegabytes,
+                /* isPlanShown= */ true,
+                connection.forSite(site));
+    }
+
     /** Returns whether the operator can be asked: there is a terminal, and standard input is not the plan. */
     boolean canAsk(Console console) {
         return console.isInteractive() && !file.equals("-");

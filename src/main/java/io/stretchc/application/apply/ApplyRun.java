@@ -16,9 +16,7 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.driver.ServerRuntime;
 import io.stretchc.driver.process.LocalServerException;
-import io.stretchc.nats.ClusterLock;
 import io.stretchc.nats.CredentialsException;
-import io.stretchc.platform.system.LocalHost;
 import io.stretchc.platform.system.ShutdownHook;
 import io.stretchc.platform.system.Threads;
 import io.stretchc.platform.text.Messages;
@@ -47,7 +45,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
-import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -76,13 +73,14 @@ public final class ApplyRun {
     private final String planId;
     private final ApplyBackups backups;
     private final TopologyComparison comparison;
-    private final String run = UUID.randomUUID().toString().substring(0, 8);
-    private final String user;
+    private final RunIdentity identity;
 
     /** The plan that is in effect when the run begins: the approved one, or a successor from the journal. */
     private Plan plan;
 
     private Duration approvalTime = Duration.ZERO;
+
+    private boolean isStage;
     /** The entries of an earlier run whose journal is missing; they go into the new journal. */
     private List<Entry> reconstructed = List.of();
 
@@ -95,14 +93,20 @@ public final class ApplyRun {
         this.planId = planId;
         this.backups = new ApplyBackups(plan, options.backups());
 
-        String user = console.environment().getOrDefault("USER", "");
-        this.user = user.isEmpty() ? System.getProperty("user.name", "?") : user;
+        this.identity = RunIdentity.create(console);
+    }
+
+    /** Runs the plan of one mirrored site. The run of the whole plan says what comes next. */
+    public ExitCode runAsStage() throws QueryFault, CredentialsException, RecorderFault {
+        isStage = true;
+        return run();
     }
 
     public ExitCode run() throws QueryFault, CredentialsException, RecorderFault {
         try {
             if (plan.isEmpty()) {
-                new Approval(console, options, plan, planId, new Progress(), user).checkId();
+                new Approval(console, options, new Approvable.OfCluster(plan), planId, new Progress(), identity.user())
+                        .checkId();
                 console.say("Nothing to do: the plan has no steps. The cluster was not contacted.");
                 return ExitCode.OK;
             }
@@ -112,7 +116,12 @@ public final class ApplyRun {
                 LiveTopology topology = source.find();
                 try (var hosts = new ApplyHosts(console, plan, topology, source.file());
                         var cluster = new ApplyCluster(
-                                options.connection(), console, topology.topology(), plan, backups, lockHolder())) {
+                                options.connection(),
+                                console,
+                                topology.topology(),
+                                plan,
+                                backups,
+                                identity.asLockHolder(console, planId))) {
                     return checkAndApply(source, hosts, journal, cluster);
                 } catch (ApplyFailure e) {
                     return console.fail(
@@ -132,19 +141,20 @@ public final class ApplyRun {
         if (reportEarlierCompletion(progress)) {
             return ExitCode.OK;
         }
-        var approval = new Approval(console, options, plan, planId, progress, user);
+        var approval =
+                new Approval(console, options, new Approvable.OfCluster(plan), planId, progress, identity.user());
         var drivers = new DriverFactory(console, options, plan, planId, topology, progress);
         ServerRuntime driver = drivers.createDriver();
         drivers.checkCompiledFilesAreCurrent(source.file().toString());
         if (!options.dryRun()) {
-            approval.checkOptions(driver);
+            approval.checkOptions(driver::copies);
         }
         backups.verifyPending(plan, progress);
 
         SortedSet<String> accounts = requiredAccounts(progress);
         cluster.connectAccounts(accounts);
         LostServerCheck lostServers = probeLostServers(topology);
-        if (!plan.needsRunningCluster() && takesLock()) {
+        if (!plan.needsRunningCluster() && takesLock() && !hosts.areLocalProcesses()) {
             cluster.alsoCheck(hosts.lock());
         }
         hosts.checkStartIsSafe();
@@ -164,7 +174,7 @@ public final class ApplyRun {
         }
 
         long askedNanos = console.clock().nanos();
-        Consent consent = approval.obtainConsent(driver);
+        Consent consent = approval.obtainConsent(driver::copies);
         approvalTime = Duration.ofNanos(console.clock().nanos() - askedNanos);
         if (approvalTime.compareTo(MAX_PROBE_AGE) > 0) {
             lostServers = probeLostServers(topology);
@@ -188,7 +198,9 @@ public final class ApplyRun {
                 }
                 new StoreBackupCompletion(console, options, approved, driver).run();
                 reportOn(plan).printUnfencedServers(topology, source.file());
-                reportOn(plan).printNextCommand(source.file());
+                if (!isStage) {
+                    reportOn(plan).printNextCommand(source.file());
+                }
             }
             return code;
         } catch (LocalServerException e) {
@@ -402,15 +414,7 @@ public final class ApplyRun {
             if (progress.opened().isEmpty()) {
                 journal.write(PlanGoal.of(plan).journalHeader(planId, now));
             }
-            journal.write(new Entry.Run(now, run, user));
-            if (progress.approved().isEmpty()) {
-                journal.write(new Entry.Approved(now, consent.how(), user));
-            }
-            for (var attested : consent.attested().entrySet()) {
-                if (progress.attested(attested.getKey()).isEmpty()) {
-                    journal.write(new Entry.Attested(now, attested.getKey(), attested.getValue(), user));
-                }
-            }
+            identity.journalStart(journal, consent, now);
             for (Entry entry : reconstructed) {
                 journal.write(entry);
             }
@@ -441,23 +445,11 @@ public final class ApplyRun {
             return ExitCode.STOPPED;
         }
         List<String> violations = ((Engine.End.Finished) end).broken();
-        report.printFinished(journal.progress, violations);
+        if (!isStage || !violations.isEmpty()) {
+            report.printFinished(journal.progress, violations);
+        }
         report.logDuration(journal.progress, approvalTime);
         return violations.isEmpty() ? ExitCode.OK : ExitCode.DIFFERENT;
-    }
-
-    /** Describes this run for another one that cannot get the lock. */
-    private ClusterLock.Holder lockHolder() {
-        Instant now = console.clock().now();
-        String description = Messages.format(
-                "run %s of %s on %s, process %s, plan %s, started at %s",
-                run,
-                user,
-                LocalHost.name(console.environment()),
-                String.valueOf(ProcessHandle.current().pid()),
-                Plan.shortId(planId),
-                now.truncatedTo(ChronoUnit.SECONDS));
-        return new ClusterLock.Holder(description, now);
     }
 
     /** Returns the accounts in which the remaining steps act. */

@@ -11,18 +11,16 @@ import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.run.Consent;
-import io.stretchc.recovery.run.Driver;
-import io.stretchc.recovery.run.MessageEffectCheck;
-import io.stretchc.recovery.run.StepLabels;
-import io.stretchc.render.plan.PlanSummary;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 
 /**
  * Obtains the operator's consent to a plan. An approval names a plan id, so that nobody approves one plan and applies
  * another. Consent given to an earlier run is in the plan's journal, and still counts.
  */
-record Approval(Console console, ApplyOptions options, Plan plan, String planId, Progress progress, String user) {
+public record Approval(
+        Console console, ApplyOptions options, Approvable plan, String planId, Progress progress, String user) {
     private static final int MIN_ID_DIGITS = 12;
 
     private static final String FAST_COPY_ADVICE =
@@ -34,7 +32,7 @@ record Approval(Console console, ApplyOptions options, Plan plan, String planId,
     private static final String APPROVED_AT_TERMINAL = "terminal";
 
     /** Refuses an approval that names another plan. */
-    void checkId() throws ApplyFailure {
+    public void checkId() throws ApplyFailure {
         if (options.approve() != null && !matchesPlanId(options.approve())) {
             throw ApplyFailure.refused(
                     Reason.APPROVAL_OF_OTHER_PLAN,
@@ -52,7 +50,7 @@ record Approval(Console console, ApplyOptions options, Plan plan, String planId,
     }
 
     /** Refuses wrong options, and missing ones that nobody can be asked for, before the cluster is contacted. */
-    void checkOptions(Driver driver) throws ApplyFailure {
+    public void checkOptions(BooleanSupplier driverCopies) throws ApplyFailure {
         checkId();
         for (SiteName site : options.attested()) {
             if (!plan.sitesToAttest().isEmpty() && !plan.sitesToAttest().contains(site)) {
@@ -63,12 +61,12 @@ record Approval(Console console, ApplyOptions options, Plan plan, String planId,
             }
         }
         if (!canAsk()) {
-            obtainConsent(driver);
+            obtainConsent(driverCopies);
         }
     }
 
     /** Collects the consent that the plan needs. What is missing is asked for at a terminal, and refused elsewhere. */
-    Consent obtainConsent(Driver driver) throws ApplyFailure {
+    public Consent obtainConsent(BooleanSupplier driverCopies) throws ApplyFailure {
         String given = approvalMethod();
         if (given.equals(APPROVED_AT_TERMINAL) && progress.approved().isEmpty()) {
             askApproval();
@@ -99,7 +97,7 @@ record Approval(Console console, ApplyOptions options, Plan plan, String planId,
             }
         }
         return new Consent(
-                progress.approved().map(Entry.Approved::how).orElse(given), user, attested, decideCopies(driver));
+                progress.approved().map(Entry.Approved::how).orElse(given), user, attested, decideCopies(driverCopies));
     }
 
     /** Returns how this run is approved, as the journal names it. */
@@ -129,18 +127,15 @@ record Approval(Console console, ApplyOptions options, Plan plan, String planId,
     }
 
     /** Decides who copies the stores of the surviving servers. Nothing is asked if that step is already done. */
-    private Consent.Copies decideCopies(Driver driver) throws ApplyFailure {
+    private Consent.Copies decideCopies(BooleanSupplier driverCopies) throws ApplyFailure {
         if (options.noCopies()) {
             return Consent.Copies.DECLINED;
         }
         if (options.copiesMade()) {
             return Consent.Copies.MADE_BY_OPERATOR;
         }
-        List<ServerName> serversToCopy = plan.steps().stream()
-                .filter(step -> !progress.isDone(step.id()))
-                .flatMap(step -> step.action().serversToCopy().stream())
-                .toList();
-        if (serversToCopy.isEmpty() || driver.copies()) {
+        List<ServerName> serversToCopy = plan.serversToCopy(progress);
+        if (serversToCopy.isEmpty() || driverCopies.getAsBoolean()) {
             return Consent.Copies.MADE;
         }
         requireAnswer(
@@ -198,33 +193,25 @@ record Approval(Console console, ApplyOptions options, Plan plan, String planId,
 
     private void printSummary() {
         if (!options.isPlanShown()) {
-            console.say(Messages.sanitizeSentence(plan.title()));
-            console.say(PlanSummary.headline(plan));
-            console.err().println();
-            console.err().print(PlanSummary.dataAtRisk(plan, console.messageScreen()));
+            plan.printSummary(console);
         }
         console.err().println();
-        console.say(plan.irreversible().isEmpty() ? "No step is irreversible." : listIrreversibleSteps());
+        console.say(plan.irreversibleSteps().isEmpty() ? "No step is irreversible." : listIrreversibleSteps());
         console.err().println();
     }
 
     private String nameRisks() {
-        return plan.irreversible().isEmpty() ? "steps that skip or repeat messages" : "irreversible steps";
+        return plan.irreversibleSteps().isEmpty() ? "steps that skip or repeat messages" : "irreversible steps";
     }
 
     private String listRisks() {
-        return plan.irreversible().isEmpty()
-                ? "Affected messages:"
-                        + ApplyFailure.formatList(plan.messageEffects().stream()
-                                .map(MessageEffectCheck::describe)
-                                .toList())
+        return plan.irreversibleSteps().isEmpty()
+                ? "Affected messages:" + ApplyFailure.formatList(plan.messageEffects())
                 : listIrreversibleSteps();
     }
 
     private String listIrreversibleSteps() {
-        return "Irreversible steps:"
-                + ApplyFailure.formatList(
-                        plan.irreversible().stream().map(StepLabels::title).toList());
+        return "Irreversible steps:" + ApplyFailure.formatList(plan.irreversibleSteps());
     }
 
     /**

@@ -38,9 +38,9 @@ public final class JournalFile implements AutoCloseable {
     private static final JournalCodec.Reading.Good EMPTY_JOURNAL = new JournalCodec.Reading.Good(List.of(), 0, "");
 
     private final JournalCodec codec = new JournalCodec();
-    final String name;
+    public final String name;
     private final @Nullable AppendOnlyFile file;
-    final Progress progress;
+    public final Progress progress;
     private int entries;
     /** The last line, which the checksum of the next line covers. */
     private String lastLine;
@@ -94,7 +94,8 @@ public final class JournalFile implements AutoCloseable {
     }
 
     /** Opens and locks the journal; a dry run only reads it. The journal of another plan is archived first. */
-    static JournalFile open(ApplyOptions options, String plan, PrintWriter notes) throws ApplyFailure, RecorderFault {
+    public static JournalFile open(ApplyOptions options, String plan, PrintWriter notes)
+            throws ApplyFailure, RecorderFault {
         String name = options.journal() == null ? PlanFile.journalPath(options.file()) : options.journal();
         try {
             Path path = Path.of(name);
@@ -182,7 +183,7 @@ public final class JournalFile implements AutoCloseable {
         return (JournalCodec.Reading.Good) reading;
     }
 
-    synchronized void write(Entry entry) throws RecorderFault {
+    public synchronized void write(Entry entry) throws RecorderFault {
         if (file == null) {
             throw new IllegalStateException("a dry run writes nothing");
         }
@@ -226,7 +227,7 @@ public final class JournalFile implements AutoCloseable {
     }
 
     /** Writes the last entry of a run that stops, if possible; no entry is written after it. */
-    synchronized void closeWith(Entry.Stopped entry) {
+    public synchronized void closeWith(Entry.Stopped entry) {
         try {
             write(entry);
         } catch (RecorderFault e) {

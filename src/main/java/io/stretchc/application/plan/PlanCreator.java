@@ -193,43 +193,74 @@ public final class PlanCreator {
         } catch (IOException e) {
             throw CommandExitException.cannotWrite(request.output(), e);
         }
+        warnIfFileIsOutdated();
+        return code;
+    }
+
+    /** Warns if no plan was written, but the output file exists. */
+    public void warnIfFileIsOutdated() {
         String file = request.output();
         if (!isFileWritten && file != null && !file.equals(STANDARD_STREAM) && new File(file).exists()) {
             console.say("\nWarning: " + Messages.quote(file) + " was not updated. It still holds the previous plan.");
         }
-        return code;
     }
 
     private ExitCode planAndReport(Goal goal, @Nullable Technique technique, @Nullable String backups)
             throws QueryFault, CredentialsException, BackupException, IOException,
                     ClusterPlanning.LostServersRunException {
+        Outcome outcome = plan(goal, technique, backups);
+        if (outcome.result() instanceof PlanResult.NothingToDo nothing) {
+            return reportNothingToDo(nothing, outcome.input());
+        }
+        if (outcome.result() instanceof PlanResult.Refused refused) {
+            return reportRefusal(refused);
+        }
+        return reportPlan(((PlanResult.Planned) outcome.result()).plan(), outcome.topology());
+    }
+
+    /** Creates the plan for a goal without writing it, for a plan of mirrored clusters to contain. */
+    public PlanResult planOnly(Goal goal) throws QueryFault {
+        try {
+            return plan(goal, null, null).result();
+        } catch (UnsafePlanException bug) {
+            PlannerBugReport.lines(bug).forEach(console::say);
+            throw new CommandExitException(ExitCode.BUG, null);
+        } catch (CredentialsException | BackupException | ClusterPlanning.LostServersRunException e) {
+            throw new CommandExitException(ExitCode.of(e), e.getMessage());
+        }
+    }
+
+    /** Returns the goal of the plan that the cluster needs next, when the operator has declared no server lost. */
+    public Goal recommendedGoal(ConfigChangeGoal change) {
+        return new RecommendationPresenter(
+                console, verifier, change, RecommendationPresenter.Answers.NONE, commandArguments());
+    }
+
+    private record Outcome(LiveTopology topology, PlanInput input, PlanResult result) {}
+
+    private Outcome plan(Goal goal, @Nullable Technique technique, @Nullable String backups)
+            throws QueryFault, CredentialsException, BackupException, ClusterPlanning.LostServersRunException {
         boolean isLive = request.snapshot() == null;
         LiveTopology topology = isLive
                 ? LiveTopology.load(request.file(), console, request.connection())
                 : LiveTopology.load(request.file(), console);
         if (!isLive || !LiveHosts.areUsedBy(topology)) {
             var cluster = new ClusterPlanning(console, request, verifier, topology, technique, backups);
-            return report(goal, topology, cluster.plan(goal, cluster.observe()));
+            return complete(goal, topology, cluster.plan(goal, cluster.observe()));
         }
         try (LiveHosts hosts = LiveHosts.inspectWithDerivedStandbys(console, topology.topology(), request.file())) {
             var cluster =
                     new ClusterPlanning(console, request, verifier, topology.withHosts(hosts), technique, backups);
-            return report(goal, topology, new HostPlanning(console, verifier, cluster, hosts).plan(goal));
+            return complete(goal, topology, new HostPlanning(console, verifier, cluster, hosts).plan(goal));
         }
     }
 
-    private ExitCode report(Goal goal, LiveTopology topology, ClusterPlanning.Result planning) throws IOException {
+    private Outcome complete(Goal goal, LiveTopology topology, ClusterPlanning.Result planning) {
         PlanResult result = RejectedStreams.refuseIfSent(planning.result(), topology.topology());
         if (goal.coversWholeTopology(result)) {
             result = mentionVersionDifference(result, topology, planning.input());
         }
-        if (result instanceof PlanResult.NothingToDo nothing) {
-            return reportNothingToDo(nothing, planning.input());
-        }
-        if (result instanceof PlanResult.Refused refused) {
-            return reportRefusal(refused);
-        }
-        return reportPlan(((PlanResult.Planned) result).plan(), topology);
+        return new Outcome(topology, planning.input(), result);
     }
 
     private PlanResult mentionVersionDifference(PlanResult result, LiveTopology topology, PlanInput input) {
@@ -255,7 +286,8 @@ public final class PlanCreator {
         return ExitCode.OK;
     }
 
-    private ExitCode reportRefusal(PlanResult.Refused refused) {
+    /** Prints why there is no plan, and returns the exit code. */
+    public ExitCode reportRefusal(PlanResult.Refused refused) {
         for (Refusal refusal : refused.reasons()) {
             LOG.debug("Refused for {}", refusal.reason());
             String remedy = refusal.suggestedRemedy().render(commandArguments());
@@ -317,6 +349,15 @@ public final class PlanCreator {
                 PlanFile.topologyCandidates(plan, file.toString()).stream().anyMatch(Files::isRegularFile);
         if (!findsTopology && !request.file().equals(STANDARD_STREAM)) {
             console.say("`apply` also needs `--topology " + DisplayedArgument.quote(request.file()) + "`.");
+        }
+    }
+
+    /** Writes an encoded plan of any kind where the request says, and tells what became of the previous one. */
+    public void save(PlanCodec.Encoded plan) {
+        try {
+            write(plan).ifPresent(this::reportPreviousPlan);
+        } catch (IOException e) {
+            throw CommandExitException.cannotWrite(request.output(), e);
         }
     }
 

@@ -2,8 +2,11 @@ package io.stretchc.application.session;
 
 import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.language.topology.Site;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.nats.ClusterConnectionSettings;
 import io.stretchc.nats.CredentialsException;
+import io.stretchc.platform.text.Messages;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -40,6 +43,13 @@ public record Connection(Map<ConnectionOption, String> options, boolean tlsFirst
         return arguments + (tlsFirst ? " --tlsfirst" : "");
     }
 
+    /** Returns the options for one site of mirrored clusters. */
+    public Connection forSite(SiteName site) {
+        var extended = new TreeMap<>(options);
+        extended.put(ConnectionOption.SITE, site.text());
+        return new Connection(extended, tlsFirst, accountContexts);
+    }
+
     /** Returns whether an option says as whom to connect. */
     public boolean hasIdentity() {
         return Stream.of(ConnectionOption.CONTEXT, ConnectionOption.USER, ConnectionOption.CREDS, ConnectionOption.NKEY)
@@ -55,7 +65,7 @@ public record Connection(Map<ConnectionOption, String> options, boolean tlsFirst
 
     private static String toNatsCliArgument(ConnectionOption option, String value) {
         return switch (option) {
-            case TLS_NAME, LAB -> ""; // the nats CLI has no such options
+            case TLS_NAME, LAB, SITE -> ""; // the nats CLI has no such options
             case PASSWORD_ENV -> " --password \"$" + DisplayedArgument.quote(value) + "\"";
             case PASSWORD_FILE -> " --password \"$(cat " + DisplayedArgument.quote(value) + ")\"";
             default -> " " + option.flag() + " " + withoutSecret(option, value);
@@ -80,6 +90,16 @@ public record Connection(Map<ConnectionOption, String> options, boolean tlsFirst
     /** Finds the credentials without changing what the wait indicator shows, as needed in the middle of a run. */
     public ClusterConnectionSettings findCredentialsQuietly(Console console, @Nullable ResolvedTopology topology)
             throws CredentialsException {
+        if (topology != null && topology.isMirrored()) {
+            throw new CommandExitException(
+                    ExitCode.USAGE,
+                    Messages.format(
+                            """
+                    this command works on one cluster, but the topology has two
+
+                    Add `--in-site` with one of %s.""",
+                            topology.source().sites().stream().map(Site::name).toList()));
+        }
         Optional<LocalCluster> lab = findLocalCluster(console, topology);
         ClusterConnectionSettings credentials = new CredentialsSearch(this, console.environment(), topology).find(lab);
         if (topology != null && lab.isEmpty()) {

@@ -17,7 +17,8 @@ public enum ConnectionOption {
     TLS_KEY("--tlskey", "NATS_KEY"),
     TLS_CA("--tlsca", "NATS_CA"),
     TLS_NAME("--tls-name", null),
-    LAB("--lab", null);
+    LAB("--lab", null),
+    SITE("--in-site", null);
 
     private final String flag;
     private final @Nullable String variable;

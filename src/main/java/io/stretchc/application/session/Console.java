@@ -1,5 +1,6 @@
 package io.stretchc.application.session;
 
+import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.platform.system.Threads;
 import io.stretchc.recovery.run.Clock;
 import io.stretchc.recovery.run.ProgressListener;
@@ -13,6 +14,7 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param waitIndicator shows what the command is waiting for
  * @param podAccess keeps the command's port forwarding to pods
  * @param passwordRotations finds the passwords that servers still have during a rotation
+ * @param siteView the cluster that topologies with mirrored clusters stand for; null for both
  */
 public record Console(
         PrintWriter out,
@@ -40,7 +43,8 @@ public record Console(
         Clock clock,
         WaitIndicator waitIndicator,
         PodAccess podAccess,
-        PasswordRotations passwordRotations)
+        PasswordRotations passwordRotations,
+        @Nullable SiteView siteView)
         implements ProgressListener {
     private static final int MAX_ANSWER_BYTES = 256;
     private static final int DEFAULT_COLUMNS = 80;
@@ -58,14 +62,15 @@ public record Console(
                 out,
                 err,
                 in,
-                environment,
+                new ConcurrentHashMap<>(environment),
                 terminal,
                 colour,
                 localClusters,
                 clock,
                 new WaitIndicator(out, err, terminal, clock),
                 new PodAccess(environment),
-                new PasswordRotations(environment));
+                new PasswordRotations(environment),
+                null);
     }
 
     /** Starts a thread that keeps the wait indicator up to date, and returns this console. */
@@ -207,7 +212,8 @@ public record Console(
 
     /** Returns a console that writes to other streams, which are not terminals. */
     public Console withStreams(PrintWriter results, PrintWriter messages) {
-        return new Console(results, messages, in, environment, Terminal.NONE, colour, localClusters, clock);
+        return new Console(results, messages, in, environment, Terminal.NONE, colour, localClusters, clock)
+                .withSiteView(siteView);
     }
 
     public Console withoutColour() {
@@ -222,6 +228,46 @@ public record Console(
                 clock,
                 waitIndicator,
                 podAccess,
-                passwordRotations);
+                passwordRotations,
+                siteView);
+    }
+
+    /** Adds variables that servers need and that follow from others, as if the operator had set them. */
+    void deriveVariables(Map<String, String> variables) {
+        variables.forEach(environment::putIfAbsent);
+    }
+
+    /** Returns a console that writes its messages elsewhere, and so cannot prompt the operator. */
+    public Console withMessagesTo(PrintWriter messages) {
+        return new Console(
+                out,
+                messages,
+                in,
+                environment,
+                Terminal.NONE,
+                colour,
+                localClusters,
+                clock,
+                waitIndicator,
+                podAccess,
+                passwordRotations,
+                siteView);
+    }
+
+    /** Returns a console for which a topology with mirrored clusters is that of one site. */
+    public Console withSiteView(@Nullable SiteView view) {
+        return new Console(
+                out,
+                err,
+                in,
+                environment,
+                terminal,
+                colour,
+                localClusters,
+                clock,
+                waitIndicator,
+                podAccess,
+                passwordRotations,
+                view);
     }
 }

@@ -83,7 +83,17 @@ record CredentialsSearch(
         }
         accounts.putAll(loadAccountContexts());
         remedies.keySet().removeAll(accounts.keySet());
-        return new ClusterConnectionSettings(system, accounts, remedies, base.origin());
+        var settings = new ClusterConnectionSettings(system, accounts, remedies, base.origin());
+        if (topology == null || !isForOneSite() || value(ConnectionOption.SERVER) != null) {
+            return settings;
+        }
+        // A context has the addresses of one site, but its credentials are valid in both.
+        List<String> urls = topology.backbone().clientUrls();
+        return settings.map(account -> account.withUrls(urls));
+    }
+
+    private boolean isForOneSite() {
+        return connection.options().containsKey(ConnectionOption.SITE);
     }
 
     private CredentialsException noCredentials(Map<String, String> remedies) {
@@ -200,7 +210,12 @@ record CredentialsSearch(
 
     /** Returns the value of an option, or else of its environment variable; null if that value is empty. */
     private @Nullable String value(ConnectionOption option) {
-        String fromEnvironment = option.variable().map(this::variable).orElse("");
+        // One variable cannot have the addresses of both mirrored sites.
+        boolean ignoresVariable = option == ConnectionOption.SERVER && isForOneSite();
+        String fromEnvironment = option.variable()
+                .filter(name -> !ignoresVariable)
+                .map(this::variable)
+                .orElse("");
         String value = connection.options().getOrDefault(option, fromEnvironment);
         return value.isEmpty() ? null : value;
     }

@@ -7,6 +7,7 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.nats.ClusterConnectionSettings;
 import io.stretchc.nats.ConnectionSettings;
 import io.stretchc.nats.Greetings;
+import io.stretchc.nats.JetStreamClient;
 import io.stretchc.nats.JnatsQuery;
 import io.stretchc.nats.JnatsTransfer;
 import io.stretchc.platform.system.Threads;
@@ -89,6 +90,16 @@ public final class LiveAccounts implements Accounts, AutoCloseable {
     /** Returns the connection to an account. After a failure, the next call connects again. */
     @Override
     public ClusterQuery query(String account) throws QueryFault {
+        return connection(account);
+    }
+
+    /** Returns the client library's view of the connection to an account. */
+    public JetStreamClient client(String account) throws QueryFault {
+        JnatsQuery query = connection(account);
+        return new JetStreamClient(query.connection(), query.apiPrefix());
+    }
+
+    private JnatsQuery connection(String account) throws QueryFault {
         requireCredentials(account);
         CompletableFuture<JnatsQuery> query;
         synchronized (this) {

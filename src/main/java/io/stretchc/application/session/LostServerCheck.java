@@ -54,6 +54,11 @@ public final class LostServerCheck {
         SortedSet<SiteName> sites = plan.steps().stream()
                 .flatMap(s -> s.action().lostSites().stream())
                 .collect(Collectors.toCollection(TreeSet::new));
+        return findRefusal(sites, plan.cluster(), snapshot);
+    }
+
+    /** Returns why these sites of a cluster must not be declared lost; empty if none of their servers responds. */
+    public Optional<String> findRefusal(SortedSet<SiteName> sites, String cluster, ClusterSnapshot snapshot) {
         List<ProbeTarget> lost =
                 addresses.stream().filter(p -> sites.contains(p.site())).toList();
         if (lost.isEmpty()) {
@@ -63,7 +68,7 @@ public final class LostServerCheck {
         var hanging = new ArrayList<String>();
         for (Greeting greeting : collectGreetings()) {
             greeting.server()
-                    .filter(server -> server.cluster().equals(plan.cluster()))
+                    .filter(server -> server.cluster().equals(cluster))
                     .filter(server -> lost.stream()
                             .anyMatch(target -> target.server().text().equals(server.name())))
                     .filter(server -> !isObserved(server.id(), snapshot))

@@ -1,12 +1,16 @@
 package io.stretchc.application.session;
 
 import io.stretchc.codec.FileLimits;
+import io.stretchc.codec.FormatException;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.importer.InputKind;
 import io.stretchc.platform.system.InputFile;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.codec.PlanCodec;
+import io.stretchc.recovery.mirroring.codec.MirroredPlanCodec;
 import io.stretchc.recovery.plan.Plan;
+import java.io.BufferedInputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -34,7 +38,12 @@ public final class PlanFile {
      * @param file the plan file; {@code -} for standard input
      */
     public static List<Path> topologyCandidates(Plan plan, String file) {
-        String name = plan.topology().file();
+        return topologyCandidates(plan.topology(), file);
+    }
+
+    /** Does the same for any kind of plan. */
+    public static List<Path> topologyCandidates(Plan.Source topology, String file) {
+        String name = topology.file();
         if (name.equals("-")) {
             return List.of();
         }
@@ -80,6 +89,35 @@ public final class PlanFile {
                     ExitCode.REFUSED, "cannot read plan " + Messages.quote(file) + "\n\n" + other.reason());
         }
         return (PlanCodec.Reading.Good) reading;
+    }
+
+    /** Reads a plan for mirrored clusters. Returns empty for any other file, which {@link #read} can still read. */
+    public static Optional<MirroredPlanCodec.Saved> findMirrored(String file, Console console) {
+        try {
+            if (file.equals("-")) {
+                return console.in().markSupported() ? readIfMirrored(console.in()) : Optional.empty();
+            }
+            return new File(file).isFile() ? readIfMirrored(Path.of(file)) : Optional.empty();
+        } catch (FormatException e) {
+            throw new CommandExitException(ExitCode.INVALID, Messages.format("""
+                    cannot read plan `%s`
+
+                    The file is not a valid plan: %s. Create a new plan with `stretchc plan`.""", file, e.getMessage()));
+        } catch (IOException e) {
+            return Optional.empty(); // The next attempt to read the file reports this.
+        }
+    }
+
+    private static Optional<MirroredPlanCodec.Saved> readIfMirrored(Path file) throws IOException {
+        try (InputStream in = new BufferedInputStream(InputFile.open(file))) {
+            return readIfMirrored(in);
+        }
+    }
+
+    private static Optional<MirroredPlanCodec.Saved> readIfMirrored(InputStream in) throws IOException {
+        return MirroredPlanCodec.isAtStartOf(in)
+                ? Optional.of(MirroredPlanCodec.read(in, FileLimits.MAX_BYTES))
+                : Optional.empty();
     }
 
     /** Returns the default name of the journal of a plan file. */

@@ -1,15 +1,21 @@
 package io.stretchc.application.session;
 
 import io.stretchc.compiler.check.CheckedTopology;
+import io.stretchc.compiler.mirroring.MirroredTopology;
+import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.driver.LinkVariables;
 import io.stretchc.importer.InputKind;
 import io.stretchc.importer.InputKindDetector;
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Diagnostic;
 import io.stretchc.language.diag.Span;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.platform.text.Messages;
+import java.io.File;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,8 +63,45 @@ public final class TopologyLoader {
             return new Loaded(source, CheckedTopology.unread(source.diagnostics()));
         }
         CheckedTopology checked = CheckedTopology.of(Resources::topologySchema, source.name(), text, version);
+        checked.mirrored()
+                .ifPresent(mirrored -> Objects.requireNonNull(checked.topology())
+                        .clusters()
+                        .forEach(cluster ->
+                                console.deriveVariables(LinkVariables.derive(cluster, console.environment()))));
         InputKind kind = checked.failed() ? InputKindDetector.detect(file, text) : InputKind.TOPOLOGY;
-        return kind.contradicts(InputKind.TOPOLOGY) ? ofOtherKind(file, kind) : new Loaded(source, checked);
+        return kind.contradicts(InputKind.TOPOLOGY)
+                ? ofOtherKind(file, kind)
+                : new Loaded(source, selectSite(checked, console.siteView(), file));
+    }
+
+    /** Reads a topology with mirrored clusters as a whole. Returns empty for any other, and if a site is selected. */
+    public static Optional<MirroredFile> findMirrored(Console console, String file) {
+        boolean canBeReadAgain = GitFile.isRevisionName(file) || new File(file).isFile();
+        String text = canBeReadAgain ? SourceText.read(file, console.in()).text() : null;
+        if (text == null || !text.contains("mirroring")) {
+            return Optional.empty(); // This spares most topologies a second validation.
+        }
+        CheckedTopology checked = load(console, file, null).checked();
+        return checked.mirrored().map(topology -> new MirroredFile(file, checked.hash(), topology));
+    }
+
+    private static CheckedTopology selectSite(CheckedTopology checked, @Nullable SiteView view, String file) {
+        if (view == null || checked.failed()) {
+            return checked;
+        }
+        MirroredTopology mirrored = checked.mirrored()
+                .orElseThrow(() -> new CommandExitException(ExitCode.USAGE, Messages.format("""
+                        cannot select site `%s`: the topology `%s` has no `cluster.mirroring`
+
+                        Its sites form one cluster. Omit `--in-site`.""", view.site(), file)));
+        if (!mirrored.sites().contains(view.site())) {
+            throw new CommandExitException(ExitCode.USAGE, Messages.format("""
+                    the topology has no site `%s`
+
+                    Its sites are %s.""", view.site(), mirrored.sites()));
+        }
+        return new CheckedTopology(
+                mirrored.resolve(view), checked.document(), checked.diagnostics(), checked.accepted());
     }
 
     /** The text is left out, because a finding shows its line, and other files may have secrets. */

@@ -73,10 +73,15 @@ public record StreamBackups(BackupDirectory directory, Accounts accounts, Instan
      * @param progress receives the number of decompressed bytes that have arrived since its last call
      */
     public Outcome backUp(Target target, LongConsumer progress) throws QueryFault, BackupException {
+        return backUp(target, Scope.MESSAGES_AND_CONSUMERS, progress);
+    }
+
+    /** Backs up a stream, and leaves its consumers out of the archive if the scope says so. */
+    public Outcome backUp(Target target, Scope scope, LongConsumer progress) throws QueryFault, BackupException {
         String lastFailure = "";
         for (int failedAttempts = 0; failedAttempts < MAX_ATTEMPTS; failedAttempts++) {
             try {
-                return attemptBackup(target, failedAttempts, progress);
+                return attemptBackup(target, scope, failedAttempts, progress);
             } catch (TransferException e) {
                 lastFailure = String.valueOf(e.getMessage());
                 logFailure(target, failedAttempts, lastFailure);
@@ -94,7 +99,7 @@ public record StreamBackups(BackupDirectory directory, Accounts accounts, Instan
         return new Outcome.Failed(lastFailure);
     }
 
-    private Outcome attemptBackup(Target target, int failedAttempts, LongConsumer progress)
+    private Outcome attemptBackup(Target target, Scope wanted, int failedAttempts, LongConsumer progress)
             throws QueryFault, TransferException, BackupException, DamagedArchiveException, IOException {
         Optional<StreamInspector.Inspection> inspection = inspect(target);
         Optional<BackupManifest> previous = directory.intactManifest(target.account(), target.stream());
@@ -110,7 +115,7 @@ public record StreamBackups(BackupDirectory directory, Accounts accounts, Instan
         // From 2.15 on, one consumer that does not respond fails the whole archive.
         boolean consumersMayBlock = ServerFact.ARCHIVES_BY_MESSAGE.isTrueFor(target.version())
                 && (inspection.isEmpty() || consumers.hasUnreachable());
-        Scope scope = failedAttempts > 0 && consumersMayBlock ? Scope.MESSAGES_ONLY : Scope.MESSAGES_AND_CONSUMERS;
+        Scope scope = failedAttempts > 0 && consumersMayBlock ? Scope.MESSAGES_ONLY : wanted;
         LOG.debug("Requesting the archive of {}/{} with scope {}", target.account(), target.stream(), scope);
         Path staging = directory.createStaging(target.account(), target.stream());
         var createdAt = clock.instant().truncatedTo(ChronoUnit.SECONDS);

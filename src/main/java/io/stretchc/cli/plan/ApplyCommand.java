@@ -2,6 +2,9 @@ package io.stretchc.cli.plan;
 
 import io.stretchc.application.apply.ApplyOptions;
 import io.stretchc.application.apply.ApplyRun;
+import io.stretchc.application.mirroring.MirroredApplyRun;
+import io.stretchc.application.mirroring.MirroredPlanCreator;
+import io.stretchc.application.mirroring.SiteGoal;
 import io.stretchc.application.plan.Comparisons;
 import io.stretchc.application.plan.ConfigChangeGoal;
 import io.stretchc.application.plan.PlanCreator;
@@ -10,7 +13,9 @@ import io.stretchc.application.plan.RecommendationPresenter;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.FileArgument;
+import io.stretchc.application.session.MirroredFile;
 import io.stretchc.application.session.PlanFile;
+import io.stretchc.application.session.TopologyLoader;
 import io.stretchc.cli.common.AbstractCommand;
 import io.stretchc.cli.common.ConnectionOptions;
 import io.stretchc.cli.common.OptionChecks;
@@ -22,9 +27,16 @@ import io.stretchc.importer.InputKind;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.codec.PlanCodec;
+import io.stretchc.recovery.mirroring.Stage;
+import io.stretchc.recovery.mirroring.codec.MirroredPlanCodec;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
+import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StepId;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -200,14 +212,42 @@ public final class ApplyCommand extends AbstractCommand {
 
     private ExitCode apply(Console console, String file, @Nullable String topology)
             throws QueryFault, CredentialsException, RecorderFault {
+        Optional<MirroredPlanCodec.Saved> mirrored = PlanFile.findMirrored(file, console);
+        if (mirrored.isPresent()) {
+            checkPauseAfter(mirrored.get().plan().stages().stream().map(Stage::id), file);
+            if (backupTarget != null || console.siteView() != null) {
+                throw new UsageException("""
+                        `--backup-to` and `--in-site` work on one cluster, but the plan is for mirrored clusters
+
+                        To back up a site first, run `stretchc backup` with `--in-site`.""");
+            }
+            return new MirroredApplyRun(console, toApplyOptions(file, topology), mirrored.get()).run();
+        }
         PlanCodec.Reading.Good reading = PlanFile.read(file, console);
         Plan plan = reading.plan();
-        if (pauseAfter != null
-                && plan.steps().stream().noneMatch(step -> step.id().text().equals(pauseAfter))) {
+        checkPauseAfter(plan.steps().stream().map(Step::id), file);
+        Console siteConsole = selectSiteOf(plan, console, file, topology);
+        return new ApplyRun(
+                        siteConsole, toApplyOptions(file, topology), plan, reading.id(), Comparisons.of(siteConsole))
+                .run();
+    }
+
+    /** A plan that was created with {@code --in-site} is for that site, whether or not the option is repeated. */
+    private Console selectSiteOf(Plan plan, Console console, String file, @Nullable String topology) {
+        List<Path> candidates = topology == null ? PlanFile.topologyCandidates(plan, file) : List.of(Path.of(topology));
+        candidates.stream()
+                .flatMap(candidate -> TopologyLoader.findMirrored(console, candidate.toString()).stream())
+                .flatMap(mirrored -> mirrored.topology().findSiteOfCluster(plan.cluster()).stream())
+                .findFirst()
+                .ifPresent(site -> connectionOptions.selectSite(site.text()));
+        return root().console();
+    }
+
+    private void checkPauseAfter(Stream<StepId> steps, String file) {
+        if (pauseAfter != null && steps.noneMatch(step -> step.text().equals(pauseAfter))) {
             throw new UsageException("the plan has no step " + Messages.quote(pauseAfter)
                     + "\n\nTo list the step ids, run: stretchc show " + DisplayedArgument.quote(file) + " --steps");
         }
-        return new ApplyRun(console, toApplyOptions(file, topology), plan, reading.id(), Comparisons.of(console)).run();
     }
 
     /** Creates the next plan for a topology and prints its summary. Returns {@code DIFFERENT} if it has steps. */
@@ -220,6 +260,15 @@ public final class ApplyCommand extends AbstractCommand {
                 /* detailedExitCode= */ true,
                 /* isAppliedNext= */ true,
                 connectionOptions.connection());
+        Optional<MirroredFile> mirrored = TopologyLoader.findMirrored(console, topology);
+        if (mirrored.isPresent()) {
+            var creator = new MirroredPlanCreator(console, request, mirrored.get());
+            return mirrored.get().topology().sites().stream()
+                    .filter(site -> attestedSites.contains(site.text()))
+                    .findFirst()
+                    .map(lost -> creator.createPlanWithout(lost, SiteGoal.RECOMMENDED))
+                    .orElseGet(() -> creator.createNextPlan(SiteGoal.RECOMMENDED));
+        }
         return new PlanCreator(console, request)
                 .createRecommendedPlan(
                         ConfigChangeGoal.withDefaults(console),

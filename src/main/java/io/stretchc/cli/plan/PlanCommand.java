@@ -1,10 +1,14 @@
 package io.stretchc.cli.plan;
 
+import io.stretchc.application.mirroring.MirroredPlanCreator;
+import io.stretchc.application.mirroring.SiteGoal;
 import io.stretchc.application.plan.ConfigChangeGoal;
 import io.stretchc.application.plan.PlanCreator;
 import io.stretchc.application.plan.RecommendationPresenter;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
+import io.stretchc.application.session.MirroredFile;
+import io.stretchc.application.session.TopologyLoader;
 import io.stretchc.change.baseline.ChangePlanner.Restarts;
 import io.stretchc.cli.common.AbstractCommand;
 import io.stretchc.cli.common.EnumConverter;
@@ -12,10 +16,13 @@ import io.stretchc.cli.common.UsageException;
 import io.stretchc.cli.common.VersionConverter;
 import io.stretchc.language.diag.NameSuggester;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.release.Technique;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -163,8 +170,12 @@ public final class PlanCommand extends AbstractCommand {
         List<PlanCreator.Goal> overridingGoals = overrides.goals(console, oldTopology);
         checkUsage(overridingGoals.size());
         String topologyArgument = arguments.isEmpty() ? null : arguments.get(0);
-        PlanCreator creator = options.newPlanCreator(
-                console, options.connectionOptions.chooseTopologyFile(console, topologyArgument));
+        String file = options.connectionOptions.chooseTopologyFile(console, topologyArgument);
+        Optional<MirroredFile> mirrored = TopologyLoader.findMirrored(console, file);
+        if (mirrored.isPresent() && overridingGoals.isEmpty()) {
+            return planMirrored(console, mirrored.get());
+        }
+        PlanCreator creator = options.newPlanCreator(console, file);
         if (!overridingGoals.isEmpty()) {
             return creator.createPlan(overridingGoals.get(0));
         }
@@ -180,6 +191,35 @@ public final class PlanCommand extends AbstractCommand {
         }
         return creator.createRecommendedPlan(
                 change, new RecommendationPresenter.Answers(lost, unavailable), technique, backupsDirectory);
+    }
+
+    private ExitCode planMirrored(Console console, MirroredFile file) {
+        List<SiteName> sites = file.topology().sites();
+        Optional<SiteName> lostSite =
+                sites.stream().filter(site -> lost.equals(List.of(site.text()))).findFirst();
+        boolean isForOneCluster = (!lost.isEmpty() && lostSite.isEmpty())
+                || Stream.of(unavailable, toDrain, targets).anyMatch(names -> !names.isEmpty())
+                || Stream.of(technique, backupsDirectory, options.snapshotFile, options.earlierSnapshotFile)
+                        .anyMatch(Objects::nonNull);
+        if (isForOneCluster) {
+            throw new UsageException(Messages.format("""
+                    these options work on one cluster, but the topology has two
+
+                    To fail over, pass `--lost` with one of %s. For servers of one site, add `--in-site SITE`.""", sites));
+        }
+        var creator = new MirroredPlanCreator(console, options.toRequest(file.name()), file);
+        ServerVersion version = upgradeVersion;
+        if (version != null) {
+            return creator.createSitePlans((siteConsole, siteCreator) -> siteCreator.upgradeGoal(version, direct));
+        }
+        SiteGoal change = (siteConsole, siteCreator) -> {
+            var goal = new ConfigChangeGoal(siteConsole, oldTopology, List.of(), chooseRestarts());
+            return restart || reboot ? goal : siteCreator.recommendedGoal(goal);
+        };
+        if (lostSite.isPresent()) {
+            return creator.createPlanWithout(lostSite.get(), change);
+        }
+        return restart || reboot ? creator.createSitePlans(change) : creator.createNextPlan(change);
     }
 
     private Restarts chooseRestarts() {

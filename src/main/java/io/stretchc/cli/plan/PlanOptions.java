@@ -42,15 +42,17 @@ final class PlanOptions {
 
     /** Prepares planning for a topology with these options. */
     PlanCreator newPlanCreator(Console console, String topologyFile) {
-        return new PlanCreator(
-                console,
-                new PlanRequest(
-                        topologyFile,
-                        snapshotFile,
-                        earlierSnapshotFile,
-                        outputFile,
-                        detailedExitCode,
-                        /* isAppliedNext= */ false,
-                        connectionOptions.connection()));
+        return new PlanCreator(console, toRequest(topologyFile));
+    }
+
+    PlanRequest toRequest(String topologyFile) {
+        return new PlanRequest(
+                topologyFile,
+                snapshotFile,
+                earlierSnapshotFile,
+                outputFile,
+                detailedExitCode,
+                /* isAppliedNext= */ false,
+                connectionOptions.connection());
     }
 }

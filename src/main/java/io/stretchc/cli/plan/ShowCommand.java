@@ -8,12 +8,17 @@ import io.stretchc.application.session.Resources;
 import io.stretchc.cli.common.AbstractCommand;
 import io.stretchc.cli.common.UsageException;
 import io.stretchc.recovery.codec.PlanCodec;
+import io.stretchc.recovery.mirroring.codec.MirroredPlanCodec;
 import io.stretchc.render.HtmlPlan;
 import io.stretchc.render.MarkdownPlan;
 import io.stretchc.render.PlanView;
 import io.stretchc.render.Screen;
 import io.stretchc.render.ShellPlan;
 import io.stretchc.render.TextPlan;
+import io.stretchc.render.mirroring.MarkdownMirroredPlan;
+import io.stretchc.render.mirroring.MirroredPlanView;
+import io.stretchc.render.mirroring.TextMirroredPlan;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -78,6 +83,11 @@ public final class ShowCommand extends AbstractCommand {
         if ((steps || details || summary) && format != Format.text) {
             throw new UsageException("--steps, --details and --summary require the format text.");
         }
+        Optional<MirroredPlanCodec.Saved> mirrored = PlanFile.findMirrored(planFile, console);
+        if (mirrored.isPresent()) {
+            console.print(renderMirrored(mirrored.get(), console.screen()));
+            return ExitCode.OK;
+        }
         PlanCodec.Reading.Good reading = PlanFile.read(planFile, console);
         PlanView view = new PlanView(reading.plan(), reading.id(), planFile.equals("-") ? "plan.yaml" : planFile);
         if (journalFile != null) {
@@ -93,6 +103,20 @@ public final class ShowCommand extends AbstractCommand {
                         ? TextPlan.render(view, console.screen(), stepDetail())
                         : render(view, format, console.screen()));
         return ExitCode.OK;
+    }
+
+    private String renderMirrored(MirroredPlanCodec.Saved saved, Screen screen) {
+        if (journalFile != null) {
+            throw new UsageException("--journal is not available for a plan of mirrored clusters.");
+        }
+        var view = new MirroredPlanView(saved.plan(), saved.id(), planFile.equals("-") ? "plan.yaml" : planFile);
+        return switch (format) {
+            case text -> TextMirroredPlan.render(view, screen, stepDetail());
+            case markdown -> MarkdownMirroredPlan.render(view);
+            case json -> MirroredPlanCodec.json(saved);
+            case html, shell ->
+                throw new UsageException("A plan of mirrored clusters has the formats text, markdown and json.");
+        };
     }
 
     private TextPlan.StepDetail stepDetail() {

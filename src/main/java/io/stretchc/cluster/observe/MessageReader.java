@@ -12,12 +12,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * Reads which messages a stream holds. It creates no consumer, because one would change what an interest stream
@@ -55,8 +57,33 @@ public record MessageReader(ClusterQuery account, String apiPrefix, String strea
                 .put("next_by_subj", filter));
     }
 
+    /** Returns the first message that was stored at or after a time (2.11 and later). */
+    public Optional<StoredMessage> findSince(Instant time) throws QueryFault {
+        return get(JsonNodeFactory.instance.objectNode().put("start_time", time.toString()));
+    }
+
     public Optional<StoredMessage> findLast(String filter) throws QueryFault {
         return get(JsonNodeFactory.instance.objectNode().put("last_by_subj", filter));
+    }
+
+    /** Returns the last message of any subject. For {@code >}, nats-server looks only at the last sequence (2.14, 2.15). */
+    public Optional<StoredMessage> findLastStored() throws QueryFault {
+        Optional<StoredMessage> atEnd = findLast(">");
+        return atEnd.isPresent()
+                ? atEnd
+                : Stream.concat(findLast("*.>").stream(), findLast("*").stream())
+                        .max(Comparator.comparingLong(StoredMessage::sequence));
+    }
+
+    /** Returns the payload of the last message on a subject, as UTF-8. */
+    public Optional<String> findLastPayload(String subject) throws QueryFault {
+        ClusterQuery.Reply reply =
+                ask("MSG.GET", JsonNodeFactory.instance.objectNode().put("last_by_subj", subject));
+        if (reply.hasError(ErrorCode.NO_MESSAGE_FOUND) || reply.hasError(ErrorCode.STREAM_NOT_FOUND)) {
+            return Optional.empty();
+        }
+        String data = requireSuccess(reply).path("message").path("data").asText();
+        return Optional.of(new String(Base64.getMimeDecoder().decode(data), StandardCharsets.UTF_8));
     }
 
     /** Returns false if a message has no {@code Nats-Msg-Id}. One that can no longer be read may have had one. */

@@ -34,6 +34,11 @@ public final class ConsumerRequests {
         return JsonText.toLine(StreamRequest.parse(config).retain(ConsumerEdit.PAUSE_UNTIL));
     }
 
+    /** Returns the body of the {@code CONSUMER.RESET} after which a consumer has this ack floor. */
+    public static String resetting(long ackFloor) {
+        return JsonText.toLine(JsonNodeFactory.instance.objectNode().put("seq", ackFloor + 1));
+    }
+
     private static String body(String stream, String config, String action) {
         ObjectNode body = JsonNodeFactory.instance.objectNode().put("stream_name", stream);
         body.set("config", StreamRequest.parse(config));

@@ -1,12 +1,7 @@
 package io.stretchc.recovery.codec;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.util.DefaultIndenter;
-import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.stretchc.codec.CanonicalYaml;
 import io.stretchc.codec.CanonicalYamlReader;
 import io.stretchc.codec.FileLimits;
 import io.stretchc.codec.FormatException;
@@ -17,20 +12,15 @@ import io.stretchc.platform.hash.Sha256;
 import io.stretchc.platform.system.BoundedInput;
 import io.stretchc.recovery.codec.InvalidPlanException.Defect;
 import io.stretchc.recovery.plan.Plan;
-import io.stretchc.recovery.steps.ShellWord;
-import io.stretchc.recovery.steps.Step;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -46,11 +36,6 @@ public final class PlanCodec {
 
     /** The placeholder in the header until the id is known. */
     public static final String UNKNOWN_ID = "sha256:" + "0".repeat(64);
-
-    private static final String TITLE = "# A plan of stretchc.";
-
-    /** Part of the file format, not a message: a file with another first line is refused. */
-    private static final String TITLE_LINE = TITLE + " Its id covers every line below: do not edit it, plan again.\n";
 
     /** The header has three lines: title, format and id. */
     private static final int HEADER_LINES = 3;
@@ -85,33 +70,23 @@ public final class PlanCodec {
     public Encoded encode(Plan plan) {
         var body = new ByteArrayOutputStream();
         String id = content(plan, body);
-        return new Encoded(id, header(formatOf(plan), id) + body.toString(StandardCharsets.UTF_8));
+        return new Encoded(id, PlanFormat.header(formatOf(plan), id) + body.toString(StandardCharsets.UTF_8));
     }
 
     /**
      * Returns the header as UTF-8. Its length is the same for every plan, so it can be written before the id is known.
      */
     public static byte[] headBytes(String id) {
-        return header(FORMAT, id).getBytes(StandardCharsets.UTF_8);
+        return PlanFormat.header(FORMAT, id).getBytes(StandardCharsets.UTF_8);
     }
 
     /** Writes the content as UTF-8, and returns the id, which covers it. */
     public static String content(Plan plan, OutputStream out) {
-        MessageDigest digest = Sha256.newDigest();
-        try {
-            CanonicalYaml.write(MAPPER.toTokens(plan), new DigestOutputStream(out, digest));
-            return Sha256.prefixedHex(digest);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return PlanFormat.writeRecord(plan, out);
     }
 
     private static int formatOf(Plan plan) {
         return plan.limits() == null ? FORMAT_WITHOUT_LIMITS : FORMAT;
-    }
-
-    private static String header(int format, String id) {
-        return TITLE_LINE + "format: " + format + "\nid: \"" + id + "\"\n";
     }
 
     /** Formats the plan as JSON, with the keys of the YAML file. */
@@ -121,18 +96,7 @@ public final class PlanCodec {
 
     /** Formats the plan as JSON under the given id. A migrated plan keeps the id of its file. */
     public String json(Plan plan, String id) {
-        ObjectNode tree = JsonNodeFactory.instance
-                .objectNode()
-                .put("format", formatOf(plan))
-                .put("id", id);
-        tree.setAll(MAPPER.toTree(plan));
-        var indent = new DefaultIndenter("  ", "\n");
-        var printer = new DefaultPrettyPrinter().withArrayIndenter(indent).withObjectIndenter(indent);
-        try {
-            return MAPPER.writer().with(printer).writeValueAsString(tree) + "\n";
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a tree can always be written", e);
-        }
+        return PlanFormat.recordToJson(plan, formatOf(plan), id);
     }
 
     /**
@@ -158,7 +122,7 @@ public final class PlanCodec {
         int format = FORMAT;
         try {
             for (String line = reader.readLine(); line != null; line = reader.readLine()) {
-                if (lines.isEmpty() && !line.startsWith(TITLE)) {
+                if (lines.isEmpty() && !line.startsWith(PlanFormat.TITLE)) {
                     throw new InvalidPlanException(Defect.NOT_A_PLAN, "the plan header is missing");
                 }
                 if (lines.size() == 1) {
@@ -184,12 +148,14 @@ public final class PlanCodec {
             ObjectNode tree = CanonicalYamlReader.read(lines);
             OlderPlans.migrate(format, tree);
             Plan plan = MAPPER.read(tree, Plan.class);
-            validateSteps(plan);
+            PlanFormat.validateSteps(plan);
             String id = Sha256.prefixedHex(bodyDigest);
             boolean contentMatches = format < FORMAT_WITHOUT_LIMITS
                     ? plan.limits() == null && hasSameContent(tree, plan)
                     : format == formatOf(plan) && id.equals(id(plan));
-            if (reader.isTruncated() || !contentMatches || !header(format, id).equals(headerOf(lines))) {
+            if (reader.isTruncated()
+                    || !contentMatches
+                    || !PlanFormat.header(format, id).equals(headerOf(lines))) {
                 throw new InvalidPlanException(Defect.EDITED, "it was edited, so its ID no longer matches its content");
             }
             return new Reading.Good(plan, id);
@@ -200,27 +166,6 @@ public final class PlanCodec {
 
     private static String headerOf(List<String> lines) {
         return String.join("\n", lines.subList(0, HEADER_LINES)) + "\n";
-    }
-
-    /** Checks what every plan of the planner has, so that a forged file is refused before it is shown or applied. */
-    private static void validateSteps(Plan plan) throws FormatException {
-        var ids = new TreeSet<String>();
-        for (Step step : plan.steps()) {
-            if (!ids.add(step.id().text())) {
-                throw new FormatException("two steps have the same ID");
-            }
-            for (String command : step.byHand().commands()) {
-                if (ShellWord.splitLine(command)
-                        .filter(w -> w.get(0).equals("nats"))
-                        .isEmpty()) {
-                    throw new FormatException("an entry of `commands` is not a correctly quoted `nats` command");
-                }
-            }
-        }
-        if (plan.pointOfNoReturn() != null
-                && !ids.contains(plan.pointOfNoReturn().text())) {
-            throw new FormatException("`point_of_no_return` is not one of its steps");
-        }
     }
 
     /** Returns whether the plan holds everything in its file, so that what is shown is what was approved. */

@@ -90,6 +90,12 @@ public final class CliCommands {
                 + ShellWord.joinQuoted(contextOption(stream.account()), "--", stream.name(), peerNameOrId);
     }
 
+    /** Saves a stream in a directory. */
+    public String backUpStream(StreamId stream, String directory) {
+        return "nats stream backup "
+                + ShellWord.joinQuoted(contextOption(stream.account()), "--", stream.name(), directory);
+    }
+
     /** Creates a stream by a raw request, because the CLI has no options for some settings. */
     public String createStream(StreamId stream, String config) {
         return request(stream.account(), "$JS.API.STREAM.CREATE." + stream.name(), config);
@@ -108,6 +114,13 @@ public final class CliCommands {
                 stream.account(),
                 "$JS.API.CONSUMER.PAUSE." + stream.name() + "." + consumer,
                 ConsumerRequests.pausing(config));
+    }
+
+    public String resetConsumer(StreamId stream, String consumer, long ackFloor) {
+        return request(
+                stream.account(),
+                "$JS.API.CONSUMER.RESET." + stream.name() + "." + consumer,
+                ConsumerRequests.resetting(ackFloor));
     }
 
     /** Formats a {@code nats consumer} command. */

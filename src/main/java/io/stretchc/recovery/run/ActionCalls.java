@@ -39,6 +39,7 @@ import io.stretchc.recovery.steps.ConsumerAction.CreateConsumer;
 import io.stretchc.recovery.steps.ConsumerAction.DeleteConsumer;
 import io.stretchc.recovery.steps.ConsumerAction.EditConsumer;
 import io.stretchc.recovery.steps.ConsumerAction.RecreateConsumer;
+import io.stretchc.recovery.steps.ConsumerAction.ResetConsumer;
 import io.stretchc.recovery.steps.DeleteStream;
 import io.stretchc.recovery.steps.HostAction.FenceServers;
 import io.stretchc.recovery.steps.HostAction.PrepareServers;
@@ -521,6 +522,11 @@ record ActionCalls(
     @Override
     public Optional<Call> recreateConsumer(RecreateConsumer action) {
         return Optional.of(new ConsumerCalls(api()).recreate(action));
+    }
+
+    @Override
+    public Optional<Call> resetConsumer(ResetConsumer action) {
+        return Optional.of(new ConsumerCalls(api()).reset(action));
     }
 
     @Override

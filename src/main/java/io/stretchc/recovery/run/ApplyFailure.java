@@ -48,7 +48,7 @@ public final class ApplyFailure extends StretchcException {
         return failureReason().equals(Optional.of(reason));
     }
 
-    ApplyFailure withMessage(String message) {
+    public ApplyFailure withMessage(String message) {
         return new ApplyFailure(kind(), (Reason) failureReason().orElseThrow(), message, step);
     }
 
@@ -97,6 +97,12 @@ public final class ApplyFailure extends StretchcException {
 
     /** Why a run did not begin, or did not finish. */
     public enum Reason implements FailureReason {
+        /** The mirrored sites have other roles than the plan expects. */
+        ROLES_CHANGED,
+        /** A stream has messages that the primary site lacks, and they are not saved. */
+        UNMIRRORED_MESSAGES,
+        /** The plan of one mirrored site has not finished. */
+        SITE_PLAN_FAILED,
         /** The topology file of the plan was not found. */
         TOPOLOGY_NOT_FOUND,
         /** The topology file differs from the one that the plan was created from. */

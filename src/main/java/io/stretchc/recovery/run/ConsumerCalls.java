@@ -6,6 +6,7 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.compiler.compile.ConsumerEdit;
 import io.stretchc.compiler.compile.ConsumerRequests;
 import io.stretchc.compiler.compile.StreamEdit;
+import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.Call.Reply;
@@ -15,6 +16,7 @@ import io.stretchc.recovery.steps.ConsumerAction.CreateConsumer;
 import io.stretchc.recovery.steps.ConsumerAction.DeleteConsumer;
 import io.stretchc.recovery.steps.ConsumerAction.EditConsumer;
 import io.stretchc.recovery.steps.ConsumerAction.RecreateConsumer;
+import io.stretchc.recovery.steps.ConsumerAction.ResetConsumer;
 import java.time.Duration;
 import java.util.List;
 
@@ -64,6 +66,19 @@ record ConsumerCalls(JetStreamApi api) {
         return new Call(subject("DELETE", action), RETRY_INTERVAL, () -> sendDeletion(action));
     }
 
+    Call reset(ResetConsumer action) {
+        String subject = subject("RESET", action);
+        return new Call(subject + " " + action.ackFloor(), RETRY_INTERVAL, () -> {
+            Response response =
+                    api.request(action.stream().account(), subject, ConsumerRequests.resetting(action.ackFloor()));
+            long ackFloor =
+                    response.reply().tree().path("ack_floor").path("stream_seq").asLong();
+            return response.isSuccess() && ackFloor > action.ackFloor()
+                    ? Reply.permanentFailure("The consumer would skip messages: its ack floor is " + ackFloor + ".")
+                    : response.toReply();
+        });
+    }
+
     private Call call(ConsumerAction action, String operation, Call.Making ifMissing, Change ifDifferent) {
         String detail =
                 "consumer " + action.consumer() + " of " + action.stream().name() + ": " + operation;
@@ -100,14 +115,16 @@ record ConsumerCalls(JetStreamApi api) {
     private Reply update(EditConsumer action, String config) throws QueryFault {
         String stream = action.stream().name();
         String updated = StreamEdit.apply(config, action.changes());
-        Response response = api.request(
-                action.stream().account(),
-                ConsumerRequests.subject(stream, action.consumer()),
-                ConsumerRequests.updating(stream, updated));
-        boolean changesPause =
-                action.changes().stream().anyMatch(change -> change.setting().equals(ConsumerEdit.PAUSE_UNTIL));
-        if (!response.isSuccess() || !changesPause) {
-            return response.toReply();
+        List<String> settings =
+                action.changes().stream().map(StreamSettingChange::setting).toList();
+        if (!settings.equals(List.of(ConsumerEdit.PAUSE_UNTIL))) {
+            Response response = api.request(
+                    action.stream().account(),
+                    ConsumerRequests.subject(stream, action.consumer()),
+                    ConsumerRequests.updating(stream, updated));
+            if (!response.isSuccess() || !settings.contains(ConsumerEdit.PAUSE_UNTIL)) {
+                return response.toReply();
+            }
         }
         return api.request(action.stream().account(), subject("PAUSE", action), ConsumerRequests.pausing(updated))
                 .toReply();

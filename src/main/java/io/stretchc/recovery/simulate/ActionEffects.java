@@ -29,6 +29,7 @@ import io.stretchc.recovery.steps.ConsumerAction.CreateConsumer;
 import io.stretchc.recovery.steps.ConsumerAction.DeleteConsumer;
 import io.stretchc.recovery.steps.ConsumerAction.EditConsumer;
 import io.stretchc.recovery.steps.ConsumerAction.RecreateConsumer;
+import io.stretchc.recovery.steps.ConsumerAction.ResetConsumer;
 import io.stretchc.recovery.steps.DeleteStream;
 import io.stretchc.recovery.steps.HostAction.FenceServers;
 import io.stretchc.recovery.steps.HostAction.PrepareServers;
@@ -309,6 +310,11 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
 
     @Override
     public Outcome recreateConsumer(RecreateConsumer action) {
+        return changeConsumer();
+    }
+
+    @Override
+    public Outcome resetConsumer(ResetConsumer action) {
         return changeConsumer();
     }
 

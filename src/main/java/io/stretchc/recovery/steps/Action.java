@@ -381,6 +381,8 @@ public sealed interface Action permits ClusterAction, HostAction, Action.OnServe
 
         R deleteConsumer(ConsumerAction.DeleteConsumer action);
 
+        R resetConsumer(ConsumerAction.ResetConsumer action);
+
         R verifyCluster(VerifyCluster action);
     }
 }

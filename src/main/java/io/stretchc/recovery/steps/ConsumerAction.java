@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.compile.StreamEdit;
 import io.stretchc.compiler.compile.StreamSettingChange;
+import io.stretchc.platform.json.Stored;
 import io.stretchc.platform.text.Messages;
 import java.util.EnumSet;
 import java.util.List;
@@ -190,6 +191,49 @@ public sealed interface ConsumerAction extends StreamAction {
         @Override
         public List<NatsCommand> commands() {
             return List.of(NatsCommand.DELETE);
+        }
+    }
+
+    /**
+     * Makes a consumer continue after a stream sequence, as if it had acknowledged everything up to that ({@code
+     * CONSUMER.RESET}). No condition covers positions, so the step is never skipped, and its call checks the response.
+     */
+    @JsonTypeName("reset_consumer")
+    record ResetConsumer(
+            StreamId stream,
+            @JsonProperty("consumer") String consumer,
+
+            @JsonProperty("ack_floor") @Stored(mayBeEmpty = true)
+            long ackFloor)
+            implements ConsumerAction {
+        @Override
+        public List<StreamSettingChange> changes() {
+            return List.of();
+        }
+
+        @Override
+        public Set<Trait> traits() {
+            return EnumSet.of(Trait.NEVER_SKIPPED, Trait.NEEDS_SUCCESSFUL_REPLY);
+        }
+
+        @Override
+        public String title() {
+            return "Reset " + subject() + " to sequence " + (ackFloor + 1);
+        }
+
+        @Override
+        public String verb() {
+            return "reset";
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.resetConsumer(this);
+        }
+
+        @Override
+        public List<NatsCommand> commands() {
+            return List.of(NatsCommand.REQUEST);
         }
     }
 }

@@ -28,6 +28,7 @@ import io.stretchc.recovery.steps.ConsumerAction.CreateConsumer;
 import io.stretchc.recovery.steps.ConsumerAction.DeleteConsumer;
 import io.stretchc.recovery.steps.ConsumerAction.EditConsumer;
 import io.stretchc.recovery.steps.ConsumerAction.RecreateConsumer;
+import io.stretchc.recovery.steps.ConsumerAction.ResetConsumer;
 import io.stretchc.recovery.steps.DeleteStream;
 import io.stretchc.recovery.steps.HostAction.FenceServers;
 import io.stretchc.recovery.steps.HostAction.PrepareServers;
@@ -292,6 +293,11 @@ record PlanStepChanges(Plan plan, Step step) implements Action.Visitor<List<Plan
         var details = new ArrayList<>(describeAll(action.changes()));
         details.add("recreate, which resets its position");
         return List.of(new PlanChange(Kind.REPLACE, subject(action), details));
+    }
+
+    @Override
+    public List<PlanChange> resetConsumer(ResetConsumer action) {
+        return change(Kind.CHANGE, subject(action), "continue at sequence " + (action.ackFloor() + 1));
     }
 
     @Override

@@ -21,6 +21,7 @@ import io.stretchc.recovery.steps.ConsumerAction.CreateConsumer;
 import io.stretchc.recovery.steps.ConsumerAction.DeleteConsumer;
 import io.stretchc.recovery.steps.ConsumerAction.EditConsumer;
 import io.stretchc.recovery.steps.ConsumerAction.RecreateConsumer;
+import io.stretchc.recovery.steps.ConsumerAction.ResetConsumer;
 import io.stretchc.recovery.steps.DeleteStream;
 import io.stretchc.recovery.steps.HostAction.FenceServers;
 import io.stretchc.recovery.steps.HostAction.PrepareServers;
@@ -233,6 +234,11 @@ public record ShellActions(Step step) implements Action.Visitor<List<String>> {
                                 "Use `nats consumer info`. If it has the new ones, stop: it would lose its position again."),
                 deleteOnce(),
                 retryUntilSuccess("accepted " + step.command(NatsCommand.REQUEST)));
+    }
+
+    @Override
+    public List<String> resetConsumer(ResetConsumer action) {
+        return commandsOrOperator();
     }
 
     @Override

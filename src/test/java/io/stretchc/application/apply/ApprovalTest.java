@@ -169,8 +169,8 @@ class ApprovalTest {
     }
 
     private Consent consent() throws ApplyFailure {
-        return new Approval(console, options(), plan, ID, progress, "me")
-                .obtainConsent(new ManualDriver(plan, ManualInstructions.AS_PLANNED, question -> false));
+        return new Approval(console, options(), new Approvable.OfCluster(plan), ID, progress, "me")
+                .obtainConsent(new ManualDriver(plan, ManualInstructions.AS_PLANNED, question -> false)::copies);
     }
 
     private Optional<String> emptyStoreRefusal() {

@@ -32,7 +32,12 @@ public final class SuggestedCommands {
      */
     static String rebuild(PlanningContext context, String options, Collection<?> sites) {
         boolean allPeersAreUp = context.filterUnreachable(context.metaMembers()).isEmpty();
-        return allPeersAreUp ? "`" + PLAN_COMMAND + "TOPOLOGY`" : plan(options, sites);
+        return allPeersAreUp ? plan() : plan(options, sites);
+    }
+
+    /** Formats {@code stretchc plan} without options. */
+    public static String plan() {
+        return "`" + PLAN_COMMAND + "TOPOLOGY`";
     }
 
     /** Formats {@code stretchc plan} with its arguments and the site that the plan is about. */

@@ -1,0 +1,78 @@
+package io.stretchc.application.mirroring;
+
+import io.stretchc.application.session.Connection;
+import io.stretchc.application.session.Console;
+import io.stretchc.application.session.MirroredFile;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.status.DisplayedArgument;
+import io.stretchc.compiler.mirroring.MirroredTopology;
+import io.stretchc.compiler.mirroring.SiteRoles;
+import io.stretchc.compiler.mirroring.SiteView;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.journal.Progress;
+import io.stretchc.recovery.mirroring.Coordinator;
+import io.stretchc.recovery.mirroring.MirroredPlan;
+import io.stretchc.recovery.mirroring.MirroredState;
+import io.stretchc.recovery.mirroring.Stage;
+import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.run.Recorder.RecorderFault;
+import io.stretchc.recovery.steps.StepId;
+import java.util.List;
+import java.util.Optional;
+
+/** Runs {@code stretchc checkpoint}: copies the consumers of the primary, with their positions, to the standby. */
+public record CheckpointRun(Console console, Connection connection, MirroredFile file) {
+
+    /** Saves the positions once, and returns a sentence about the result. */
+    public String run() throws ApplyFailure, QueryFault, RecorderFault {
+        MirroredTopology topology = file.topology();
+        try (var connections = new SiteConnections(console, connection, topology, "")) {
+            connections.setLocking(SiteConnections.Locking.GIVE_WAY);
+            MirroredState state = connections.observe(topology.sites());
+            if (!state.unreachable().isEmpty()) {
+                SiteName site = state.unreachable().firstKey();
+                throw QueryFault.unreachable(
+                        Messages.format("""
+                        the consumer positions were not saved: site `%s` is unreachable
+
+                        %s""", site, state.unreachable().get(site)));
+            }
+            SiteRoles roles = requireSettledRoles(state);
+            SiteName standby = topology.otherSite(roles.primary());
+            if (connections.cluster(standby).otherRun().isPresent()) {
+                return "Skipped: an apply is running, and saves the positions itself.";
+            }
+            var stage =
+                    new Stage(new StepId("checkpoint"), Stage.Kind.COPY_CONSUMERS, SiteView.of(standby, roles), null);
+            var plan = new MirroredPlan(
+                    MirroredPlan.Operation.CHANGE,
+                    topology.name(),
+                    file.source(),
+                    roles,
+                    null,
+                    List.of(),
+                    List.of(),
+                    List.of(stage));
+            var sites = new LiveSites(console, connection, file, connections, LiveSites.Writes.WITHOUT_PLAN);
+            new Coordinator(
+                            new Coordinator.Setup(plan, topology, sites, entry -> {}, console.clock(), line -> {}),
+                            new Progress())
+                    .run(null);
+            return Messages.format("Saved the consumer positions of site `%s` in site `%s`.", roles.primary(), standby);
+        }
+    }
+
+    private SiteRoles requireSettledRoles(MirroredState state) throws ApplyFailure {
+        return state.roles()
+                .filter(roles -> state.sites().values().stream()
+                        .allMatch(site -> site.roles().equals(Optional.of(roles))))
+                .orElseThrow(() -> ApplyFailure.refused(
+                        ApplyFailure.Reason.ROLES_CHANGED,
+                        """
+                        the consumer positions were not saved: the sites do not agree on their roles
+
+                        A deployment, a switchover or a failback has not finished. Plan the rest: stretchc plan %s""",
+                        DisplayedArgument.quote(file.name()) + connection.toArguments()));
+    }
+}

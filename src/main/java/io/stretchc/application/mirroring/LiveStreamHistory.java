@@ -1,0 +1,67 @@
+package io.stretchc.application.mirroring;
+
+import io.stretchc.cluster.observe.MessageReader;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.snapshot.StoredMessage;
+import io.stretchc.compiler.mirroring.ControlBucket;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.platform.system.Threads;
+import io.stretchc.recovery.mirroring.Checkpoint;
+import io.stretchc.recovery.mirroring.StreamHistory;
+import io.stretchc.recovery.steps.StreamId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+
+/** Reads single messages of the live clusters, with the credentials of their accounts. */
+record LiveStreamHistory(SiteConnections connections) implements StreamHistory {
+    private static final Duration TIMEOUT = Duration.ofSeconds(4);
+    private static final int MAX_CONCURRENT_QUERIES = 128;
+    private static final String ALL_SUBJECTS = ">";
+
+    MessageReader reader(SiteName site, StreamId stream) throws QueryFault {
+        return new MessageReader(
+                connections.accounts(site).query(stream.account()), MessageReader.LOCAL_API, stream.name(), TIMEOUT);
+    }
+
+    @Override
+    public Optional<StoredMessage> findNext(SiteName site, StreamId stream, long sequence) throws QueryFault {
+        return reader(site, stream).findNext(ALL_SUBJECTS, sequence);
+    }
+
+    @Override
+    public Optional<StoredMessage> findAfter(SiteName site, StreamId stream, Instant time) throws QueryFault {
+        return reader(site, stream).findSince(time.plusNanos(1));
+    }
+
+    @Override
+    public Optional<StoredMessage> findLast(SiteName site, StreamId stream) throws QueryFault {
+        return reader(site, stream).findLastStored();
+    }
+
+    @Override
+    public long readLastSequence(SiteName site, StreamId stream) throws QueryFault {
+        return reader(site, stream).readInfo().path("state").path("last_seq").asLong();
+    }
+
+    @Override
+    public Optional<Checkpoint> findCheckpoint(SiteName site, String account) throws QueryFault {
+        return reader(site, new StreamId(account, ControlBucket.streamName(site)))
+                .findLastPayload(ControlBucket.checkpointSubject(site))
+                .flatMap(Checkpoint::parse);
+    }
+
+    @Override
+    public <T, R> List<R> queryEach(List<T> items, Query<T, R> query) throws QueryFault {
+        List<Callable<R>> tasks =
+                items.stream().<Callable<R>>map(item -> () -> query.run(item)).toList();
+        return Threads.runAll(
+                "mirroring",
+                Math.min(MAX_CONCURRENT_QUERIES, items.size()),
+                tasks,
+                QueryFault.class,
+                () -> QueryFault.lost("Interrupted while querying the cluster."));
+    }
+}

@@ -1,0 +1,182 @@
+package io.stretchc.application.mirroring;
+
+import io.stretchc.application.apply.ApplyCluster;
+import io.stretchc.application.apply.RunIdentity;
+import io.stretchc.application.session.CommandExitException;
+import io.stretchc.application.session.Connection;
+import io.stretchc.application.session.ConnectionOption;
+import io.stretchc.application.session.Console;
+import io.stretchc.application.session.ExitCode;
+import io.stretchc.application.session.LiveAccounts;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.compiler.mirroring.MirroredTopology;
+import io.stretchc.compiler.mirroring.SiteView;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.language.topology.AccountName;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.nats.ClusterLock;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.mirroring.MirroredState;
+import io.stretchc.recovery.mirroring.SiteState;
+import io.stretchc.recovery.mirroring.StreamHistory;
+import io.stretchc.recovery.run.ApplyFailure;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** The connections to two mirrored clusters. Each is opened on first use, and again after it was released. */
+public final class SiteConnections implements AutoCloseable {
+    private final Console console;
+    private final Connection connection;
+    private final MirroredTopology topology;
+    private final ClusterLock.Holder lockHolder;
+    private final Map<SiteName, ApplyCluster> clusters = new ConcurrentHashMap<>();
+    private final Set<SiteName> locked = new HashSet<>();
+    private Locking locking = Locking.NONE;
+
+    /** What a command does about the cluster locks. */
+    public enum Locking {
+        NONE,
+        /** It holds the lock of each site that it reaches. */
+        HOLD,
+        /** It stops before a change if another run holds the lock. */
+        GIVE_WAY
+    }
+
+    /**
+     * Prepares the connections.
+     *
+     * @param planId the plan that another run is told of if it cannot get a lock; empty if there is none
+     */
+    public SiteConnections(Console console, Connection connection, MirroredTopology topology, String planId) {
+        if (connection.options().containsKey(ConnectionOption.SERVER)) {
+            throw new CommandExitException(ExitCode.USAGE, """
+                    `--server` cannot be used for both mirrored clusters
+
+                    The addresses come from the topology. To work on one cluster, add `--in-site`.""");
+        }
+        this.console = console;
+        this.connection = connection;
+        this.topology = topology;
+        this.lockHolder = RunIdentity.create(console).asLockHolder(console, planId);
+    }
+
+    /** Applies from the next observation on. */
+    void setLocking(Locking wanted) {
+        locking = wanted;
+    }
+
+    /** Returns the topology of a site, without streams. */
+    ResolvedTopology topologyOf(SiteName site) {
+        return topology.resolve(SiteView.ofServers(site));
+    }
+
+    ApplyCluster cluster(SiteName site) {
+        return clusters.computeIfAbsent(
+                site,
+                key -> new ApplyCluster(
+                        connection.forSite(site),
+                        console.withSiteView(SiteView.ofServers(site)),
+                        topologyOf(site),
+                        lockHolder));
+    }
+
+    LiveAccounts accounts(SiteName site) throws QueryFault {
+        return cluster(site).accounts();
+    }
+
+    /** Returns a reader of the messages of both sites. */
+    public StreamHistory history() {
+        return new LiveStreamHistory(this);
+    }
+
+    /** Observes the sites at the same time. A site counts as unreachable only if no server accepts a connection. */
+    public MirroredState observe(List<SiteName> sites) throws ApplyFailure, QueryFault {
+        MirroredState state = observeWithoutLocking(sites);
+        List<SiteName> unlocked = locking == Locking.NONE
+                ? List.of()
+                : state.sites().keySet().stream()
+                        .filter(site -> !locked.contains(site))
+                        .toList();
+        for (SiteName site : unlocked) {
+            if (locking == Locking.HOLD) {
+                cluster(site).lock();
+            } else {
+                cluster(site).watchLock();
+            }
+            locked.add(site);
+        }
+        // The previous holder of a lock may have changed the cluster until now.
+        return unlocked.isEmpty() ? state : observeWithoutLocking(sites);
+    }
+
+    private record Observation(SiteName site, @Nullable ClusterSnapshot snapshot, String failure) {}
+
+    private MirroredState observeWithoutLocking(List<SiteName> sites) throws QueryFault {
+        Instant time = console.clock().now();
+        var observed = new TreeMap<SiteName, SiteState>();
+        var unreachable = new TreeMap<SiteName, String>();
+        for (Observation observation : history().queryEach(sites, this::observe)) {
+            ClusterSnapshot snapshot = observation.snapshot();
+            if (snapshot == null) {
+                unreachable.put(observation.site(), observation.failure());
+            } else {
+                observed.put(observation.site(), SiteState.of(observation.site(), snapshot));
+            }
+        }
+        return new MirroredState(time, observed, unreachable);
+    }
+
+    private Observation observe(SiteName site) throws QueryFault {
+        ApplyCluster cluster = cluster(site);
+        ClusterSnapshot snapshot;
+        try {
+            cluster.connectAccounts(
+                    topology.streamAccounts().stream().map(AccountName::text).toList());
+            snapshot = cluster.look();
+            if (snapshot.ownClusterServers().size() < snapshot.meta().size()) {
+                snapshot =
+                        cluster.lookWithListings(); // Only the meta leader knows a stream without a reachable replica.
+            }
+        } catch (QueryFault e) {
+            if (e.reason() == QueryFault.Reason.LOGIN || e.reason() == QueryFault.Reason.TLS) {
+                throw e;
+            }
+            return new Observation(
+                    site,
+                    null,
+                    Messages.toOneLine(e.getMessage().lines().findFirst().orElse("")));
+        }
+        if (!site.text().equals(snapshot.domain())) {
+            throw QueryFault.login(Messages.format("""
+                    the servers at the addresses of site `%s` belong to another cluster
+
+                    They report cluster `%s`, which does not have the JetStream domain `%s`. Check the hosts and ports \
+                    in the topology.""", site, snapshot.cluster(), site));
+        }
+        if (!snapshot.hasAllStreamReports()) {
+            throw QueryFault.lost(Messages.format("a server in site `%s` has not reported all its streams", site));
+        }
+        return new Observation(site, snapshot, "");
+    }
+
+    /** Closes the connections to a site, and so gives up its lock until it is observed again. */
+    void release(SiteName site) {
+        locked.remove(site);
+        ApplyCluster cluster = clusters.remove(site);
+        if (cluster != null) {
+            cluster.close();
+        }
+    }
+
+    @Override
+    public void close() {
+        topology.sites().forEach(this::release);
+    }
+}

@@ -1,0 +1,117 @@
+package io.stretchc.application.mirroring;
+
+import io.stretchc.application.apply.ApplyOptions;
+import io.stretchc.application.apply.ApplyRun;
+import io.stretchc.application.plan.Comparisons;
+import io.stretchc.application.session.Console;
+import io.stretchc.application.session.ExitCode;
+import io.stretchc.application.session.MirroredFile;
+import io.stretchc.application.session.PlanFile;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.nats.CredentialsException;
+import io.stretchc.platform.system.AtomicFile;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.codec.PlanCodec;
+import io.stretchc.recovery.mirroring.Stage;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.Refusal;
+import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.run.Consent;
+import io.stretchc.recovery.run.Recorder.RecorderFault;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Applies the plans of single sites, each as an ordinary run of {@code apply}. */
+final class SitePlanRuns {
+    private final Console console;
+    private final ApplyOptions options;
+    private final MirroredFile file;
+    private final String journalName;
+    private Consent consent = new Consent("id", "", new TreeMap<>(), Consent.Copies.MADE);
+
+    /**
+     * Prepares the runs.
+     *
+     * @param journalName that of the whole plan; the journals of the sites begin with it
+     */
+    SitePlanRuns(Console console, ApplyOptions options, MirroredFile file, String journalName) {
+        this.console = console;
+        this.options = options;
+        this.file = file;
+        this.journalName = journalName;
+    }
+
+    /** Passes on what the operator has attested. */
+    void setConsent(Consent given) {
+        consent = given;
+    }
+
+    void apply(Stage stage) throws ApplyFailure, QueryFault, RecorderFault {
+        Optional<Plan> found = stage.plan() == null ? planNow(stage) : Optional.of(stage.plan());
+        if (found.isEmpty()) {
+            return;
+        }
+        Plan plan = found.get();
+        String id = new PlanCodec().id(plan);
+        Path journal = Path.of(journalName + "." + stage.id());
+        Console siteConsole = console.withSiteView(stage.view());
+        ApplyOptions siteOptions =
+                options.forSitePlan(stage.site(), file.name(), id, journal.toString(), consent, plan.sitesToAttest());
+        ExitCode code;
+        try {
+            code = new ApplyRun(siteConsole, siteOptions, plan, id, Comparisons.of(siteConsole)).runAsStage();
+        } catch (CredentialsException e) {
+            throw QueryFault.login(e.getMessage());
+        }
+        if (code != ExitCode.OK) {
+            throw new ApplyFailure(
+                    code == ExitCode.REFUSED ? ApplyFailure.Kind.REFUSED : ApplyFailure.Kind.STOPPED,
+                    ApplyFailure.Reason.SITE_PLAN_FAILED,
+                    Messages.format("""
+                            the plan of site `%s` has not finished, so the later stages were not run
+
+                            The messages above have the cause.""", stage.site()));
+        }
+        archive(journal, id);
+    }
+
+    /** Creates the plan of a site that was stopped when the whole plan was created. */
+    private Optional<Plan> planNow(Stage stage) throws ApplyFailure, QueryFault {
+        PlanResult result =
+                new LiveSitePlanner(console, options.connection(), file, SiteGoal.RECOMMENDED).plan(stage.view());
+        if (result instanceof PlanResult.Refused refused) {
+            Refusal first = refused.reasons().get(0);
+            throw ApplyFailure.stopped(
+                    ApplyFailure.Reason.SITE_PLAN_FAILED, """
+                    cannot plan the changes of site `%s`
+
+                    %s %s""", stage.site(), first.problem(), first.remedy());
+        }
+        Optional<Plan> plan =
+                result instanceof PlanResult.Planned planned ? Optional.of(planned.plan()) : Optional.empty();
+        if (plan.filter(Plan::needsApprovalById).isPresent()) {
+            throw ApplyFailure.refused(ApplyFailure.Reason.IRREVERSIBLE_STEPS_NEED_ID, """
+                    site `%s` needs changes that the approval does not cover
+
+                    No further changes were made. Create a new plan.""", stage.site());
+        }
+        return plan;
+    }
+
+    /** A later plan may have the same plan for this site, as after another {@code --restart}, and must not find it done. */
+    private void archive(Path journal, String id) throws RecorderFault {
+        try {
+            if (!options.dryRun() && Files.exists(journal)) {
+                AtomicFile.replace(
+                        journal,
+                        Path.of(journal + "." + PlanFile.runName(console.clock().now(), id)));
+            }
+        } catch (IOException e) {
+            throw new RecorderFault("cannot rename the journal " + Messages.quote(journal));
+        }
+    }
+}

@@ -1,0 +1,159 @@
+package io.stretchc.nats;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.nats.client.JetStreamApiException;
+import io.nats.client.Message;
+import io.nats.client.PurgeOptions;
+import io.nats.client.impl.Headers;
+import io.stretchc.cluster.observe.JetStreamApiError;
+import io.stretchc.cluster.observe.MessageReader;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.snapshot.ParsedStreamConfig;
+import io.stretchc.cluster.snapshot.StoredMessage;
+import io.stretchc.language.jetstream.ApiValues;
+import io.stretchc.platform.json.JsonText;
+import io.stretchc.platform.system.Threads;
+import io.stretchc.platform.text.Messages;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Makes a promoted mirror recognize the message IDs of its duplicate window.
+ *
+ * <p>A cluster discards the window of a mirror, and a server fills its table of IDs from the store only when it starts
+ * (2.14.11, 2.15.4). But the table keeps the ID of a message that is purged. So each ID is published again, in an empty
+ * placeholder, and the placeholders are purged. They use up sequences, and the acknowledgement of a duplicate has the
+ * sequence of its placeholder.
+ *
+ * @param subject the only subject of the stream, to which no client publishes
+ */
+public record MessageIdRegistration(JetStreamClient account, MessageReader reader, String subject) {
+    /** Bounds the time for which the stream stays parked. Of more messages, the newest are registered. */
+    public static final int MAX_MESSAGES = 100_000;
+
+    private static final String ID_HEADER = "Nats-Msg-Id";
+    private static final int MAX_IN_FLIGHT = 1000;
+    private static final Duration ACK_TIMEOUT = Duration.ofSeconds(10);
+
+    /**
+     * Registers the IDs.
+     *
+     * @param minLastSequence placeholders without an ID bring the last sequence up to this
+     * @return why it is incomplete, as a clause; empty on success
+     * @throws QueryFault if placeholders may be left in the stream
+     */
+    public Optional<String> run(long minLastSequence) throws QueryFault {
+        JsonNode info = reader.readInfo();
+        if (info.path("config").path("no_ack").asBoolean()) {
+            return Optional.empty(); // Its publishers get no acknowledgement that they could miss.
+        }
+        Optional<String> problem;
+        try {
+            problem = publishPlaceholders(info, minLastSequence);
+        } catch (IOException | JetStreamApiException | IllegalStateException e) {
+            problem = Optional.of(Messages.sanitizeSentence(String.valueOf(e.getMessage())));
+        }
+        try {
+            account.management().purgeStream(reader.stream(), PurgeOptions.subject(subject));
+        } catch (IOException | JetStreamApiException | IllegalStateException e) {
+            throw QueryFault.lost(Messages.format("cannot purge the placeholders of stream `%s`", reader.stream()));
+        }
+        return problem;
+    }
+
+    private Optional<String> publishPlaceholders(JsonNode info, long minLastSequence)
+            throws IOException, JetStreamApiException, QueryFault {
+        long end = info.path("state").path("last_seq").asLong();
+        long first = findStartOfWindow(info).orElse(end + 1);
+        long start = Math.max(first, end - MAX_MESSAGES + 1);
+        var config = ParsedStreamConfig.from(info.path("config"));
+        // Placeholders must not push messages out of a stream that is at a limit, so each replaces the one before it.
+        boolean isLimited = config.maxMessages() > 0 || config.maxBytes() > 0 || config.discardsNew();
+        Supplier<Headers> newHeaders = () -> isLimited ? new Headers().put("Nats-Rollup", "sub") : new Headers();
+
+        List<String> ids = start > end ? List.of() : readIds(start);
+        end = Math.max(
+                end,
+                publish(ids.stream()
+                        .map(id -> newHeaders.get().put(ID_HEADER, id))
+                        .toList()));
+        if (minLastSequence - end <= MAX_MESSAGES) {
+            publish(Stream.generate(newHeaders)
+                    .limit(Math.max(0, minLastSequence - end))
+                    .toList());
+        }
+        return start > first && !ids.isEmpty()
+                ? Optional.of(Messages.format("only the IDs of its last %s messages were registered", MAX_MESSAGES))
+                : Optional.empty();
+    }
+
+    private Optional<Long> findStartOfWindow(JsonNode info) throws QueryFault {
+        Instant serverTime = ApiValues.parseTime(info.path("ts").asText()).orElseThrow();
+        Instant start = serverTime.minusNanos(
+                info.path("config").path("duplicate_window").asLong());
+        boolean hasRecentMessages = ApiValues.parseTime(
+                        info.path("state").path("last_ts").asText())
+                .filter(start::isBefore)
+                .isPresent();
+        return hasRecentMessages ? reader.findSince(start).map(StoredMessage::sequence) : Optional.empty();
+    }
+
+    private List<String> readIds(long start) throws IOException, JetStreamApiException, QueryFault {
+        long last = reader.findLastStored().map(StoredMessage::sequence).orElse(0L);
+        var ids = new LinkedHashSet<String>();
+        try (var scan = new MessageScan(account, reader.stream(), start, last, MessageScan.Content.HEADERS)) {
+            for (Optional<Message> message = scan.next(); message.isPresent(); message = scan.next()) {
+                message.map(Message::getHeaders)
+                        .map(headers -> headers.getFirst(ID_HEADER))
+                        .ifPresent(ids::add);
+            }
+        }
+        return List.copyOf(ids);
+    }
+
+    /** Returns the highest sequence that was acknowledged. */
+    private long publish(List<Headers> placeholders) throws IOException {
+        var inFlight = new ArrayDeque<CompletableFuture<Message>>();
+        long highest = 0;
+        for (Headers headers : placeholders) {
+            inFlight.add(account.connection().requestWithTimeout(subject, headers, new byte[0], ACK_TIMEOUT));
+            if (inFlight.size() >= MAX_IN_FLIGHT) {
+                highest = Math.max(highest, awaitSequence(inFlight.remove()));
+            }
+        }
+        while (!inFlight.isEmpty()) {
+            highest = Math.max(highest, awaitSequence(inFlight.remove()));
+        }
+        return highest;
+    }
+
+    private long awaitSequence(CompletableFuture<Message> acknowledgement) throws IOException {
+        try {
+            String reply =
+                    JetStreamClient.payloadText(acknowledgement.get(ACK_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
+            Optional<JetStreamApiError> error = JetStreamApiError.parse(reply);
+            if (error.isPresent()) {
+                throw new IOException(
+                        "a placeholder was rejected: " + error.get().text());
+            }
+            return JsonText.parseOrMissing(reply).path("seq").asLong();
+        } catch (ExecutionException | TimeoutException | CancellationException e) {
+            throw new IOException("a placeholder on " + subject + " was not acknowledged", e);
+        } catch (InterruptedException e) {
+            throw Threads.restoreInterrupt(new InterruptedIOException("interrupted"));
+        }
+    }
+}

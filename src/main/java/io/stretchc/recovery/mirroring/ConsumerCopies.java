@@ -1,0 +1,70 @@
+package io.stretchc.recovery.mirroring;
+
+import io.stretchc.compiler.compile.ConsumerEdit;
+import io.stretchc.recovery.steps.ConsumerAction;
+
+/**
+ * Finds the changes that give each mirror paused copies of the durable consumers of its origin, at their positions.
+ * Consumers that the topology does not declare are copied too.
+ */
+record ConsumerCopies(StageContext context) {
+
+    StreamChanges findChanges() {
+        StreamChanges.Builder changes = context.newChanges();
+        context.mirrors().stream().filter(StageContext.Pair::hasLeaders).forEach(pair -> {
+            pair.origin().consumers().stream()
+                    .filter(consumer ->
+                            consumer.canBeReset() && consumer.ackFloor().isPresent())
+                    .forEach(consumer -> copy(consumer, pair.mirror(), changes));
+            pair.mirror().consumers().stream()
+                    .filter(copy -> copy.isPausedAsStandby()
+                            && pair.origin().consumer(copy.name()).isEmpty())
+                    .forEach(copy -> changes.add(
+                            new ConsumerAction.DeleteConsumer(pair.mirror().id(), copy.name())));
+        });
+        return changes.build();
+    }
+
+    /** Returns whether a declared consumer has no copy. Those of applications come and go, and are no reason for a plan. */
+    boolean lackDeclaredConsumer() {
+        return context.declaredStreams().stream()
+                .anyMatch(declared -> context.here(declared)
+                        .filter(SiteStream::isMirror)
+                        .filter(mirror -> declared.presentConsumers().stream()
+                                .anyMatch(consumer ->
+                                        mirror.consumer(consumer.name()).isEmpty()))
+                        .isPresent());
+    }
+
+    private void copy(SiteConsumer original, SiteStream mirror, StreamChanges.Builder changes) {
+        String config = original.configAsStandby(context.state().time());
+        long originalFloor = original.ackFloor().orElseThrow();
+        SiteConsumer copy = mirror.consumer(original.name()).orElse(null);
+        if (copy != null && copy.ackFloor().isEmpty()) {
+            return; // It keeps its older position, which repeats messages but skips none.
+        }
+        long floor = 0;
+        if (copy != null && canBeUpdated(copy, config, originalFloor)) {
+            changes.edit(mirror.id(), copy, config);
+            floor = copy.ackFloor().orElseThrow();
+        } else {
+            if (copy != null) {
+                changes.add(new ConsumerAction.DeleteConsumer(mirror.id(), copy.name()));
+            }
+            changes.add(new ConsumerAction.CreateConsumer(
+                    mirror.id(), original.name(), ConsumerEdit.betweenConfigurations("{}", config)));
+        }
+        // A position beyond the end of the mirror would skip the messages that get those sequences after a failover.
+        long wantedFloor = Math.min(originalFloor, mirror.stored().lastSequence());
+        if (wantedFloor != floor && wantedFloor + 1 >= original.startSequence()) {
+            changes.add(new ConsumerAction.ResetConsumer(mirror.id(), original.name(), wantedFloor));
+        }
+    }
+
+    /** nats-server refuses a reset to before the start of a consumer, so only one that delivers all can always go back. */
+    private static boolean canBeUpdated(SiteConsumer copy, String config, long originalFloor) {
+        return ConsumerEdit.findImmutable(ConsumerEdit.betweenConfigurations(copy.config(), config))
+                        .isEmpty()
+                && (copy.deliversAll() || copy.ackFloor().orElseThrow() <= originalFloor);
+    }
+}

@@ -1,0 +1,49 @@
+package io.stretchc.recovery.mirroring;
+
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.snapshot.StoredMessage;
+import io.stretchc.compiler.mirroring.SiteRoles;
+import io.stretchc.language.topology.SiteName;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+
+/**
+ * A stream of the standby site that is not a mirror yet, compared with the stream that has taken its place.
+ *
+ * @param firstUnmirrored the sequence of its first message that the primary never received; empty if there is none
+ * @param isPrefix whether a mirror can continue from its end. Restoring any other stream as a mirror would keep wrong
+ *     messages, or skip some, without an error
+ */
+public record FormerOrigin(SiteStream stream, OptionalLong firstUnmirrored, boolean isPrefix) {
+
+    /** Compares a stream that has a leader with the one in the primary site. */
+    public static FormerOrigin compare(
+            SiteName site, SiteStream stream, MirroredState state, SiteRoles roles, StreamHistory history)
+            throws QueryFault {
+        Fork fork = state.find(roles.primary(), stream.id())
+                .map(successor -> Fork.recordedIn(successor, roles.epoch()))
+                .orElse(Fork.UNKNOWN);
+        OptionalLong firstUnmirrored = Stream.concat(
+                        history.findNext(site, stream.id(), fork.sequence() + 1).stream(),
+                        history.findAfter(site, stream.id(), fork.time()).stream())
+                .mapToLong(StoredMessage::sequence)
+                .min();
+        return new FormerOrigin(
+                stream,
+                firstUnmirrored,
+                firstUnmirrored.isEmpty() && stream.stored().lastSequence() <= fork.openedAfter());
+    }
+
+    /** Returns whether its messages become those of the mirror. nats-server takes no snapshot of a stream in memory. */
+    public boolean keepsMessages() {
+        return isPrefix && !stream.isInMemory() && stream.stored().messages() > 0;
+    }
+
+    /** Returns an upper bound for the number of messages that only this stream has. */
+    public long countUnmirrored() {
+        return firstUnmirrored.stream()
+                .map(first -> Math.min(
+                        stream.stored().messages(), Math.max(1, stream.stored().lastSequence() - first + 1)))
+                .sum();
+    }
+}

@@ -1,0 +1,81 @@
+package io.stretchc.recovery.mirroring;
+
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * Decides, over successive observations, whether the mirrors of a site have caught up.
+ *
+ * <p>While an origin accepts writes, its mirror must be in contact with it, and reach the sequence that the origin had at
+ * first. The mirror of a parked origin must have its last message, and that must be the same in two observations: the
+ * origin still stores what it had received before it was parked.
+ */
+final class MirrorBarrier {
+    private final StreamHistory history;
+    private final Map<StreamId, Long> firstSeenEnds = new HashMap<>();
+    private final Map<StreamId, Long> lastSeenEnds = new HashMap<>();
+
+    MirrorBarrier(StreamHistory history) {
+        this.history = history;
+    }
+
+    /** Returns what has not caught up, as clauses. They change for as long as a mirror advances. */
+    List<String> findUnmet(StageContext context) throws QueryFault {
+        List<StageContext.Pair> pairs = context.mirrors();
+        pairs.stream()
+                .filter(StageContext.Pair::hasLeaders)
+                .forEach(pair -> firstSeenEnds.putIfAbsent(
+                        pair.origin().id(), pair.origin().stored().lastSequence()));
+        List<Optional<String>> unmet = history.queryEach(pairs, pair -> findUnmet(pair, context.otherSite()));
+        pairs.stream()
+                .filter(StageContext.Pair::hasLeaders)
+                .forEach(pair -> lastSeenEnds.put(
+                        pair.origin().id(), pair.origin().stored().lastSequence()));
+        return unmet.stream().flatMap(Optional::stream).toList();
+    }
+
+    private Optional<String> findUnmet(StageContext.Pair pair, SiteName originSite) throws QueryFault {
+        StreamId id = pair.origin().id();
+        if (!pair.hasLeaders()) {
+            return Optional.of(Messages.format("stream `%s` has no leader in one of the sites", id));
+        }
+        boolean isParked = pair.origin().isParked();
+        long end = pair.origin().stored().lastSequence();
+        long target = isParked ? end : firstSeenEnds.getOrDefault(id, end);
+        long copied = pair.mirror().stored().lastSequence();
+        if (copied < target
+                && MirrorLag.findFirstMissing(originSite, pair.origin(), pair.mirror(), history)
+                        .isPresent()) {
+            return Optional.of(Messages.format("the mirror of `%s` is at sequence %s of %s", id, copied, target));
+        }
+        if (isParked) {
+            return Objects.equals(lastSeenEnds.get(id), end)
+                    ? Optional.empty()
+                    : Optional.of(Messages.format("stream `%s` may still be storing messages", id));
+        }
+        return pair.mirror().hasOriginContact()
+                ? Optional.empty()
+                : Optional.of(Messages.format("the mirror of `%s` has no contact with its origin", id));
+    }
+
+    /** Returns the mirrors that have messages which their origins never had. */
+    static List<StreamId> findDiverged(StageContext context, StreamHistory history) throws QueryFault {
+        List<StageContext.Pair> pairs =
+                context.mirrors().stream().filter(StageContext.Pair::hasLeaders).toList();
+        List<MirrorLag> lags = history.queryEach(
+                pairs,
+                pair -> MirrorLag.compare(context.otherSite(), pair.origin(), context.site(), pair.mirror(), history));
+        return IntStream.range(0, pairs.size())
+                .filter(i -> lags.get(i).hasDiverged())
+                .mapToObj(i -> pairs.get(i).mirror().id())
+                .toList();
+    }
+}

@@ -1,0 +1,112 @@
+package io.stretchc.recovery.mirroring;
+
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.compiler.mirroring.MirroredTopology;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.journal.Progress;
+import io.stretchc.recovery.plan.Refusal;
+import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.run.Recorder.RecorderFault;
+import io.stretchc.recovery.steps.ConsumerAction;
+import io.stretchc.recovery.steps.StreamAction;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Runs a plan with the real {@link Coordinator} on a model of the observed sites, and checks these rules after every step:
+ *
+ * <ol>
+ *   <li>No stream accepts writes in both sites. One that did before the plan may do so until it is parked.
+ *   <li>No consumer is moved beyond the end of its stream.
+ * </ol>
+ *
+ * <p>The plans of single clusters have passed the {@code Simulator} before. Here, only their steps on streams count.
+ */
+final class MirroredSimulator {
+    private final MirroredTopology topology;
+    private final SimulatedSites sites;
+
+    /** The streams that accepted writes in both sites before the plan, and have done so ever since. */
+    private final Set<StreamId> splitFromStart = new HashSet<>();
+
+    private MirroredSimulator(MirroredTopology topology, MirroredState state) {
+        this.topology = topology;
+        this.sites = new SimulatedSites(topology, state.time(), this::checkStep);
+        state.sites().forEach((site, observed) -> {
+            var streams = new TreeMap<StreamId, SimulatedStream>();
+            observed.streams().forEach((id, stream) -> streams.put(id, model(site, stream, state)));
+            sites.running().put(site, streams);
+        });
+        declaredStreams().filter(this::acceptsWritesInBoth).forEach(splitFromStart::add);
+    }
+
+    /** A mirror starts empty if its origin is there to copy, since the two were not observed at the same moment. */
+    private SimulatedStream model(SiteName site, SiteStream observed, MirroredState state) {
+        SimulatedStream stream = SimulatedStream.of(observed);
+        if (observed.isMirror()
+                && state.find(topology.otherSite(site), observed.id()).isPresent()) {
+            stream.messages.clear();
+            stream.lastSequence = 0;
+        }
+        return stream;
+    }
+
+    /**
+     * Returns why the plan would stop in this state; empty if it reaches its end.
+     *
+     * @throws IllegalStateException if a step violates a rule, which is a bug of the planner
+     */
+    static Optional<Refusal> findObstacle(MirroredPlan plan, MirroredTopology topology, MirroredState state) {
+        var simulator = new MirroredSimulator(topology, state);
+        SimulatedSites sites = simulator.sites;
+        if (plan.lostSite() != null) {
+            sites.running().remove(plan.lostSite());
+        }
+        try {
+            new Coordinator(
+                            new Coordinator.Setup(plan, topology, sites, entry -> {}, sites, line -> {}),
+                            new Progress())
+                    .run(null);
+        } catch (ApplyFailure | QueryFault | RecorderFault e) {
+            return Optional.of(Refusal.ofLiteral(
+                    Refusal.Reason.PRECONDITION_UNMET,
+                    """
+                    The plan would not finish. In the simulation, %s
+
+                    Check the sites with `stretchc status`.""",
+                    e.getMessage().lines().findFirst().orElse("") + "."));
+        }
+        simulator.splitFromStart.clear();
+        simulator.declaredStreams().forEach(stream -> simulator.checkSingleWriter(stream, "the last stage"));
+        return Optional.empty();
+    }
+
+    private Stream<StreamId> declaredStreams() {
+        return topology.source().streams().stream().map(StreamId::of);
+    }
+
+    private void checkStep(SiteName site, StreamAction action) {
+        checkSingleWriter(action.stream(), action.describe());
+        if (action instanceof ConsumerAction.ResetConsumer reset
+                && reset.ackFloor() > sites.readLastSequence(site, action.stream())) {
+            throw new IllegalStateException(action.describe() + " would make the consumer skip messages");
+        }
+    }
+
+    private void checkSingleWriter(StreamId stream, String step) {
+        if (!acceptsWritesInBoth(stream)) {
+            splitFromStart.remove(stream);
+        } else if (!splitFromStart.contains(stream)) {
+            throw new IllegalStateException(
+                    "after " + step + ", stream " + stream + " would accept writes in both sites");
+        }
+    }
+
+    private boolean acceptsWritesInBoth(StreamId stream) {
+        return topology.sites().stream().allMatch(site -> sites.acceptsWrites(site, stream));
+    }
+}

@@ -1,0 +1,93 @@
+package io.stretchc.recovery.mirroring;
+
+import com.google.errorprone.annotations.FormatMethod;
+import com.google.errorprone.annotations.FormatString;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.compiler.mirroring.SiteView;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.Refusal;
+import io.stretchc.recovery.steps.StepId;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the stages, outlooks and warnings of a plan, or the reasons why there is none. */
+final class PlanDraft {
+    private final MirroredPlanner.Input input;
+    private final List<Stage> stages = new ArrayList<>();
+    private final List<StreamOutlook> outlooks = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
+    private final List<Refusal> refusals = new ArrayList<>();
+
+    PlanDraft(MirroredPlanner.Input input) {
+        this.input = input;
+    }
+
+    void add(Stage.Kind kind, SiteView view) {
+        add(kind, view, null);
+    }
+
+    void add(Stage.Kind kind, SiteView view, @Nullable Plan plan) {
+        String base = kind.idPrefix() + "-" + view.site();
+        long earlier = stages.stream()
+                .filter(stage -> stage.kind() == kind && stage.site().equals(view.site()))
+                .count();
+        stages.add(new Stage(new StepId(earlier == 0 ? base : base + "~" + (earlier + 1)), kind, view, plan));
+    }
+
+    /** Adds the next plan of a site, if it has one. Returns the refusals instead of recording them. */
+    List<Refusal> tryAddSitePlan(SiteView view) throws QueryFault {
+        PlanResult result = input.sitePlanner().plan(view);
+        if (result instanceof PlanResult.Planned planned && !planned.plan().isEmpty()) {
+            add(Stage.Kind.CHANGE_SITE, view, planned.plan());
+        }
+        return result instanceof PlanResult.Refused refused ? refused.reasons() : List.of();
+    }
+
+    void addSitePlan(SiteView view) throws QueryFault {
+        refusals.addAll(tryAddSitePlan(view));
+    }
+
+    void addOutlooks(List<StreamOutlook> more) {
+        outlooks.addAll(more);
+    }
+
+    @FormatMethod
+    void warn(@FormatString String text, @Nullable Object... values) {
+        warnings.add(Messages.format(text, values));
+    }
+
+    void refuse(Refusal refusal) {
+        refusals.add(refusal);
+    }
+
+    boolean isEmpty() {
+        return stages.isEmpty();
+    }
+
+    boolean isRefused() {
+        return !refusals.isEmpty();
+    }
+
+    /** Returns the refusals, or else the plan if it passes the simulation. */
+    MirroredPlanResult finish(MirroredPlan.Operation operation, @Nullable SiteName lostSite) {
+        if (isRefused()) {
+            return new MirroredPlanResult.Refused(List.copyOf(refusals));
+        }
+        var plan = new MirroredPlan(
+                operation,
+                input.topology().name(),
+                input.source(),
+                input.state().roles().orElse(null),
+                lostSite,
+                List.copyOf(outlooks),
+                List.copyOf(warnings),
+                List.copyOf(stages));
+        return MirroredSimulator.findObstacle(plan, input.topology(), input.state())
+                .<MirroredPlanResult>map(obstacle -> new MirroredPlanResult.Refused(List.of(obstacle)))
+                .orElseGet(() -> new MirroredPlanResult.Planned(plan));
+    }
+}

@@ -1,0 +1,170 @@
+package io.stretchc.recovery.mirroring;
+
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.compiler.compile.ConsumerEdit;
+import io.stretchc.compiler.mirroring.SiteRoles;
+import io.stretchc.compiler.mirroring.StreamForms;
+import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.recovery.steps.ConsumerAction;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Finds the changes that are left to give the streams of a site the form of a stage. It finds none once they have it. */
+record RoleChanges(StageContext context) {
+    private static final List<String> FORK_SETTINGS = asSettings(Fork.METADATA_KEYS);
+    private static final List<String> EPOCH_SETTINGS = asSettings(List.of(SiteRoles.EPOCH_KEY));
+
+    /** The settings that a promotion and a demotion change or remove. */
+    static final List<String> PROMOTION_SETTINGS = Stream.of(StreamForms.ROLE_SETTINGS, FORK_SETTINGS, EPOCH_SETTINGS)
+            .flatMap(List::stream)
+            .toList();
+
+    private static List<String> asSettings(Collection<String> metadataKeys) {
+        return metadataKeys.stream().map(key -> "metadata." + key).toList();
+    }
+
+    StreamChanges park() {
+        StreamChanges.Builder changes = context.newChanges();
+        for (StreamSpec declared : context.declaredStreams()) {
+            SiteStream stream = context.here(declared).orElse(null);
+            if (stream == null || stream.isMirror() || !changes.requireLeader(context.site(), stream)) {
+                continue;
+            }
+            if (stream.acceptsWrites()) {
+                changes.edit(stream, StreamForms.parked(declared), StreamForms.INPUT_SETTINGS);
+            }
+            // The consumers of a stream without a mirror continue, so that workers can drain a queue.
+            if (declared.isMirrored()) {
+                stream.consumers().stream()
+                        .filter(consumer -> consumer.ackFloor().isPresent())
+                        .forEach(consumer -> changes.edit(
+                                stream.id(),
+                                consumer,
+                                consumer.configAsStandby(context.state().time())));
+            }
+        }
+        return changes.build();
+    }
+
+    StreamChanges recordRoles() {
+        StreamChanges.Builder changes = context.newChanges();
+        for (StreamSpec bucket : context.topology().controlBuckets(context.site(), context.roles())) {
+            List<String> keys = asSettings(bucket.config()
+                    .settings()
+                    .get("metadata")
+                    .propertyStream()
+                    .map(Map.Entry::getKey)
+                    .toList());
+            context.here(bucket)
+                    .ifPresentOrElse(existing -> changes.edit(existing, bucket, keys), () -> changes.create(bucket));
+        }
+        return changes.build();
+    }
+
+    /** The promoted stream is parked, because its end is only final once it no longer follows its origin. */
+    StreamChanges promote() {
+        StreamChanges.Builder changes = context.newChanges();
+        Map<String, String> epoch =
+                Map.of(SiteRoles.EPOCH_KEY, Long.toString(context.roles().epoch()));
+        for (StreamSpec declared : context.declaredStreams()) {
+            context.here(declared)
+                    .filter(SiteStream::isMirror)
+                    .filter(mirror ->
+                            changes.requireLeader(context.site(), mirror) && requireSoleWriter(declared, changes))
+                    .ifPresent(mirror -> changes.edit(
+                            mirror,
+                            StreamForms.withMetadata(StreamForms.promoted(declared), epoch),
+                            PROMOTION_SETTINGS));
+        }
+        return changes.build();
+    }
+
+    private boolean requireSoleWriter(StreamSpec declared, StreamChanges.Builder changes) {
+        boolean isOpenThere =
+                context.there(declared).filter(SiteStream::acceptsWrites).isPresent();
+        if (isOpenThere) {
+            changes.waitFor(Messages.format(
+                    "stream `%s` still accepts writes in site `%s`", declared.qualifiedName(), context.otherSite()));
+        }
+        return !isOpenThere;
+    }
+
+    /** Returns the promoted streams that have not accepted writes yet. */
+    List<SiteStream> findAwaitingOpening() {
+        return context.declaredStreams().stream()
+                .flatMap(declared -> context.here(declared).stream())
+                .filter(stream -> stream.hasLeader()
+                        && stream.awaitsOpening(context.roles().epoch()))
+                .toList();
+    }
+
+    /** Opens promoted and parked streams, creates those that the site lacks, and resumes the consumers. */
+    StreamChanges open(StreamHistory history) throws QueryFault {
+        List<SiteStream> promoted = findAwaitingOpening();
+        List<Fork> found = history.queryEach(promoted, stream -> Fork.find(context.site(), stream, history));
+        var forks = new HashMap<StreamId, Fork>();
+        IntStream.range(0, promoted.size())
+                .forEach(i -> forks.put(promoted.get(i).id(), found.get(i)));
+
+        StreamChanges.Builder changes = context.newChanges();
+        for (StreamSpec declared : context.declaredStreams()) {
+            SiteStream stream = context.here(declared).orElse(null);
+            if ((stream != null && stream.isMirror()) || !requireSoleWriter(declared, changes)) {
+                continue;
+            }
+            if (stream == null) {
+                changes.create(declared);
+            } else if (changes.requireLeader(context.site(), stream)) {
+                open(stream, declared, Optional.ofNullable(forks.get(stream.id())), changes);
+            }
+        }
+        return changes.build();
+    }
+
+    private void open(SiteStream stream, StreamSpec declared, Optional<Fork> fork, StreamChanges.Builder changes) {
+        if (fork.isPresent()) {
+            changes.edit(
+                    stream,
+                    StreamForms.withMetadata(
+                            StreamForms.origin(declared), fork.get().toMetadata()),
+                    Lists.concat(StreamForms.ROLE_SETTINGS, FORK_SETTINGS));
+        } else if (stream.isParked()) {
+            changes.edit(stream, StreamForms.origin(declared), StreamForms.INPUT_SETTINGS);
+        }
+        for (SiteConsumer consumer : stream.consumers()) {
+            if (consumer.isPausedAsStandby() && consumer.ackFloor().isPresent()) {
+                changes.edit(stream.id(), consumer, consumer.configPausedUntil(""));
+            }
+        }
+        declared.presentConsumers().stream()
+                .filter(consumer -> stream.consumer(consumer.name()).isEmpty())
+                .forEach(consumer -> changes.add(new ConsumerAction.CreateConsumer(
+                        stream.id(), consumer.name(), ConsumerEdit.creation(consumer))));
+    }
+
+    /** Returns whether a stream or consumer of this site has yet to take up the work of the primary. */
+    boolean isTakeoverUnfinished() {
+        return context.declaredStreams().stream()
+                .flatMap(declared -> context.here(declared).stream())
+                .anyMatch(stream -> stream.isMirror()
+                        || stream.isParked()
+                        || stream.consumers().stream().anyMatch(SiteConsumer::isPausedAsStandby));
+    }
+
+    StreamChanges createMirrors() {
+        StreamChanges.Builder changes = context.newChanges();
+        context.declaredStreams().stream()
+                .filter(declared ->
+                        declared.isMirrored() && context.here(declared).isEmpty())
+                .forEach(declared -> changes.create(StreamForms.mirror(declared, context.otherSite())));
+        return changes.build();
+    }
+}

@@ -1,0 +1,284 @@
+package io.stretchc.recovery.mirroring;
+
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.snapshot.ParsedStreamConfig;
+import io.stretchc.cluster.snapshot.StoredMessage;
+import io.stretchc.cluster.snapshot.StreamSource;
+import io.stretchc.compiler.compile.StreamEdit;
+import io.stretchc.compiler.compile.StreamRequest;
+import io.stretchc.compiler.mirroring.MirroredTopology;
+import io.stretchc.compiler.mirroring.SiteView;
+import io.stretchc.compiler.mirroring.StreamForms;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.run.Clock;
+import io.stretchc.recovery.steps.Backup;
+import io.stretchc.recovery.steps.ConsumerAction;
+import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StreamAction;
+import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.recovery.steps.Trait;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Two clusters as far as mirroring concerns them. A mirror catches up whenever the sites are observed. */
+class SimulatedSites implements Sites, StreamHistory, Clock {
+    /** Is told of each step after its effect. */
+    interface StepListener {
+        void afterStep(SiteName site, StreamAction action) throws ApplyFailure;
+    }
+
+    private final MirroredTopology topology;
+    private final StepListener listener;
+    private final SortedMap<SiteName, SortedMap<StreamId, SimulatedStream>> running = new TreeMap<>();
+    private final Set<SiteName> denyingWrites = new TreeSet<>();
+    private final Map<StreamId, SimulatedStream> backups = new HashMap<>();
+    private final Map<List<String>, Checkpoint> checkpoints = new HashMap<>();
+    private Instant now;
+
+    SimulatedSites(MirroredTopology topology, Instant start, StepListener listener) {
+        this.topology = topology;
+        this.now = start;
+        this.listener = listener;
+    }
+
+    /** Returns the sites that run, with their streams. Both maps may be changed. */
+    SortedMap<SiteName, SortedMap<StreamId, SimulatedStream>> running() {
+        return running;
+    }
+
+    Optional<SimulatedStream> find(SiteName site, StreamId stream) {
+        return Optional.ofNullable(running.get(site)).map(streams -> streams.get(stream));
+    }
+
+    boolean acceptsWrites(SiteName site, StreamId stream) {
+        return !denyingWrites.contains(site)
+                && find(site, stream)
+                        .filter(found -> found.describe().acceptsWrites())
+                        .isPresent();
+    }
+
+    /** Returns whether mirrors reach the other site. */
+    boolean isLinked() {
+        return running.size() == 2;
+    }
+
+    @Override
+    public MirroredState observe(List<SiteName> sites) {
+        now = now.plusMillis(1);
+        var observed = new TreeMap<SiteName, SiteState>();
+        var unreachable = new TreeMap<SiteName, String>();
+        for (SiteName site : sites) {
+            if (running.containsKey(site)) {
+                var streams = new TreeMap<StreamId, SiteStream>();
+                streamsOf(site).forEach((id, stream) -> streams.put(id, stream.describe(catchUp(site, stream))));
+                observed.put(site, new SiteState(site, /* hasMetaLeader= */ true, streams));
+            } else {
+                unreachable.put(site, "");
+            }
+        }
+        return new MirroredState(now, observed, unreachable);
+    }
+
+    /** Returns whether the stream is a mirror that reaches its origin. */
+    private boolean catchUp(SiteName site, SimulatedStream stream) {
+        StreamSource source = ParsedStreamConfig.parse(stream.config).mirror().orElse(null);
+        if (source == null || (source.isExternal() && !isLinked())) {
+            return false;
+        }
+        Optional<SimulatedStream> origin = find(
+                source.isExternal() ? topology.otherSite(site) : site,
+                new StreamId(stream.id.account(), source.name()));
+        origin.ifPresent(found -> stream.follow(found, source.startSequence()));
+        return origin.isPresent();
+    }
+
+    private SortedMap<StreamId, SimulatedStream> streamsOf(SiteName site) {
+        return Objects.requireNonNull(running.get(site));
+    }
+
+    private SimulatedStream get(SiteName site, StreamId stream) {
+        return find(site, stream).orElseThrow();
+    }
+
+    @Override
+    public void apply(Stage stage, StreamChanges changes) throws ApplyFailure {
+        for (StreamAction action : changes.actions()) {
+            apply(stage.site(), action, changes);
+        }
+    }
+
+    private void apply(SiteName site, StreamAction action, StreamChanges changes) throws ApplyFailure {
+        StreamId id = action.stream();
+        if (action instanceof ConsumerAction consumerAction) {
+            find(site, id).ifPresent(stream -> stream.apply(consumerAction));
+        } else if (action instanceof StreamAction.RestoreStream) {
+            SimulatedStream restored = Objects.requireNonNull(backups.remove(id));
+            restored.config = changes.restoredConfig(id, restored.config);
+            streamsOf(site).put(id, restored);
+        } else if (action.is(Trait.CREATES_STREAM)) {
+            streamsOf(site)
+                    .putIfAbsent(id, new SimulatedStream(id, StreamRequest.of(changes.declarationOf(id), List.of())));
+        } else if (action.is(Trait.DELETES_STREAM)) {
+            streamsOf(site).remove(id);
+        } else {
+            find(site, id)
+                    .ifPresent(stream -> stream.config = StreamEdit.apply(stream.config, action.settingChanges()));
+        }
+        listener.afterStep(site, action);
+    }
+
+    @Override
+    public void applySitePlan(Stage stage) throws ApplyFailure {
+        SiteName site = stage.site();
+        if (stage.kind() == Stage.Kind.FENCE) {
+            running.remove(site);
+            return;
+        }
+        running.computeIfAbsent(site, stopped -> start(stage.view()));
+        if (stage.view().deniesWrites()) {
+            denyingWrites.add(site);
+        } else {
+            denyingWrites.remove(site);
+        }
+        Plan plan = stage.plan();
+        var declared = new StreamChanges(
+                List.of(), topology.resolve(stage.view()).source().streams(), List.of());
+        for (Step step : plan == null ? List.<Step>of() : plan.steps()) {
+            if (step.action() instanceof StreamAction action && !(action instanceof StreamAction.RestoreStream)) {
+                apply(site, action, declared);
+            }
+        }
+    }
+
+    /** Returns the streams of a site that was down. If its writes are denied, the worst case is that it was the primary. */
+    SortedMap<StreamId, SimulatedStream> start(SiteView view) {
+        var streams = new TreeMap<StreamId, SimulatedStream>();
+        if (view.deniesWrites()) {
+            for (StreamSpec declared : topology.source().streams()) {
+                var stream = new SimulatedStream(
+                        StreamId.of(declared), StreamRequest.of(StreamForms.origin(declared), List.of()));
+                streams.put(stream.id, stream);
+            }
+        }
+        return streams;
+    }
+
+    @Override
+    public void checkStopped(SiteName site) throws ApplyFailure {
+        if (running.containsKey(site)) {
+            throw ApplyFailure.refused(ApplyFailure.Reason.LOST_SERVER_RESPONDS, "site `%s` is running", site);
+        }
+    }
+
+    @Override
+    public Optional<String> registerMessageIds(SiteName site, SiteStream stream, long minLastSequence) {
+        SimulatedStream promoted = get(site, stream.id());
+        promoted.lastSequence = Math.max(promoted.lastSequence, minLastSequence);
+        return Optional.empty();
+    }
+
+    @Override
+    public OptionalLong countIfSaved(SiteName site, StreamId stream, long firstSequence, StreamId tail) {
+        Map<Long, Instant> unmirrored = get(site, stream).messages.tailMap(firstSequence);
+        return get(site, tail).messages.entrySet().containsAll(unmirrored.entrySet())
+                ? OptionalLong.of(unmirrored.size())
+                : OptionalLong.empty();
+    }
+
+    @Override
+    public Backup backUp(SiteName site, StreamId stream) {
+        SimulatedStream original = get(site, stream);
+        var backup = new SimulatedStream(stream, original.config);
+        backup.messages.putAll(original.messages);
+        backup.lastSequence = original.lastSequence;
+        backups.put(stream, backup);
+        return new Backup(stream.path(), "", "", 0, 1, backup.messages.size(), backup.lastSequence);
+    }
+
+    @Override
+    public void moveClients(SiteName site) {}
+
+    @Override
+    public void saveCheckpoint(SiteName site, String account, Checkpoint checkpoint) {
+        checkpoints.put(List.of(site.text(), account), checkpoint);
+    }
+
+    // The history of the streams
+
+    @Override
+    public StreamHistory history() {
+        return this;
+    }
+
+    @Override
+    public Optional<StoredMessage> findNext(SiteName site, StreamId id, long sequence) {
+        SimulatedStream stream = get(site, id);
+        return stream.find(stream.messages.ceilingEntry(sequence));
+    }
+
+    @Override
+    public Optional<StoredMessage> findAfter(SiteName site, StreamId id, Instant time) {
+        SimulatedStream stream = get(site, id);
+        return stream.messages.entrySet().stream()
+                .filter(message -> message.getValue().isAfter(time))
+                .findFirst()
+                .flatMap(stream::find);
+    }
+
+    @Override
+    public Optional<StoredMessage> findLast(SiteName site, StreamId id) {
+        SimulatedStream stream = get(site, id);
+        return stream.find(stream.messages.lastEntry());
+    }
+
+    @Override
+    public long readLastSequence(SiteName site, StreamId stream) {
+        return get(site, stream).lastSequence;
+    }
+
+    @Override
+    public Optional<Checkpoint> findCheckpoint(SiteName site, String account) {
+        return Optional.ofNullable(checkpoints.get(List.of(site.text(), account)));
+    }
+
+    @Override
+    public <T, R> List<R> queryEach(List<T> items, Query<T, R> query) throws QueryFault {
+        var results = new ArrayList<R>();
+        for (T item : items) {
+            results.add(query.run(item));
+        }
+        return results;
+    }
+
+    // Simulated time
+
+    @Override
+    public Instant now() {
+        return now;
+    }
+
+    @Override
+    public long nanos() {
+        return ChronoUnit.NANOS.between(Instant.EPOCH, now);
+    }
+
+    @Override
+    public void pause(Duration duration) {
+        now = now.plus(duration);
+    }
+}

@@ -1,0 +1,83 @@
+package io.stretchc.recovery.mirroring;
+
+import io.stretchc.cluster.snapshot.StoredMessage;
+import io.stretchc.compiler.compile.StreamEdit;
+import io.stretchc.recovery.steps.ConsumerAction;
+import io.stretchc.recovery.steps.StreamId;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** A stream in the simulator. Its messages have only a sequence and a time. */
+final class SimulatedStream {
+    final StreamId id;
+    final NavigableMap<Long, Instant> messages = new TreeMap<>();
+    final SortedMap<String, SiteConsumer> consumers = new TreeMap<>();
+    String config;
+    long lastSequence;
+
+    SimulatedStream(StreamId id, String config) {
+        this.id = id;
+        this.config = config;
+    }
+
+    /** Creates the model of an observed stream. Its last message stands for all. */
+    static SimulatedStream of(SiteStream observed) {
+        var stream = new SimulatedStream(observed.id(), observed.config());
+        observed.consumers().forEach(consumer -> stream.consumers.put(consumer.name(), consumer));
+        if (observed.hasLeader()) {
+            stream.lastSequence = observed.stored().lastSequence();
+            if (observed.stored().messages() > 0) {
+                stream.messages.put(stream.lastSequence, Instant.EPOCH.plusNanos(stream.lastSequence));
+            }
+        }
+        return stream;
+    }
+
+    /** Returns what an observation shows of it, apart from the contact with an origin. */
+    SiteStream describe() {
+        return describe(/* hasOriginContact= */ false);
+    }
+
+    SiteStream describe(boolean hasOriginContact) {
+        long first = messages.isEmpty() ? lastSequence + 1 : messages.firstKey();
+        return new SiteStream(
+                id,
+                config,
+                new SiteStream.Contents(first, lastSequence, messages.size(), messages.size()),
+                hasOriginContact,
+                List.copyOf(consumers.values()));
+    }
+
+    /** Copies the messages after its own end, as a mirror does. It never notices that its earlier ones differ. */
+    void follow(SimulatedStream origin, long startSequence) {
+        messages.putAll(origin.messages.tailMap(Math.max(lastSequence + 1, startSequence)));
+        if (!messages.isEmpty()) {
+            lastSequence = Math.max(lastSequence, messages.lastKey());
+        }
+    }
+
+    void apply(ConsumerAction action) {
+        String name = action.consumer();
+        SiteConsumer current = consumers.getOrDefault(name, new SiteConsumer(name, "{}", OptionalLong.of(0)));
+        if (action instanceof ConsumerAction.DeleteConsumer) {
+            consumers.remove(name);
+        } else if (action instanceof ConsumerAction.ResetConsumer reset) {
+            consumers.put(name, new SiteConsumer(name, current.config(), OptionalLong.of(reset.ackFloor())));
+        } else {
+            consumers.put(
+                    name,
+                    new SiteConsumer(name, StreamEdit.apply(current.config(), action.changes()), current.ackFloor()));
+        }
+    }
+
+    Optional<StoredMessage> find(Map.@Nullable Entry<Long, Instant> message) {
+        return Optional.ofNullable(message).map(found -> new StoredMessage(found.getKey(), "", found.getValue(), null));
+    }
+}

@@ -1,0 +1,123 @@
+package io.stretchc.recovery.mirroring;
+
+import io.stretchc.cluster.snapshot.ConsumerState;
+import io.stretchc.cluster.snapshot.ParsedStreamConfig;
+import io.stretchc.cluster.snapshot.StreamSource;
+import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.compiler.mirroring.ControlBucket;
+import io.stretchc.compiler.mirroring.SiteRoles;
+import io.stretchc.compiler.mirroring.StreamForms;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.platform.json.JsonText;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A stream in one site.
+ *
+ * @param config its configuration, as JSON
+ * @param contents what its leader has stored; null without a leader
+ * @param hasOriginContact whether it is a mirror that receives messages or heartbeats from its origin
+ * @param consumers its durable consumers, ordered by name
+ */
+public record SiteStream(
+        StreamId id,
+        String config,
+        @Nullable Contents contents,
+        boolean hasOriginContact,
+        List<SiteConsumer> consumers) {
+
+    /** The stored messages. Sequences that were deleted count towards the last sequence. */
+    public record Contents(long firstSequence, long lastSequence, long messages, long bytes) {}
+
+    static SiteStream of(StreamState stream) {
+        return new SiteStream(
+                StreamId.of(stream),
+                stream.config().json(),
+                stream.replicaOn(stream.live().leader())
+                        .map(leader -> new Contents(
+                                leader.firstSequence(), leader.lastSequence(), leader.messages(), leader.bytes()))
+                        .orElse(null),
+                stream.live().origins().stream().anyMatch(origin -> !origin.missesHeartbeats()),
+                stream.consumers().stream()
+                        .filter(ConsumerState::durable)
+                        .map(SiteConsumer::of)
+                        .toList());
+    }
+
+    public boolean hasLeader() {
+        return contents != null;
+    }
+
+    /** Returns the contents of a stream that has a leader. */
+    public Contents stored() {
+        return Objects.requireNonNull(contents);
+    }
+
+    /** Returns whether it mirrors a stream of the other site. */
+    public boolean isMirror() {
+        return parsedConfig().mirror().filter(StreamSource::isExternal).isPresent();
+    }
+
+    public boolean isParked() {
+        return subjects().equals(List.of(StreamForms.parkedSubject(id.name())));
+    }
+
+    /** Returns whether clients can publish to it. */
+    public boolean acceptsWrites() {
+        return !subjects().isEmpty() && !isParked();
+    }
+
+    private List<String> subjects() {
+        return JsonText.texts(JsonText.parseOrMissing(config).path("subjects"));
+    }
+
+    /** Returns whether it was a mirror until the switchover or failover of this epoch. */
+    boolean wasPromotedIn(long epoch) {
+        return Long.toString(epoch).equals(metadata().get(SiteRoles.EPOCH_KEY));
+    }
+
+    /** Returns whether it was promoted in this epoch, and has not accepted writes since. */
+    boolean awaitsOpening(long epoch) {
+        return isParked()
+                && wasPromotedIn(epoch)
+                && Fork.fromMetadata(metadata()).isEmpty();
+    }
+
+    /** Returns whether it is neither the control bucket of its site nor a saved tail. */
+    public boolean holdsApplicationData(SiteName site) {
+        return !id.name().equals(ControlBucket.streamName(site))
+                && SavedTail.of(site, this).isEmpty();
+    }
+
+    /**
+     * Returns a lower bound for the messages that this mirror still has although its origin has deleted or purged them.
+     * Both need a leader.
+     */
+    public long countDeletedOnlyIn(SiteStream origin) {
+        long newer = Math.max(0, stored().lastSequence() - origin.stored().lastSequence());
+        return Math.max(0, stored().messages() - newer - origin.stored().messages());
+    }
+
+    boolean isInMemory() {
+        return JsonText.parseOrMissing(config).path("storage").asText().equals("memory");
+    }
+
+    Map<String, String> metadata() {
+        return parsedConfig().metadata();
+    }
+
+    ParsedStreamConfig parsedConfig() {
+        return ParsedStreamConfig.parse(config);
+    }
+
+    public Optional<SiteConsumer> consumer(String name) {
+        return consumers.stream()
+                .filter(consumer -> consumer.name().equals(name))
+                .findFirst();
+    }
+}

@@ -1,0 +1,53 @@
+package io.stretchc.recovery.mirroring;
+
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.run.Recorder.RecorderFault;
+import io.stretchc.recovery.steps.Backup;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** What the {@link Coordinator} needs of the two clusters. The simulator has an implementation of its own. */
+public interface Sites {
+
+    /** Observes these sites. Those that do not respond are listed as unreachable. */
+    MirroredState observe(List<SiteName> sites) throws ApplyFailure, QueryFault;
+
+    StreamHistory history();
+
+    /** Has the engine apply changes in the site of a stage, and returns when their results are observed. */
+    void apply(Stage stage, StreamChanges changes) throws ApplyFailure, QueryFault, RecorderFault;
+
+    /** Applies the plan of one cluster, as {@code apply} does. */
+    void applySitePlan(Stage stage) throws ApplyFailure, QueryFault, RecorderFault;
+
+    /** Refuses if a server of the site accepts connections. */
+    void checkStopped(SiteName site) throws ApplyFailure, QueryFault;
+
+    /**
+     * Makes a promoted stream recognize the message IDs of its duplicate window, which a mirror in a cluster does not
+     * track. Each ID is published again in an empty placeholder on the parked subject, and the placeholders are purged.
+     *
+     * @param minLastSequence further placeholders bring the last sequence up to this
+     * @return why it is incomplete, as a clause; empty on success
+     */
+    Optional<String> registerMessageIds(SiteName site, SiteStream stream, long minLastSequence) throws QueryFault;
+
+    /**
+     * Reads a stream from a sequence on, and compares each message with the one in another stream of the site.
+     *
+     * @return the number of messages; empty if the other stream lacks one, or has another
+     */
+    OptionalLong countIfSaved(SiteName site, StreamId stream, long firstSequence, StreamId tail) throws QueryFault;
+
+    /** Takes and verifies a backup of the messages of a stream, for a later {@link #apply} that restores it. */
+    Backup backUp(SiteName site, StreamId stream) throws QueryFault;
+
+    /** Runs the command that moves the clients, or tells the operator to move them. */
+    void moveClients(SiteName site) throws ApplyFailure;
+
+    void saveCheckpoint(SiteName site, String account, Checkpoint checkpoint) throws QueryFault;
+}

@@ -1,0 +1,97 @@
+package io.stretchc.recovery.mirroring;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.stretchc.compiler.mirroring.SiteRoles;
+import io.stretchc.compiler.mirroring.SiteView;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.platform.json.Stored;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.steps.StepId;
+import java.util.Locale;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One stage of a {@link MirroredPlan}.
+ *
+ * @param view its site, the roles that it works towards, and the streams that it leaves alone
+ * @param plan for {@link Kind#CHANGE_SITE} and {@link Kind#FENCE}, the plan of that cluster. It is null for a site that an
+ *     earlier stage starts; that plan is created later, and may have no irreversible step
+ */
+public record Stage(
+        @JsonProperty("id") @Stored(pattern = "[A-Za-z0-9_.~-]+")
+        StepId id,
+
+        @JsonProperty("kind") Kind kind,
+        @JsonProperty("view") SiteView view,
+
+        @JsonProperty("plan") @Stored(optional = true) @Nullable
+        Plan plan) {
+
+    /** What a stage does. */
+    public enum Kind {
+        @JsonProperty("change_site")
+        CHANGE_SITE("Change the cluster in site %s"),
+        @JsonProperty("check_link")
+        CHECK_LINK("Check that the mirrors in site %s have lost their origins"),
+        @JsonProperty("fence")
+        FENCE("Fence the servers in site %s"),
+        @JsonProperty("check_stopped")
+        CHECK_STOPPED("Check that no server responds in site %s"),
+        @JsonProperty("park")
+        PARK("Park the streams and pause the consumers in site %s"),
+        @JsonProperty("await_mirrors")
+        AWAIT_MIRRORS("Wait until the mirrors in site %s have caught up"),
+        @JsonProperty("copy_consumers")
+        COPY_CONSUMERS("Copy the consumers and their positions to site %s"),
+        @JsonProperty("record_roles")
+        RECORD_ROLES("Record the roles in site %s"),
+        @JsonProperty("promote")
+        PROMOTE("Promote the mirrors in site %s"),
+        @JsonProperty("register_ids")
+        REGISTER_IDS("Register the recent message IDs in site %s for deduplication"),
+        @JsonProperty("open")
+        OPEN("Open the streams and resume the consumers in site %s"),
+        @JsonProperty("move_clients")
+        MOVE_CLIENTS("Move the clients to site %s"),
+        @JsonProperty("save_unmirrored")
+        SAVE_UNMIRRORED("Save the messages that only site %s has"),
+        @JsonProperty("demote")
+        DEMOTE("Replace the streams in site %s with mirrors"),
+        @JsonProperty("create_mirrors")
+        CREATE_MIRRORS("Create the missing mirrors in site %s");
+
+        private final String title;
+
+        Kind(String title) {
+            this.title = title;
+        }
+
+        /** Returns the beginning of the ids of such stages. */
+        String idPrefix() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
+    public SiteName site() {
+        return view.site();
+    }
+
+    /** Returns the roles of a stage that changes streams. */
+    public SiteRoles roles() {
+        return Objects.requireNonNull(view.roles());
+    }
+
+    /** Returns the title. The name of the site in it is not escaped. */
+    public String title() {
+        if (kind == Kind.CHANGE_SITE && view.deniesWrites()) {
+            return "Start the servers in site " + site() + ", with writes denied";
+        }
+        return kind.title.replace("%s", site().text());
+    }
+
+    /** Returns whether no later plan can simply restore the state before this stage. */
+    public boolean isIrreversible() {
+        return plan == null ? kind == Kind.PROMOTE || kind == Kind.DEMOTE : plan.needsApprovalById();
+    }
+}

@@ -1,0 +1,125 @@
+package io.stretchc.recovery.mirroring;
+
+import io.stretchc.compiler.compile.ConsumerRequests;
+import io.stretchc.compiler.compile.StreamRequest;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.recovery.manual.CliCommands;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.Strategy;
+import io.stretchc.recovery.steps.Backup;
+import io.stretchc.recovery.steps.ByHand;
+import io.stretchc.recovery.steps.Condition;
+import io.stretchc.recovery.steps.ConsumerAction;
+import io.stretchc.recovery.steps.ConsumerCondition;
+import io.stretchc.recovery.steps.MetaCondition;
+import io.stretchc.recovery.steps.ReplicationTimeout;
+import io.stretchc.recovery.steps.Risk;
+import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StepId;
+import io.stretchc.recovery.steps.StreamAbsent;
+import io.stretchc.recovery.steps.StreamAction;
+import io.stretchc.recovery.steps.StreamCondition;
+import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.recovery.steps.Trait;
+import io.stretchc.release.KnownVersions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+
+/** Turns the changes of a stage into a plan for the engine. */
+public record StagePlans(ResolvedTopology site, Plan.Source source) {
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+    private static final Pattern ILLEGAL_ID_CHARACTER = Pattern.compile("[^\\w.~-]");
+
+    /**
+     * Creates the plan. It is never saved or shown: the approval covers its stage.
+     *
+     * @param firstNumber the number in the id of the first step, which keeps the ids in a journal apart
+     */
+    public Plan create(Stage stage, StreamChanges changes, int firstNumber) {
+        var commands = new CliCommands(site.backbone());
+        var steps = new ArrayList<Step>();
+        for (StreamAction action : changes.actions()) {
+            String id = String.join(
+                    ".",
+                    stage.id().text(),
+                    Integer.toString(firstNumber + steps.size()),
+                    action.stream().name());
+            Backup backup = action.backup();
+            steps.add(new Step(
+                    new StepId(ILLEGAL_ID_CHARACTER.matcher(id).replaceAll("_")),
+                    action,
+                    List.of(new MetaCondition.MetaLeaderElected()),
+                    List.of(postcondition(action)),
+                    backup == null ? TIMEOUT : TIMEOUT.plus(ReplicationTimeout.forStreamSize(backup.bytes())),
+                    stage.isIrreversible() ? Risk.IRREVERSIBLE : Risk.DISRUPTIVE,
+                    null,
+                    new ByHand(manualCommands(action, changes, commands), ""),
+                    stage.title()));
+        }
+        return new Plan(
+                        new Scenario.Converge(
+                                List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of()),
+                        site.backbone().name(),
+                        Objects.requireNonNullElseGet(site.backbone().version(), KnownVersions::newest),
+                        source,
+                        "",
+                        new Strategy(null, stage.title()),
+                        List.of(),
+                        List.of(),
+                        null,
+                        List.of(),
+                        steps)
+                .withLimits(null);
+    }
+
+    /** A site that has lost a server must still take over, so only a restore waits for all replicas. */
+    private static Condition postcondition(StreamAction action) {
+        StreamId stream = action.stream();
+        if (action instanceof ConsumerAction.DeleteConsumer deletion) {
+            return new ConsumerCondition.ConsumerAbsent(stream, deletion.consumer());
+        }
+        if (action instanceof ConsumerAction change) {
+            return new ConsumerCondition.ConsumerConfigured(stream, change.consumer(), change.changes());
+        }
+        if (action instanceof StreamAction.RestoreStream restore) {
+            return new StreamCondition.StreamCurrent(
+                    stream, restore.replicas(), restore.backup().lastSequence());
+        }
+        return action.is(Trait.DELETES_STREAM)
+                ? new StreamAbsent(stream)
+                : new StreamCondition.StreamCurrent(stream, 1, 0);
+    }
+
+    private static List<String> manualCommands(StreamAction action, StreamChanges changes, CliCommands commands) {
+        StreamId stream = action.stream();
+        if (action instanceof ConsumerAction.CreateConsumer creation) {
+            return List.of(commands.createConsumer(
+                    stream, creation.consumer(), ConsumerRequests.toSavable(creation.config())));
+        }
+        if (action instanceof ConsumerAction.ResetConsumer reset) {
+            return List.of(commands.resetConsumer(stream, reset.consumer(), reset.ackFloor()));
+        }
+        if (action instanceof ConsumerAction.DeleteConsumer deletion) {
+            return List.of(commands.forConsumer(stream, deletion.consumer(), "rm -f"));
+        }
+        if (action instanceof StreamAction.CreateStream creation) {
+            return List.of(
+                    commands.createStream(stream, StreamRequest.of(changes.declarationOf(stream), creation.tags())));
+        }
+        if (action instanceof StreamAction.RestoreStream restore) {
+            return List.of(
+                    commands.forStream(stream, "info"),
+                    commands.forStream(stream, "rm -f"),
+                    commands.inAccount(
+                            stream.account(),
+                            "restore",
+                            List.of(),
+                            restore.backup().path()));
+        }
+        return action.is(Trait.DELETES_STREAM) ? List.of(commands.forStream(stream, "rm -f")) : List.of();
+    }
+}

@@ -1,0 +1,134 @@
+package io.stretchc.recovery.mirroring;
+
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.run.Clock;
+import io.stretchc.recovery.run.Recorder.RecorderFault;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The run of one stage. It observes, acts and waits until the stage finds nothing left to do. */
+final class StageRun {
+    /** Longer than an election, and than the first attempts of a mirror to reconnect. */
+    private static final Duration STALL_TIMEOUT = Duration.ofSeconds(60);
+
+    /** Clients cannot write while the streams are parked, so a switchover that is stuck is undone sooner. */
+    private static final Duration PARKED_STALL_TIMEOUT = Duration.ofSeconds(20);
+
+    private static final Duration INITIAL_POLL_INTERVAL = Duration.ofMillis(20);
+    private static final Duration MAX_POLL_INTERVAL = Duration.ofMillis(500);
+
+    private final Coordinator.Setup setup;
+    private final Stage stage;
+    private final Observations observations;
+
+    /** Whether the current round has made changes, so that the next one need not wait. */
+    private boolean hasApplied;
+
+    StageRun(Coordinator.Setup setup, Stage stage, Observations observations) {
+        this.setup = setup;
+        this.stage = stage;
+        this.observations = observations;
+    }
+
+    /** One round of a stage. */
+    interface Round {
+        /** Returns what is not done yet, as clauses. */
+        List<String> run(StageContext context) throws ApplyFailure, QueryFault, RecorderFault;
+    }
+
+    /** Finds the changes that a state calls for. */
+    interface ChangeFinder {
+        StreamChanges find(StageContext context) throws ApplyFailure, QueryFault;
+    }
+
+    /** Applies changes until there are none left. */
+    void converge(ChangeFinder finder) throws ApplyFailure, RecorderFault {
+        repeat(context -> {
+            StreamChanges changes = finder.find(context);
+            apply(changes);
+            return Stream.concat(
+                            changes.waitingFor().stream(),
+                            changes.actions().stream().map(action -> action.describe() + " has no effect yet"))
+                    .toList();
+        });
+    }
+
+    void apply(StreamChanges changes) throws ApplyFailure, QueryFault, RecorderFault {
+        if (!changes.actions().isEmpty()) {
+            observations.discard();
+            setup.sites().apply(stage, changes);
+            hasApplied = true;
+        }
+    }
+
+    /** Repeats a round until it is done. It may take any time, as long as its result keeps changing. */
+    void repeat(Round round) throws ApplyFailure, RecorderFault {
+        Clock clock = setup.clock();
+        List<String> previous = List.of();
+        long changedNanos = clock.nanos();
+        Duration interval = INITIAL_POLL_INTERVAL;
+        while (true) {
+            hasApplied = false;
+            List<String> unmet = attempt(round);
+            if (unmet.isEmpty()) {
+                return;
+            }
+            if (!unmet.equals(previous)) {
+                previous = unmet;
+                changedNanos = clock.nanos();
+            } else if (clock.nanos() - changedNanos > stallTimeout().toNanos()) {
+                throw ApplyFailure.stopped(
+                        ApplyFailure.Reason.STEP_TIMED_OUT,
+                        """
+                        stage `%s` made no progress for %s s
+
+                        %s:%s
+
+                        Fix the cause, then run this command again to resume.""",
+                        stage.id(),
+                        stallTimeout().toSeconds(),
+                        stage.title(),
+                        ApplyFailure.formatList(unmet));
+            }
+            observations.discard();
+            if (!hasApplied) {
+                if (interval.equals(MAX_POLL_INTERVAL)) {
+                    setup.listener().waits(unmet.get(0));
+                }
+                pause(clock, interval);
+                interval = Collections.min(List.of(interval.multipliedBy(2), MAX_POLL_INTERVAL));
+            }
+        }
+    }
+
+    static void pause(Clock clock, Duration duration) throws ApplyFailure {
+        try {
+            clock.pause(duration);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw ApplyFailure.stopped(
+                    ApplyFailure.Reason.INTERRUPTED, "apply was interrupted\n\nRun this command again to resume.");
+        }
+    }
+
+    private Duration stallTimeout() {
+        return observations.areWritesStopped(stage) ? PARKED_STALL_TIMEOUT : STALL_TIMEOUT;
+    }
+
+    /** A request that fails, as it does during an election, is an obstacle like any other. */
+    private List<String> attempt(Round round) throws ApplyFailure, RecorderFault {
+        try {
+            MirroredState state = observations.current(stage);
+            List<String> unavailable = observations.findUnavailable(state);
+            return unavailable.isEmpty()
+                    ? round.run(new StageContext(setup.topology(), stage.view(), state))
+                    : unavailable;
+        } catch (QueryFault e) {
+            return List.of(Messages.toOneLine(e.getMessage()));
+        }
+    }
+}

@@ -1,0 +1,116 @@
+package io.stretchc.recovery.mirroring;
+
+import io.stretchc.compiler.compile.ConsumerEdit;
+import io.stretchc.compiler.compile.StreamEdit;
+import io.stretchc.compiler.compile.StreamSettingChange;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.language.topology.Topology;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.steps.Backup;
+import io.stretchc.recovery.steps.ConsumerAction;
+import io.stretchc.recovery.steps.DeleteStream;
+import io.stretchc.recovery.steps.StreamAction;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Changes of streams and consumers in one site, for one run of the engine.
+ *
+ * @param declarations the forms that the changed and created streams are to have
+ * @param waitingFor what keeps further changes from being made now, as clauses
+ */
+public record StreamChanges(List<StreamAction> actions, List<StreamSpec> declarations, List<String> waitingFor) {
+
+    /** Returns the form that a changed or created stream is to have. */
+    public StreamSpec declarationOf(StreamId stream) {
+        return declarations.stream()
+                .filter(declared -> StreamId.of(declared).equals(stream))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Returns the configuration with which a stream is restored as a mirror, given the one in its backup. */
+    public String restoredConfig(StreamId stream, String savedConfig) {
+        return StreamEdit.apply(
+                savedConfig, StreamEdit.changes(savedConfig, declarationOf(stream), RoleChanges.PROMOTION_SETTINGS));
+    }
+
+    /** Collects changes. The engine runs those of one stream in order, and different streams at the same time. */
+    static final class Builder {
+        private final Topology topology;
+        private final List<StreamAction> streamActions = new ArrayList<>();
+        private final List<StreamAction> consumerActions = new ArrayList<>();
+        private final List<StreamSpec> declarations = new ArrayList<>();
+        private final List<String> waitingFor = new ArrayList<>();
+
+        Builder(Topology topology) {
+            this.topology = topology;
+        }
+
+        void create(StreamSpec stream) {
+            declarations.add(stream);
+            streamActions.add(new StreamAction.CreateStream(
+                    StreamId.of(stream), stream.replicas(), topology.placementTags(stream)));
+        }
+
+        void restore(StreamSpec stream, Backup backup) {
+            declarations.add(stream);
+            streamActions.add(new StreamAction.RestoreStream(
+                    StreamId.of(stream), stream.replicas(), topology.placementTags(stream), backup));
+        }
+
+        void delete(SiteStream stream) {
+            streamActions.add(new DeleteStream(stream.id(), List.of()));
+        }
+
+        /** Gives these settings the values of the wanted form, or removes them. All others stay as they are. */
+        void edit(SiteStream stream, StreamSpec wanted, List<String> settings) {
+            List<StreamSettingChange> changes = StreamEdit.changes(stream.config(), wanted, settings).stream()
+                    .filter(change -> settings.contains(change.setting()))
+                    .toList();
+            if (!changes.isEmpty()) {
+                declarations.add(wanted);
+                streamActions.add(StreamAction.EditStream.of(stream.id(), changes));
+            }
+        }
+
+        /** Adds an update of a consumer, unless it has this configuration. */
+        void edit(StreamId stream, SiteConsumer consumer, String config) {
+            List<StreamSettingChange> changes = ConsumerEdit.betweenConfigurations(consumer.config(), config);
+            if (!changes.isEmpty()) {
+                add(new ConsumerAction.EditConsumer(stream, consumer.name(), changes));
+            }
+        }
+
+        void add(ConsumerAction action) {
+            consumerActions.add(action);
+        }
+
+        /** Returns whether the stream has a leader, and otherwise notes that the changes wait for one. */
+        boolean requireLeader(SiteName site, SiteStream stream) {
+            if (!stream.hasLeader()) {
+                waitFor(Messages.format("stream `%s` has no leader in site `%s`", stream.id(), site));
+            }
+            return stream.hasLeader();
+        }
+
+        void waitFor(String obstacle) {
+            waitingFor.add(obstacle);
+        }
+
+        /** Streams come first: writes stop and resume before the consumers follow. */
+        StreamChanges build() {
+            List<StreamAction> byPhase = streamActions.stream()
+                    .sorted(Comparator.comparing(StreamAction::phase))
+                    .toList();
+            return new StreamChanges(
+                    Stream.concat(byPhase.stream(), consumerActions.stream()).toList(),
+                    List.copyOf(declarations),
+                    List.copyOf(waitingFor));
+        }
+    }
+}

@@ -1,0 +1,35 @@
+package io.stretchc.recovery.mirroring;
+
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.snapshot.StoredMessage;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.steps.StreamId;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads single messages of the streams in both sites. Implementations must be thread-safe. */
+public interface StreamHistory {
+
+    /** Returns the first message from a sequence on. */
+    Optional<StoredMessage> findNext(SiteName site, StreamId stream, long sequence) throws QueryFault;
+
+    /** Returns the first message that was stored after a time. */
+    Optional<StoredMessage> findAfter(SiteName site, StreamId stream, Instant time) throws QueryFault;
+
+    Optional<StoredMessage> findLast(SiteName site, StreamId stream) throws QueryFault;
+
+    /** Returns the last sequence that a stream has now. */
+    long readLastSequence(SiteName site, StreamId stream) throws QueryFault;
+
+    /** Returns the last checkpoint of an account in a site. */
+    Optional<Checkpoint> findCheckpoint(SiteName site, String account) throws QueryFault;
+
+    /** Runs a query for each item, several at a time, and returns the results in the order of the items. */
+    <T, R> List<R> queryEach(List<T> items, Query<T, R> query) throws QueryFault;
+
+    /** Requests about one item. */
+    interface Query<T, R> {
+        R run(T item) throws QueryFault;
+    }
+}

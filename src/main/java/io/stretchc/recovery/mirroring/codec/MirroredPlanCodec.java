@@ -1,0 +1,80 @@
+package io.stretchc.recovery.mirroring.codec;
+
+import io.stretchc.codec.CanonicalYamlReader;
+import io.stretchc.codec.FileLimits;
+import io.stretchc.codec.FormatException;
+import io.stretchc.codec.KeyPolicy;
+import io.stretchc.codec.LineReader;
+import io.stretchc.codec.RecordMapper;
+import io.stretchc.platform.system.BoundedInput;
+import io.stretchc.recovery.codec.PlanCodec;
+import io.stretchc.recovery.codec.PlanFormat;
+import io.stretchc.recovery.mirroring.MirroredPlan;
+import io.stretchc.recovery.mirroring.Stage;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Reads and writes the plan files of mirrored clusters; see {@code schema/mirrored-plan.schema.json}. They have the header
+ * of other plans, with a format number that earlier versions refuse.
+ */
+public final class MirroredPlanCodec {
+    public static final int FORMAT = 4;
+
+    private static final RecordMapper MAPPER = new RecordMapper(KeyPolicy.EXPLICIT);
+    private static final int HEADER_BYTES = 256;
+
+    /** A valid plan, with the id of its file. */
+    public record Saved(MirroredPlan plan, String id) {}
+
+    private MirroredPlanCodec() {}
+
+    public static PlanCodec.Encoded encode(MirroredPlan plan) {
+        var body = new ByteArrayOutputStream();
+        String id = PlanFormat.writeRecord(plan, body);
+        return new PlanCodec.Encoded(id, PlanFormat.header(FORMAT, id) + body.toString(StandardCharsets.UTF_8));
+    }
+
+    /** Formats the plan as JSON, with the keys of the YAML file. */
+    public static String json(Saved saved) {
+        return PlanFormat.recordToJson(saved.plan(), FORMAT, saved.id());
+    }
+
+    /** Returns whether a stream that supports marks begins with such a plan. It is left where it was. */
+    public static boolean isAtStartOf(InputStream in) throws IOException {
+        in.mark(HEADER_BYTES);
+        List<String> start = new String(in.readNBytes(HEADER_BYTES), StandardCharsets.UTF_8)
+                .lines()
+                .limit(4)
+                .toList();
+        in.reset();
+        return start.size() == 4
+                && start.get(1).equals("format: " + FORMAT)
+                && start.get(3).startsWith("operation:");
+    }
+
+    /** Reads a plan, and checks that it is as it was written. */
+    public static Saved read(InputStream in, int limit) throws IOException {
+        var reader = new LineReader(
+                new BoundedInput(in, limit - 1L, () -> new FormatException(FileLimits.describeExcess(limit))));
+        var lines = new ArrayList<String>();
+        for (String line = reader.readLine(); line != null; line = reader.readLine()) {
+            lines.add(line);
+        }
+        MirroredPlan plan = MAPPER.read(CanonicalYamlReader.read(lines), MirroredPlan.class);
+        for (Stage stage : plan.stages()) {
+            if (stage.plan() != null) {
+                PlanFormat.validateSteps(stage.plan());
+            }
+        }
+        PlanCodec.Encoded expected = encode(plan);
+        if (reader.isTruncated() || !expected.yaml().lines().toList().equals(lines)) {
+            throw new FormatException("it was edited, so its ID no longer matches its content");
+        }
+        return new Saved(plan, expected.id());
+    }
+}

@@ -1,0 +1,65 @@
+package io.stretchc.render.mirroring;
+
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.mirroring.MirroredPlan;
+import io.stretchc.recovery.mirroring.Stage;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.render.Markdown;
+import io.stretchc.render.PlanView;
+import io.stretchc.render.Screen;
+import io.stretchc.render.TextPlan;
+import java.util.List;
+
+/** Renders a plan for mirrored clusters as GitHub-flavoured Markdown for its approver. */
+public final class MarkdownMirroredPlan {
+    private MarkdownMirroredPlan() {}
+
+    public static String render(MirroredPlanView view) {
+        MirroredPlan plan = view.plan();
+        if (plan.isEmpty()) {
+            return "No changes. The mirrored clusters match the topology.\n";
+        }
+        var text = new StringBuilder("# " + Markdown.escapeName(plan.title()) + "\n\n");
+        text.append(
+                "Clusters: " + Markdown.escapeName(plan.cluster()) + ". Plan ID: `" + view.id() + "`\n\n## Stages\n\n");
+        for (int i = 0; i < plan.stages().size(); i++) {
+            text.append((i + 1) + ". "
+                    + Markdown.escapeName(
+                            MirroredPlanView.describe(plan.stages().get(i))) + "\n");
+        }
+        if (!plan.outlooks().isEmpty()) {
+            text.append("\n## Data at risk\n")
+                    .append(Markdown.table(
+                            List.of("Stream", "Kept", "At risk"),
+                            view.outlookRows().stream()
+                                    .map(row -> row.stream()
+                                            .map(Markdown::escapeName)
+                                            .toList())
+                                    .toList()));
+        }
+        appendList(text, "Consumers", view.describeConsumers());
+        appendList(text, "Warnings", plan.warnings());
+        plan.stages().forEach(stage -> appendSitePlan(text, stage, view));
+        String command = Messages.escapeControls(view.applyCommand());
+        String fence = Markdown.fenceFor(List.of(command));
+        return text + "\n## To apply this plan\n\n" + fence + "sh\n" + command + "\n" + fence + "\n";
+    }
+
+    private static void appendList(StringBuilder text, String heading, List<String> sentences) {
+        if (!sentences.isEmpty()) {
+            text.append("\n## " + heading + "\n\n");
+            sentences.forEach(sentence -> text.append("- " + Markdown.escapeSentence(sentence) + "\n"));
+        }
+    }
+
+    private static void appendSitePlan(StringBuilder text, Stage stage, MirroredPlanView view) {
+        Plan plan = stage.plan();
+        if (plan != null) {
+            String rendered =
+                    TextPlan.render(new PlanView(plan, view.id(), ""), Screen.FILE, TextPlan.StepDetail.TITLES);
+            String fence = Markdown.fenceFor(rendered.lines().toList());
+            text.append(
+                    "\n## " + Markdown.escapeName(stage.title()) + "\n\n" + fence + "text\n" + rendered + fence + "\n");
+        }
+    }
+}

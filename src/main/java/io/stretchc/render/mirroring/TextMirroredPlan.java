@@ -1,0 +1,111 @@
+package io.stretchc.render.mirroring;
+
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.mirroring.MirroredPlan;
+import io.stretchc.recovery.mirroring.Stage;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.render.PlanView;
+import io.stretchc.render.Screen;
+import io.stretchc.render.TextLines;
+import io.stretchc.render.TextPlan;
+import io.stretchc.render.TextTable;
+import io.stretchc.render.plan.PlanSummary;
+import java.util.List;
+
+/** Renders a plan for mirrored clusters as plain text. The plans of single sites appear as they do by themselves. */
+public final class TextMirroredPlan {
+    private static final String INDENT = "  ";
+
+    private final MirroredPlanView view;
+    private final Screen screen;
+    private final TextPlan.StepDetail detail;
+    private final TextLines text = new TextLines();
+
+    private TextMirroredPlan(MirroredPlanView view, Screen screen, TextPlan.StepDetail detail) {
+        this.view = view;
+        this.screen = screen;
+        this.detail = detail;
+    }
+
+    public static String render(MirroredPlanView view, Screen screen, TextPlan.StepDetail detail) {
+        return view.plan().isEmpty()
+                ? "No changes. The mirrored clusters match the topology.\n"
+                : new TextMirroredPlan(view, screen, detail).render();
+    }
+
+    private String render() {
+        MirroredPlan plan = view.plan();
+        text.add("Plan: " + Messages.escapeControls(plan.title()) + ".\n\n");
+        text.add(screen.newTable()
+                .addRow("Clusters:", Messages.escapeControls(plan.cluster()))
+                .addRow("Plan ID:", screen.isTerminal() ? Plan.shortId(view.id()) : view.id())
+                .render(INDENT));
+        addStages();
+        plan.stages().forEach(this::addSitePlan);
+        addDataAtRisk();
+        addList("Warnings", plan.warnings());
+        if (!view.file().isEmpty()) {
+            text.add("\nTo apply this plan\n" + INDENT + Messages.escapeControls(view.applyCommand()) + "\n");
+        }
+        return screen.wrapLines(text.toString());
+    }
+
+    private void addStages() {
+        TextTable table = screen.newTable();
+        List<Stage> stages = view.plan().stages();
+        for (int i = 0; i < stages.size(); i++) {
+            String id = detail == TextPlan.StepDetail.COUNT
+                    ? ""
+                    : stages.get(i).id().text();
+            table.addRow((i + 1) + ".", Messages.escapeControls(MirroredPlanView.describe(stages.get(i))), id);
+        }
+        text.add("\nStages\n" + table.render(INDENT));
+    }
+
+    private void addSitePlan(Stage stage) {
+        Plan plan = stage.plan();
+        if (plan != null) {
+            var narrower = new Screen(screen.isTerminal() ? screen.columns() - INDENT.length() : 0, screen.colour());
+            String rendered = TextPlan.render(new PlanView(plan, view.id(), ""), narrower, detail);
+            text.add("\nStage " + (view.plan().stages().indexOf(stage) + 1) + ", in site "
+                    + Messages.escapeControls(stage.site().text()) + "\n");
+            rendered.lines().forEach(line -> text.add((line.isEmpty() ? "" : INDENT + line) + "\n"));
+        }
+    }
+
+    private void addDataAtRisk() {
+        List<List<String>> rows = view.outlookRows();
+        if (rows.isEmpty()) {
+            return;
+        }
+        TextTable table = screen.newTable().addRow(MirroredPlanView.OUTLOOK_HEADER.toArray(String[]::new));
+        rows.stream()
+                .limit(maxRows())
+                .forEach(row ->
+                        table.addRow(row.stream().map(Messages::escapeControls).toArray(String[]::new)));
+        text.add("\nData at risk\n" + table.render(INDENT));
+        addOmitted(rows.size());
+        addList("Consumers", view.describeConsumers());
+    }
+
+    private void addList(String heading, List<String> sentences) {
+        if (!sentences.isEmpty()) {
+            text.add("\n" + heading + "\n");
+            sentences.stream()
+                    .limit(maxRows())
+                    .forEach(sentence ->
+                            text.add(screen.wrapParagraph("  - ", "    ", Messages.escapeControls(sentence))));
+            addOmitted(sentences.size());
+        }
+    }
+
+    private void addOmitted(int total) {
+        if (total > maxRows()) {
+            text.add(INDENT + "and " + (total - maxRows()) + " more; `stretchc show --details` lists all\n");
+        }
+    }
+
+    private int maxRows() {
+        return detail == TextPlan.StepDetail.FULL ? Integer.MAX_VALUE : PlanSummary.MAX_TEXT_ROWS;
+    }
+}
