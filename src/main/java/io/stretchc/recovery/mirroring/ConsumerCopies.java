@@ -13,9 +13,8 @@ record ConsumerCopies(StageContext context) {
         StreamChanges.Builder changes = context.newChanges();
         context.mirrors().stream().filter(StageContext.Pair::hasLeaders).forEach(pair -> {
             pair.origin().consumers().stream()
-                    .filter(consumer ->
-                            consumer.canBeReset() && consumer.ackFloor().isPresent())
-                    .forEach(consumer -> copy(consumer, pair.mirror(), changes));
+                    .filter(consumer -> consumer.ackFloor().isPresent())
+                    .forEach(consumer -> copy(asResettable(consumer, pair.mirror()), pair.mirror(), changes));
             pair.mirror().consumers().stream()
                     .filter(copy -> copy.isPausedAsStandby()
                             && pair.origin().consumer(copy.name()).isEmpty())
@@ -34,6 +33,18 @@ record ConsumerCopies(StageContext context) {
                                 .anyMatch(consumer ->
                                         mirror.consumer(consumer.name()).isEmpty()))
                         .isPresent());
+    }
+
+    /** A copy that started with new messages, or with the last one, would skip those that its original still awaits. */
+    private static SiteConsumer asResettable(SiteConsumer original, SiteStream mirror) {
+        if (original.canBeReset()) {
+            return original;
+        }
+        long next = Math.min(original.ackFloor().orElseThrow(), mirror.stored().lastSequence()) + 1;
+        return original.startingAt(mirror.consumer(original.name())
+                .map(SiteConsumer::startSequence)
+                .filter(start -> start > 0 && start <= next)
+                .orElse(next));
     }
 
     private void copy(SiteConsumer original, SiteStream mirror, StreamChanges.Builder changes) {

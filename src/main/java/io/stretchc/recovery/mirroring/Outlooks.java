@@ -94,7 +94,7 @@ record Outlooks(StageContext context, StreamHistory history, PlanDraft draft) {
                 .filter(StreamSpec::isMirrored)
                 .map(StreamId::of)
                 .collect(Collectors.toSet());
-        var unsavedConsumers = new ArrayList<String>();
+        var restartedConsumers = new ArrayList<String>();
         long backupBytes = 0;
         for (SiteStream stream : streams) {
             if (mirrored.contains(stream.id())) {
@@ -102,7 +102,7 @@ record Outlooks(StageContext context, StreamHistory history, PlanDraft draft) {
                 backupBytes += stream.isInMemory() ? 0 : stream.stored().bytes();
                 stream.consumers().stream()
                         .filter(consumer -> !consumer.canBeReset())
-                        .forEach(consumer -> unsavedConsumers.add(stream.id().path() + "/" + consumer.name()));
+                        .forEach(consumer -> restartedConsumers.add(stream.id().path() + "/" + consumer.name()));
             } else if (stream.holdsApplicationData(former)) {
                 draft.addOutlooks(List.of(outlook(
                         stream,
@@ -110,10 +110,10 @@ record Outlooks(StageContext context, StreamHistory history, PlanDraft draft) {
                         stream.stored().messages())));
             }
         }
-        if (!unsavedConsumers.isEmpty()) {
+        if (!restartedConsumers.isEmpty()) {
             draft.warn("""
-                    %s [is|are] not copied: nats-server cannot reset consumers with such a `deliver_policy`. An \
-                    application that creates one again can miss messages.""", unsavedConsumers);
+                    %s will have `deliver_policy: by_start_sequence`, because nats-server cannot reset a consumer with \
+                    its present one. An application that creates such a consumer again gets an error, and must bind to it.""", restartedConsumers);
         }
         draft.warn("""
                 Writes are rejected from the parking until the opening. Publishers that do not wait for acknowledgements \

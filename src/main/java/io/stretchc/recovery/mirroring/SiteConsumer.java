@@ -28,10 +28,24 @@ public record SiteConsumer(String name, String config, OptionalLong ackFloor) {
         return new SiteConsumer(
                 consumer.name(),
                 consumer.json(),
-                live == null ? OptionalLong.empty() : OptionalLong.of(live.ackFloor()));
+                live == null ? OptionalLong.empty() : OptionalLong.of(ackFloorOf(live)));
     }
 
-    /** Returns whether its position can be saved in the other site. */
+    /** A consumer that starts late may report no ack floor until its first acknowledgement. */
+    private static long ackFloorOf(ConsumerState.Live live) {
+        return live.ackPending() == 0 && live.deliveredConsumerSequence() == 0
+                ? Math.max(live.ackFloor(), live.delivered())
+                : live.ackFloor();
+    }
+
+    /** Returns this consumer with a start that nats-server can reset it to, in place of its own deliver policy. */
+    SiteConsumer startingAt(long sequence) {
+        ObjectNode changed = ParsedConsumerConfig.parse(config).toTree();
+        changed.put("deliver_policy", "by_start_sequence").put("opt_start_seq", sequence);
+        return new SiteConsumer(name, JsonText.toLine(changed), ackFloor);
+    }
+
+    /** Returns whether a copy of it can have the same {@code deliver_policy}. */
     public boolean canBeReset() {
         return ConsumerSpec.canBeReset(deliverPolicy());
     }
