@@ -3,11 +3,14 @@ package io.stretchc.real;
 import io.stretchc.platform.system.Threads;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -16,11 +19,16 @@ import java.util.concurrent.TimeUnit;
 /** A loopback proxy that delays the bytes of both directions and keeps their order. */
 final class DelayedLink implements AutoCloseable {
     private final ServerSocket listener;
-    private final int target;
+    private final InetSocketAddress target;
+    private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private final Duration oneWay;
     private final ScheduledExecutorService delivery = Threads.scheduledPool("delayed link", 1);
 
     DelayedLink(int port, int target, Duration oneWay) throws IOException {
+        this(port, new InetSocketAddress(InetAddress.getLoopbackAddress(), target), oneWay);
+    }
+
+    DelayedLink(int port, InetSocketAddress target, Duration oneWay) throws IOException {
         this.listener = new ServerSocket(port, 50, InetAddress.getLoopbackAddress());
         this.target = target;
         this.oneWay = oneWay;
@@ -39,7 +47,11 @@ final class DelayedLink implements AutoCloseable {
 
     private void connect(Socket client) throws IOException {
         try {
-            var server = new Socket(InetAddress.getLoopbackAddress(), target);
+            var server = new Socket(target.getAddress(), target.getPort());
+            sockets.add(client);
+            sockets.add(server);
+            client.setTcpNoDelay(true);
+            server.setTcpNoDelay(true);
             Threads.start("delayed link up", () -> forward(client, server));
             Threads.start("delayed link down", () -> forward(server, client));
         } catch (IOException e) {
@@ -77,9 +89,17 @@ final class DelayedLink implements AutoCloseable {
         }
     }
 
-    @Override
-    public void close() throws IOException {
+    /** Drops all bytes from now on, without ending the connections, as a cut cable does. */
+    void cut() throws IOException {
         listener.close();
         delivery.shutdownNow();
+    }
+
+    @Override
+    public void close() throws IOException {
+        cut();
+        for (Socket socket : sockets) {
+            socket.close();
+        }
     }
 }
