@@ -129,7 +129,7 @@ final class LiveSites implements Sites {
                 Long.MAX_VALUE);
         ExecutorService threads = Threads.growingPool("apply");
         try {
-            new Engine(setup, new Progress(), threads).run(null);
+            new Engine(setup, new Progress(), threads).runWithIndependentConsumers();
         } finally {
             threads.shutdownNow();
             backups.close();

@@ -324,14 +324,14 @@ public final class Coordinator {
                 return failure;
             }
             runStage(undo);
-            return failure.withMessage(failure.getMessage()
+            return failure.withMessage(failure.getMessage() + "\n\n"
                     + Messages.format(
-                            "\n\nThe switchover was undone: site `%s` is still the primary, and accepts writes again.",
+                            "The switchover was undone: site `%s` is still the primary, and accepts writes again.",
                             former));
         } catch (ApplyFailure | QueryFault e) {
-            return failure.withMessage(failure.getMessage()
+            return failure.withMessage(failure.getMessage() + "\n\n"
                     + Messages.format(
-                            "\n\nStreams in site `%s` may still be parked, because the switchover could not be undone: %s",
+                            "Streams in site `%s` may still be parked, because the switchover could not be undone: %s",
                             former, Messages.toOneLine(e.getMessage())));
         }
     }

@@ -11,7 +11,6 @@ import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.ByHand;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.ConsumerAction;
-import io.stretchc.recovery.steps.ConsumerCondition;
 import io.stretchc.recovery.steps.MetaCondition;
 import io.stretchc.recovery.steps.ReplicationTimeout;
 import io.stretchc.recovery.steps.Risk;
@@ -53,7 +52,7 @@ public record StagePlans(ResolvedTopology site, Plan.Source source) {
                     new StepId(ILLEGAL_ID_CHARACTER.matcher(id).replaceAll("_")),
                     action,
                     List.of(new MetaCondition.MetaLeaderElected()),
-                    List.of(postcondition(action)),
+                    postconditions(action),
                     backup == null ? TIMEOUT : TIMEOUT.plus(ReplicationTimeout.forStreamSize(backup.bytes())),
                     stage.isIrreversible() ? Risk.IRREVERSIBLE : Risk.DISRUPTIVE,
                     null,
@@ -76,15 +75,14 @@ public record StagePlans(ResolvedTopology site, Plan.Source source) {
                 .withLimits(null);
     }
 
+    /** An application may delete its consumer at any time, so a step on one ends with the reply. Its stage observes again. */
+    private static List<Condition> postconditions(StreamAction action) {
+        return action instanceof ConsumerAction ? List.of() : List.of(streamCondition(action));
+    }
+
     /** A site that has lost a server must still take over, so only a restore waits for all replicas. */
-    private static Condition postcondition(StreamAction action) {
+    private static Condition streamCondition(StreamAction action) {
         StreamId stream = action.stream();
-        if (action instanceof ConsumerAction.DeleteConsumer deletion) {
-            return new ConsumerCondition.ConsumerAbsent(stream, deletion.consumer());
-        }
-        if (action instanceof ConsumerAction change) {
-            return new ConsumerCondition.ConsumerConfigured(stream, change.consumer(), change.changes());
-        }
         if (action instanceof StreamAction.RestoreStream restore) {
             return new StreamCondition.StreamCurrent(
                     stream, restore.replicas(), restore.backup().lastSequence());

@@ -119,7 +119,7 @@ final class StageRun {
         return observations.areWritesStopped(stage) ? PARKED_STALL_TIMEOUT : STALL_TIMEOUT;
     }
 
-    /** A request that fails, as it does during an election, is an obstacle like any other. */
+    /** A request fails during an election, and applications change consumers. The next round starts from a new observation. */
     private List<String> attempt(Round round) throws ApplyFailure, RecorderFault {
         try {
             MirroredState state = observations.current(stage);
@@ -129,6 +129,11 @@ final class StageRun {
                     : unavailable;
         } catch (QueryFault e) {
             return List.of(Messages.toOneLine(e.getMessage()));
+        } catch (ApplyFailure e) {
+            if (!e.hasReason(ApplyFailure.Reason.STREAM_SETTINGS_CHANGED)) {
+                throw e;
+            }
+            return List.of("a stream or consumer has changed since it was observed");
         }
     }
 }

@@ -44,7 +44,7 @@ public final class ApplyFailure extends StretchcException {
         return new ApplyFailure(kind(), (Reason) failureReason().orElseThrow(), getMessage(), failed);
     }
 
-    boolean hasReason(Reason reason) {
+    public boolean hasReason(Reason reason) {
         return failureReason().equals(Optional.of(reason));
     }
 

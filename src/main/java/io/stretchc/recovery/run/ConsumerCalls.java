@@ -45,12 +45,15 @@ record ConsumerCalls(JetStreamApi api) {
     }
 
     Call edit(EditConsumer action) {
-        Call.Making refuse = () -> Reply.refused(
+        return call(action, "UPDATE", () -> refuseAsMissing(action), config -> update(action, config));
+    }
+
+    private static Reply refuseAsMissing(ConsumerAction action) {
+        return Reply.refused(
                 Messages.format("""
                 the plan is stale: consumer `%s` of stream `%s` no longer exists
 
                 Create a new plan.""", action.consumer(), action.stream().path()));
-        return call(action, "UPDATE", refuse, config -> update(action, config));
     }
 
     Call recreate(RecreateConsumer action) {
@@ -71,6 +74,9 @@ record ConsumerCalls(JetStreamApi api) {
         return new Call(subject + " " + action.ackFloor(), RETRY_INTERVAL, () -> {
             Response response =
                     api.request(action.stream().account(), subject, ConsumerRequests.resetting(action.ackFloor()));
+            if (response.hasError(ErrorCode.CONSUMER_NOT_FOUND)) {
+                return refuseAsMissing(action);
+            }
             long ackFloor =
                     response.reply().tree().path("ack_floor").path("stream_seq").asLong();
             return response.isSuccess() && ackFloor > action.ackFloor()

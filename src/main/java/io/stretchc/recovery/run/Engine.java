@@ -234,6 +234,21 @@ public final class Engine {
      * @throws ApplyFailure if the run cannot continue; the message says whether to resume or to create a new plan
      */
     public End run(@Nullable StepId pauseAfter) throws ApplyFailure, RecorderFault {
+        return run(pauseAfter, ConsumerOrder.WITH_THEIR_STREAM);
+    }
+
+    /** Applies a whole plan in which no step on a consumer depends on its stream's steps, or on another consumer's. */
+    public End runWithIndependentConsumers() throws ApplyFailure, RecorderFault {
+        return run(null, ConsumerOrder.INDEPENDENT);
+    }
+
+    /** Whether the steps on the consumers of one stream run one after the other. */
+    enum ConsumerOrder {
+        WITH_THEIR_STREAM,
+        INDEPENDENT
+    }
+
+    private End run(@Nullable StepId pauseAfter, ConsumerOrder consumerOrder) throws ApplyFailure, RecorderFault {
 
         List<Step> selected = stepsUpTo(pauseAfter);
         List<Step> pending = selected.stream()
@@ -241,7 +256,7 @@ public final class Engine {
                 .toList();
         LOG.debug("Running {} of {} steps", pending.size(), setup.plan().steps().size());
         try {
-            for (ParallelGroup group : ParallelGroup.partition(pending)) {
+            for (ParallelGroup group : ParallelGroup.partition(pending, consumerOrder)) {
                 planRepairs.repeatUndoneRemovals();
                 runGroup(group);
             }

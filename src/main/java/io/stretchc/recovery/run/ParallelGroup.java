@@ -1,6 +1,7 @@
 package io.stretchc.recovery.run;
 
 import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.ConsumerAction;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.ArrayList;
@@ -23,10 +24,17 @@ record ParallelGroup(List<List<Step>> chains) {
         chains = chains.stream().map(List::copyOf).toList();
     }
 
+    /** What the steps of a chain share. The consumer is empty for the chain of the stream itself. */
+    private record ChainKey(StreamId stream, String consumer) {}
+
     /** Divides steps into groups, keeping their order. */
     static List<ParallelGroup> partition(List<Step> steps) {
+        return partition(steps, Engine.ConsumerOrder.WITH_THEIR_STREAM);
+    }
+
+    static List<ParallelGroup> partition(List<Step> steps, Engine.ConsumerOrder consumerOrder) {
         var groups = new ArrayList<ParallelGroup>();
-        var chains = new LinkedHashMap<StreamId, List<Step>>();
+        var chains = new LinkedHashMap<ChainKey, List<Step>>();
         var origins = new HashMap<StreamId, StreamId>();
         steps.forEach(s -> s.action().sourcingStreams().forEach(c -> origins.put(c, s.action().stream())));
         var phase = Action.Phase.CLUSTER;
@@ -42,7 +50,12 @@ record ParallelGroup(List<List<Step>> chains) {
             if (stream == null) {
                 groups.add(new ParallelGroup(List.of(List.of(step))));
             } else {
-                chains.computeIfAbsent(findRootOrigin(stream, origins), k -> new ArrayList<>())
+                String consumer = step.action()
+                        .consumerAction()
+                        .filter(action -> consumerOrder == Engine.ConsumerOrder.INDEPENDENT)
+                        .map(ConsumerAction::consumer)
+                        .orElse("");
+                chains.computeIfAbsent(new ChainKey(findRootOrigin(stream, origins), consumer), k -> new ArrayList<>())
                         .add(step);
             }
         }
@@ -62,7 +75,7 @@ record ParallelGroup(List<List<Step>> chains) {
         return origins.containsKey(current) ? visited.first() : current;
     }
 
-    private static void closeGroup(List<ParallelGroup> groups, Map<StreamId, List<Step>> chains) {
+    private static void closeGroup(List<ParallelGroup> groups, Map<ChainKey, List<Step>> chains) {
         if (!chains.isEmpty()) {
             groups.add(new ParallelGroup(new ArrayList<>(chains.values())));
             chains.clear();
