@@ -63,6 +63,9 @@ public record Fencing(Target target) {
         if (namesByResult.keySet().stream().noneMatch(Result.Impossible.class::isInstance)) {
             return description.isEmpty() ? "None of these servers needs to be stopped." : description;
         }
+        if (action.cause() == Cause.PROMOTION) {
+            return description + "\nOnly the boot checks keep those servers stopped.";
+        }
         if (!declaresLoss) {
             throw new HostException(description);
         }

@@ -20,7 +20,7 @@ public record Witnesses(List<ServerModel> servers) {
      * generation, which runs because the site was lost.
      */
     public static Optional<Witnesses> of(ServerModel self, ClusterModel cluster) {
-        if (!self.votes() || cluster.isStandalone()) {
+        if (!self.votes() || (cluster.isStandalone() && !cluster.isMirroredSite())) {
             return Optional.empty();
         }
         return Optional.of(new Witnesses(cluster.all()

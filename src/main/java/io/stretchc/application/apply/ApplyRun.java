@@ -10,6 +10,7 @@ import io.stretchc.application.session.LocalCluster;
 import io.stretchc.application.session.LostServerCheck;
 import io.stretchc.application.session.RequiredCredentials;
 import io.stretchc.application.session.SplitBrainPreflight;
+import io.stretchc.application.session.WriteDenial;
 import io.stretchc.change.diff.TopologyComparison;
 import io.stretchc.cluster.observe.Observer;
 import io.stretchc.cluster.observe.QueryFault;
@@ -24,6 +25,7 @@ import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
+import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.flow.MessageForecast;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
@@ -112,7 +114,7 @@ public final class ApplyRun {
             }
             try (var journal = JournalFile.open(options, planId, console.err())) {
                 plan = SuccessorJournal.findCurrentPlan(approved, journal.progress);
-                var source = new PlanTopology(console, options, approved, journal.progress);
+                var source = new PlanTopology(chooseSiteView(journal.progress), options, approved, journal.progress);
                 LiveTopology topology = source.find();
                 try (var hosts = new ApplyHosts(console, plan, topology, source.file());
                         var cluster = new ApplyCluster(
@@ -132,6 +134,22 @@ public final class ApplyRun {
         } catch (ApplyFailure e) {
             return console.fail(ExitCode.of(e), e.getMessage());
         }
+    }
+
+    /** A plan that was created for one mirrored site alone must not let that site accept writes. */
+    private Console chooseSiteView(Progress progress) throws ApplyFailure, CredentialsException {
+        if (isStage || console.siteView() == null) {
+            return console;
+        }
+        if (PlanGoal.of(plan)
+                .startRequest()
+                .filter(Scenario.Start::deniesWrites)
+                .isPresent()) {
+            return WriteDenial.impose(console);
+        }
+        var source = new PlanTopology(console, options, approved, progress);
+        LiveTopology topology = source.find();
+        return WriteDenial.preserve(console, topology, source.file().toString());
     }
 
     private ExitCode checkAndApply(PlanTopology source, ApplyHosts hosts, JournalFile journal, ApplyCluster cluster)
@@ -245,7 +263,8 @@ public final class ApplyRun {
     }
 
     private boolean takesLock() {
-        return !options.dryRun() && !options.noLock();
+        // A failover holds the lock of the surviving site, and must not wait for that of the lost one.
+        return !options.dryRun() && !options.noLock() && !PlanGoal.of(plan).fencesForPromotion();
     }
 
     /** Takes the cluster lock unless the options say otherwise, refuses a split cluster, and returns a snapshot. */

@@ -9,7 +9,9 @@ import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.LiveHosts;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.MirroredFile;
+import io.stretchc.application.session.WriteDenial;
 import io.stretchc.cluster.codec.SnapshotCodec;
+import io.stretchc.cluster.host.HostInventory;
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
@@ -28,6 +30,7 @@ import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.hosts.HostDiagnosis;
+import io.stretchc.recovery.plan.hosts.HostDiagnosis.StartDecision;
 import io.stretchc.recovery.plan.hosts.HostSteps;
 import io.stretchc.recovery.simulate.PlanVerifier;
 import io.stretchc.recovery.steps.HostAction;
@@ -37,6 +40,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * Creates the plans of single sites with the ordinary planner.
@@ -48,18 +53,48 @@ record LiveSitePlanner(Console console, Connection connection, MirroredFile file
 
     @Override
     public Downtime inspect(SiteName site) {
-        LiveTopology topology = load(SiteView.ofServers(site));
-        if (LiveHosts.areUsedBy(topology)) {
-            try (LiveHosts hosts = inspectHosts(site, topology)) {
-                HostDiagnosis diagnosis = hosts.diagnose();
-                if ((diagnosis.isNothingRunning() || diagnosis.isDeploymentUnfinished())
-                        && diagnosis.decideStart(null) instanceof HostDiagnosis.StartDecision.Possible possible) {
-                    return possible.scenario().isFirstDeployment() ? Downtime.NEW : Downtime.STOPPED;
-                }
-                return Downtime.UNKNOWN;
-            }
+        return askHosts(site, hosts -> findDowntime(site, hosts.diagnose()))
+                .orElseGet(() -> isNewOnThisMachine(load(SiteView.ofServers(site))) ? Downtime.NEW : Downtime.UNKNOWN);
+    }
+
+    private Downtime findDowntime(SiteName site, HostDiagnosis diagnosis) {
+        if (!diagnosis.isNothingRunning() && !diagnosis.isDeploymentUnfinished()) {
+            return Downtime.UNKNOWN;
         }
-        return isNewOnThisMachine(topology) ? Downtime.NEW : Downtime.UNKNOWN;
+        StartDecision decision = diagnosis.decideStart(null);
+        if (decision instanceof StartDecision.Possible possible) {
+            return possible.scenario().isFirstDeployment() ? Downtime.NEW : Downtime.STOPPED;
+        }
+        Refusal obstacle = ((StartDecision.Impossible) decision).refusal();
+        console.say("Site " + Messages.quote(site) + ": " + obstacle.problem()
+                + (diagnosis.inventory().hosts().isEmpty() ? "" : " " + obstacle.remedy()));
+        return Downtime.UNKNOWN;
+    }
+
+    @Override
+    public boolean isPartlyFenced(SiteName site) {
+        return askHosts(
+                        site,
+                        hosts -> hosts.diagnose().hasFencedServerWithData()
+                                && hosts.diagnose().decideStart(null) instanceof StartDecision.Possible)
+                .orElse(false);
+    }
+
+    @Override
+    public boolean deniesWrites(SiteName site) {
+        return askHosts(site, WriteDenial::isInstalled).orElse(false);
+    }
+
+    /** Inspects the hosts of a site; empty if its driver has none. */
+    private <T> Optional<T> askHosts(SiteName site, Function<LiveHosts, T> question) {
+        LiveTopology topology = load(SiteView.ofServers(site));
+        if (!LiveHosts.areUsedBy(topology)) {
+            return Optional.empty();
+        }
+        try (LiveHosts hosts =
+                LiveHosts.inspect(console.withSiteView(SiteView.ofServers(site)), topology.topology(), file.name())) {
+            return Optional.of(question.apply(hosts));
+        }
     }
 
     /** The process driver starts servers from compiled files, which cannot deny writes, so it only deploys. */
@@ -76,6 +111,26 @@ record LiveSitePlanner(Console console, Connection connection, MirroredFile file
         if (isNewOnThisMachine(topology)) {
             return planFirstStart(topology.topology());
         }
+        Optional<PlanResult> start = view.deniesWrites() ? askHosts(view.site(), this::planStart) : Optional.empty();
+        return nameSite(view.site(), start.isPresent() ? start.get() : planGoal(view));
+    }
+
+    /** The cluster is not asked, since it may have no quorum, and only a start is wanted of it. */
+    private PlanResult planStart(LiveHosts hosts) {
+        StartDecision decision = hosts.diagnose().decideStart(null);
+        if (decision instanceof StartDecision.Impossible impossible) {
+            return new PlanResult.Refused(List.of(impossible.refusal()));
+        }
+        PlanInput input = inputWithoutCluster(hosts.topology());
+        PlanResult result = Planner.plan(input, ((StartDecision.Possible) decision).scenario());
+        if (!(result instanceof PlanResult.Planned planned)) {
+            return result;
+        }
+        Plan plan = new HostSteps(input, hosts.inventory(), hosts::findOutdated).addTo(planned.plan());
+        return new PlanVerifier().verify(input, new PlanResult.Planned(plan));
+    }
+
+    private PlanResult planGoal(SiteView view) throws QueryFault {
         var notices = new StringWriter();
         Console siteConsole = console.withSiteView(view).withMessagesTo(new PrintWriter(notices));
         Connection siteConnection = connection.forSite(view.site());
@@ -89,22 +144,25 @@ record LiveSitePlanner(Console console, Connection connection, MirroredFile file
                         /* detailedExitCode= */ false,
                         /* isAppliedNext= */ false,
                         siteConnection));
-        PlanResult result;
         try {
-            result = creator.planOnly(goals.create(siteConsole, creator));
+            return creator.planOnly(goals.create(siteConsole, creator));
         } finally {
             notices.toString()
                     .lines()
                     .forEach(notice -> console.say("Site " + Messages.quote(view.site()) + ": " + notice));
         }
+    }
+
+    private PlanResult nameSite(SiteName site, PlanResult result) {
         if (!(result instanceof PlanResult.Refused refused)) {
             return result;
         }
-        String arguments = DisplayedArgument.quote(file.name()) + siteConnection.toArguments();
+        String arguments =
+                DisplayedArgument.quote(file.name()) + connection.forSite(site).toArguments();
         return new PlanResult.Refused(refused.reasons().stream()
                 .map(refusal -> new Refusal(
                         refusal.reason(),
-                        Messages.format("Site `%s`: %s", view.site(), refusal.problem()),
+                        Messages.format("Site `%s`: %s", site, refusal.problem()),
                         refusal.suggestedRemedy().render(arguments)))
                 .toList());
     }
@@ -123,18 +181,13 @@ record LiveSitePlanner(Console console, Connection connection, MirroredFile file
         if (!LiveHosts.areUsedBy(topology)) {
             return Optional.empty();
         }
-        try (LiveHosts hosts = inspectHosts(site, topology)) {
-            List<ServerLocation> servers = topology.topology().backbone().servers().stream()
-                    .map(ServerLocation::of)
-                    .toList();
-            return Optional.of(
-                    new HostSteps(inputWithoutCluster(topology.topology()), hosts.inventory(), hosts::findOutdated)
-                            .planFencing(servers, HostAction.FenceServers.Cause.FAILOVER));
-        }
-    }
-
-    private LiveHosts inspectHosts(SiteName site, LiveTopology topology) {
-        return LiveHosts.inspect(console.withSiteView(SiteView.ofServers(site)), topology.topology(), file.name());
+        // The step names all servers, so the plan need not wait for hosts that are down.
+        var uninspected = new HostInventory(new TreeMap<>(), new TreeMap<>());
+        List<ServerLocation> servers = topology.topology().backbone().servers().stream()
+                .map(ServerLocation::of)
+                .toList();
+        return Optional.of(new HostSteps(inputWithoutCluster(topology.topology()), uninspected, version -> List.of())
+                .planFencing(servers, HostAction.FenceServers.Cause.PROMOTION));
     }
 
     private PlanInput inputWithoutCluster(ResolvedTopology topology) {

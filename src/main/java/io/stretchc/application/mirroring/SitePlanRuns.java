@@ -12,10 +12,12 @@ import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.system.AtomicFile;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.codec.PlanCodec;
+import io.stretchc.recovery.mirroring.SitePlanner;
 import io.stretchc.recovery.mirroring.Stage;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Refusal;
+import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Consent;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
@@ -77,12 +79,25 @@ final class SitePlanRuns {
                             The messages above have the cause.""", stage.site()));
         }
         archive(journal, id);
+        boolean mayHaveLeftDenial = stage.kind() == Stage.Kind.CHANGE_SITE
+                && !stage.view().deniesWrites()
+                && !plan.scenario().changesTopology()
+                && !(plan.scenario() instanceof Scenario.Upgrade);
+        if (mayHaveLeftDenial && !options.dryRun() && planner().deniesWrites(stage.site())) {
+            throw ApplyFailure.stopped(ApplyFailure.Reason.SITE_PLAN_FAILED, """
+                    site `%s` still denies writes, because it needed another change first
+
+                    The later stages were not run. Create a new plan.""", stage.site());
+        }
+    }
+
+    private SitePlanner planner() {
+        return new LiveSitePlanner(console, options.connection(), file, SiteGoal.RECOMMENDED);
     }
 
     /** Creates the plan of a site that was stopped when the whole plan was created. */
     private Optional<Plan> planNow(Stage stage) throws ApplyFailure, QueryFault {
-        PlanResult result =
-                new LiveSitePlanner(console, options.connection(), file, SiteGoal.RECOMMENDED).plan(stage.view());
+        PlanResult result = planner().plan(stage.view());
         if (result instanceof PlanResult.Refused refused) {
             Refusal first = refused.reasons().get(0);
             throw ApplyFailure.stopped(

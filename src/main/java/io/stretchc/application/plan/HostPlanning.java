@@ -126,6 +126,16 @@ record HostPlanning(Console console, PlanVerifier verifier, ClusterPlanning clus
             return new Result(input, new PlanResult.Refused(List.of(impossible.refusal())));
         }
         Scenario.Start scenario = ((StartDecision.Possible) decision).scenario();
+        if (scenario.deniesWrites() && scenario.site() == null) {
+            return new Result(
+                    input, new PlanResult.Refused(List.of(Refusal.ofLiteral(Refusal.Reason.UNFINISHED, """
+                    Cannot start this site by itself: the other site may have become the primary.
+
+                    Run `plan` without `--in-site`. It starts the servers with writes denied, and then gives each site its role."""))));
+        }
+        if (scenario.deniesWrites()) {
+            console.say("The servers start with writes denied. Afterwards, run `plan` without `--in-site`.");
+        }
         return withHostSteps(new Result(input, Planner.plan(input.withFailureScope(scenario.site()), scenario)));
     }
 

@@ -9,6 +9,7 @@ import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.PlanFile;
 import io.stretchc.application.session.PlanFileHistory;
 import io.stretchc.application.session.RequiredCredentials;
+import io.stretchc.application.session.WriteDenial;
 import io.stretchc.backups.store.BackupException;
 import io.stretchc.change.baseline.DrainPlanner;
 import io.stretchc.cluster.observe.QueryFault;
@@ -208,7 +209,7 @@ public final class PlanCreator {
     private ExitCode planAndReport(Goal goal, @Nullable Technique technique, @Nullable String backups)
             throws QueryFault, CredentialsException, BackupException, IOException,
                     ClusterPlanning.LostServersRunException {
-        Outcome outcome = plan(goal, technique, backups);
+        Outcome outcome = withDenialPreserved().plan(goal, technique, backups);
         if (outcome.result() instanceof PlanResult.NothingToDo nothing) {
             return reportNothingToDo(nothing, outcome.input());
         }
@@ -216,6 +217,18 @@ public final class PlanCreator {
             return reportRefusal(refused);
         }
         return reportPlan(((PlanResult.Planned) outcome.result()).plan(), outcome.topology());
+    }
+
+    private PlanCreator withDenialPreserved() throws CredentialsException {
+        if (console.siteView() == null || request.snapshot() != null) {
+            return this;
+        }
+        LiveTopology topology = LiveTopology.load(request.file(), console, request.connection());
+        Console preserving = WriteDenial.preserve(console, topology, request.file());
+        if (!Objects.equals(preserving.siteView(), console.siteView())) {
+            console.say("This site denies writes. Only a plan without `--in-site` allows them again.");
+        }
+        return new PlanCreator(preserving, request, verifier);
     }
 
     /** Creates the plan for a goal without writing it, for a plan of mirrored clusters to contain. */

@@ -133,8 +133,8 @@ public final class MirroredTopology {
 
     private ResolvedTopology resolve(SiteName site, Topology projected) {
         ResolvedTopology resolved = Resolver.resolve(projected, List.of());
-        ClusterModel cluster = resolved.backbone()
-                .withDirectoryAndRemotes(name() + "/" + site, isListener(site) ? List.of() : linkRemotes());
+        ClusterModel cluster =
+                resolved.backbone().asMirroredSite(name() + "/" + site, isListener(site) ? List.of() : linkRemotes());
         return new ResolvedTopology(projected, cluster, List.of(), resolved.doubts());
     }
 

@@ -88,7 +88,8 @@ record SiteAccess(Topology topology, Mirroring mirroring, SiteName site) {
         }
         Permissions declared = Objects.requireNonNullElse(
                 user.permissions(), Objects.requireNonNullElse(account.defaultPermissions(), UNRESTRICTED));
-        List<String> denied = Stream.concat(declared.publish().deny().stream(), subjects.stream())
+        List<String> denied = Stream.of(declared.publish().deny(), subjects, List.of(SiteView.DENIAL_MARKER))
+                .flatMap(List::stream)
                 .distinct()
                 .toList();
         return new Permissions(

@@ -25,6 +25,9 @@ public record SiteView(
         @JsonProperty("denies_writes") @Stored(optional = true)
         boolean deniesWrites) {
 
+    /** A subject that is denied along with those of the streams, so that a configuration shows the denial. */
+    public static final String DENIAL_MARKER = "_stretchc.writes-denied";
+
     /** Returns the view without streams, which is right in either role. */
     public static SiteView ofServers(SiteName site) {
         return new SiteView(site, null, List.of(), /* deniesWrites= */ false);

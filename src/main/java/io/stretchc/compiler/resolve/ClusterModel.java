@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param leafAccount the account that leaf nodes without credentials join
  * @param remotes the connections of a leaf cluster to the backbone
  * @param path the position of the cluster in the topology
+ * @param isMirroredSite whether it is one of two mirrored clusters
  */
 public record ClusterModel(
         String name,
@@ -46,7 +47,42 @@ public record ClusterModel(
         @Nullable GatewaySpec gateway,
         Tls tls,
         List<LeafRemote> remotes,
-        Path path) {
+        Path path,
+        boolean isMirroredSite) {
+    /** Creates a cluster that is not mirrored. */
+    public ClusterModel(
+            String name,
+            @Nullable String domain,
+            @Nullable ServerVersion version,
+            UniqueTag uniqueTag,
+            String directory,
+            List<ServerModel> servers,
+            List<ServerModel> standbys,
+            List<HostPort> routes,
+            Access access,
+            @Nullable AccountName leafAccount,
+            @Nullable GatewaySpec gateway,
+            Tls tls,
+            List<LeafRemote> remotes,
+            Path path) {
+        this(
+                name,
+                domain,
+                version,
+                uniqueTag,
+                directory,
+                servers,
+                standbys,
+                routes,
+                access,
+                leafAccount,
+                gateway,
+                tls,
+                remotes,
+                path,
+                /* isMirroredSite= */ false);
+    }
+
     /** Returns the position of its defaults, accounts and TLS settings, which for the backbone is the root. */
     public Path settingsPath() {
         return path.segments().size() == 1 ? Path.ROOT : path;
@@ -202,8 +238,8 @@ public record ClusterModel(
         return withServers(servers.stream().filter(s -> !selected.contains(s)).toList(), standbys);
     }
 
-    /** Returns a copy with another output directory and other leaf connections. */
-    public ClusterModel withDirectoryAndRemotes(String otherDirectory, List<LeafRemote> otherRemotes) {
+    /** Returns this cluster as one of two mirrored ones, with its output directory and its link to the other. */
+    public ClusterModel asMirroredSite(String otherDirectory, List<LeafRemote> otherRemotes) {
         return new ClusterModel(
                 name,
                 domain,
@@ -218,7 +254,8 @@ public record ClusterModel(
                 gateway,
                 tls,
                 otherRemotes,
-                path);
+                path,
+                /* isMirroredSite= */ true);
     }
 
     ClusterModel withAccess(Access otherAccess) {
@@ -236,7 +273,8 @@ public record ClusterModel(
                 gateway,
                 tls,
                 remotes,
-                path);
+                path,
+                isMirroredSite);
     }
 
     ClusterModel withServers(List<ServerModel> otherServers, List<ServerModel> otherStandbys) {
@@ -254,7 +292,8 @@ public record ClusterModel(
                 gateway,
                 tls,
                 remotes,
-                path);
+                path,
+                isMirroredSite);
     }
 
     /**

@@ -137,7 +137,7 @@ record PodFencing(KubernetesHosts hosts) implements Fencing.Target {
                     The release does not have the values of the driver. Run `helm upgrade` with the values from `stretchc
                     compile --format helm` before its pods can start again."""));
         }
-        if (cause == Cause.FAILOVER) {
+        if (cause == Cause.FAILOVER || cause == Cause.PROMOTION) {
             server.site().kubectl().delete("pod/" + server.pod());
         } else {
             new PodControl(server.site(), server.pod(), hosts.clock()).deleteAndAwaitEnd();

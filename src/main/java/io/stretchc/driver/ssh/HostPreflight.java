@@ -147,8 +147,9 @@ public final class HostPreflight {
         if (installed.isUnmanaged() && installed.isRunning()) {
             return checkAdoption(host, server);
         }
-        if (SshDriver.needsInstallation(installed, server.location(), plan)) {
-            return checkRevision(host, Revision.forInstallation(hosts, server, host, version));
+        Optional<Revision> revision = Revision.forPreparation(hosts, server, host, plan, version);
+        if (revision.isPresent()) {
+            return checkRevision(host, revision.get());
         }
         return installed.isManaged() ? runTrial(host, server, null, null) : List.of();
     }
@@ -199,6 +200,9 @@ public final class HostPreflight {
         }
         if (!location.role().votesOnly() && !plan.scenario().isPlannedFromHosts()) {
             problems.addAll(new ReturnChecks(hosts).findProblems(server));
+        }
+        if (plan.scenario().deniesWrites()) {
+            return problems; // The step that prepares the server replaces its revision.
         }
         Optional<Revision> revision = Revision.forStart(hosts, server, host, target.action(), plan.version());
         problems.addAll(

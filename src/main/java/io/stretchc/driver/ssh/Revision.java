@@ -1,11 +1,13 @@
 package io.stretchc.driver.ssh;
 
+import io.stretchc.cluster.host.InstalledServer;
 import io.stretchc.compiler.compile.ConfText;
 import io.stretchc.compiler.files.FileChange;
 import io.stretchc.driver.CompiledServer;
 import io.stretchc.driver.HostException;
 import io.stretchc.driver.ssh.SecretTransfer.Policy;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.Action;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +37,32 @@ record Revision(
                 version,
                 findTransfers(hosts, server, host, Policy.REPLACE_UNUSED),
                 InheritedVariable.findAll(hosts, server, host));
+    }
+
+    /**
+     * Returns the revision for a server that is prepared; empty if it keeps the one that it has. Servers that have not
+     * served yet get one, and so do standby servers that do not run, and servers that are to start with writes denied.
+     */
+    static Optional<Revision> forPreparation(
+            SshHosts hosts, CompiledServer server, HostReport host, Plan plan, ServerVersion version)
+            throws HostException {
+        ServerInspection installed = host.server(server.location());
+        boolean isNew =
+                plan.scenario().isFirstDeployment() || server.location().role().votesOnly();
+        if (!installed.isManaged()
+                || (isNew && !installed.isRunning() && installed.state() != InstalledServer.State.INTERRUPTED)) {
+            return Optional.of(forInstallation(hosts, server, host, version));
+        }
+        if (!plan.scenario().deniesWrites() || installed.isRunning()) {
+            return Optional.empty();
+        }
+        // Its store may not suit another version, so it keeps its binary.
+        return Optional.of(new Revision(
+                server,
+                server.configuration(),
+                null,
+                findTransfers(hosts, server, host, Policy.REPLACE_UNUSED),
+                InheritedVariable.findAll(hosts, server, host)));
     }
 
     /** Returns the revision for a start; empty if the server continues with the one that it has. */

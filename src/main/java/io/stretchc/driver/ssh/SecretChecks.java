@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Checks that a revision has all its variables and files, and that its certificates fit the host. */
 record SecretChecks(SshHosts hosts, HostReport host, Revision revision) {
@@ -76,7 +77,17 @@ record SecretChecks(SshHosts hosts, HostReport host, Revision revision) {
                         host.host(),
                         Kind.VARIABLE,
                         "The servers need the variable `%s`. Set it on this machine.",
-                        name));
+                        findSourceOf(name)));
+    }
+
+    /** The URLs of the link between mirrored sites are derived from its password. */
+    private String findSourceOf(String variable) {
+        return hosts.cluster().remotes().stream()
+                .flatMap(remote -> Stream.ofNullable(remote.link()))
+                .filter(link -> link.urlsVariable().equals(variable))
+                .map(link -> link.password().variable())
+                .findFirst()
+                .orElse(variable);
     }
 
     /** nats-server parses a variable as a configuration value, while clients send a password as it is. */
@@ -121,7 +132,10 @@ record SecretChecks(SshHosts hosts, HostReport host, Revision revision) {
                 .map(server().model()::expandPlaceholders)
                 .filter(path -> server().files().contains(path))
                 .toList();
-        boolean needsName = VERIFIED_BY_NAME.contains(kind)
+        boolean acceptsLink = kind.equals("leaf")
+                && hosts.cluster().isMirroredSite()
+                && hosts.cluster().remotes().isEmpty();
+        boolean needsName = (VERIFIED_BY_NAME.contains(kind) || acceptsLink)
                 && paths.stream()
                         .allMatch(path ->
                                 checkCertificate(path, /* needsName= */ true).isPresent());

@@ -1,7 +1,6 @@
 package io.stretchc.driver.ssh;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.stretchc.cluster.host.InstalledServer;
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.compile.TagsLine;
 import io.stretchc.compiler.resolve.Role;
@@ -100,9 +99,9 @@ public final class SshDriver implements ServerRuntime {
             if (adoption.isPresent()) {
                 adoption.get().addTo(script, hosts.setupOf(server));
             } else {
-                if (needsInstallation(report.server(location), location, plan)) {
-                    Revision.forInstallation(hosts, server, report, action.version())
-                            .addInstallationTo(script, hosts, report);
+                Optional<Revision> revision = Revision.forPreparation(hosts, server, report, plan, action.version());
+                if (revision.isPresent()) {
+                    revision.get().addInstallationTo(script, hosts, report);
                 }
                 if (action.isFirstDeployment() && location.role() == Role.SERVER) {
                     script.call("mark_first_start");
@@ -114,13 +113,6 @@ public final class SshDriver implements ServerRuntime {
         return Messages.format(
                 "Prepared %s on host `%s`.",
                 servers.stream().map(ServerLocation::describe).collect(Collectors.joining(", ")), host);
-    }
-
-    /** Preparing gives a revision only to servers that have not served yet, and to standby servers that do not run. */
-    static boolean needsInstallation(ServerInspection installed, ServerLocation location, Plan plan) {
-        boolean isNew = plan.scenario().isFirstDeployment() || location.role().votesOnly();
-        return !installed.isManaged()
-                || (isNew && !installed.isRunning() && installed.state() != InstalledServer.State.INTERRUPTED);
     }
 
     private void addSetupTo(HostScript script, CompiledServer server, HostReport report) {

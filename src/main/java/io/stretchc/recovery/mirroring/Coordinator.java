@@ -158,6 +158,8 @@ public final class Coordinator {
         return state.site(start.site())
                 .flatMap(SiteState::roles)
                 .filter(own -> Optional.ofNullable(setup.plan().roles())
+                        .filter(initial ->
+                                initial.isStandbyLost() && !initial.primary().equals(start.site()))
                         .filter(initial -> own.epoch() >= initial.epoch())
                         .isPresent())
                 .isPresent();

@@ -33,7 +33,7 @@ final class FailoverPlanner {
 
     MirroredPlanResult plan() throws ApplyFailure, QueryFault {
         SiteState site = input.state().site(survivor).orElse(null);
-        if (site == null) {
+        if (site == null || (!site.hasMetaLeader() && input.sitePlanner().isPartlyFenced(survivor))) {
             return startSurvivor();
         }
         SiteRoles recorded = site.roles().orElse(null);
@@ -47,7 +47,11 @@ final class FailoverPlanner {
         SiteRoles roles = recorded.primary().equals(survivor) ? recorded : recorded.afterFailoverTo(survivor);
         SiteView view = SiteView.of(survivor, roles).omitting(findLeaderless(site));
         var context = new StageContext(input.topology(), view, input.state());
+        boolean deniesWrites = input.sitePlanner().deniesWrites(survivor);
         if (roles.equals(recorded) && !new RoleChanges(context).isTakeoverUnfinished()) {
+            if (deniesWrites && !roles.isStandbyLost()) {
+                return resumeAsPrimary(view);
+            }
             draft.addSitePlan(MirroredPlanner.primaryView(input.topology(), input.state(), roles));
             draft.warn(
                     "Site `%s` is the primary, and has no standby. The changes of site `%s` are deferred.",
@@ -56,16 +60,33 @@ final class FailoverPlanner {
         }
         addChecksAndFencing(view);
         MirroredPlanner.addTakeover(draft, view);
+        if (deniesWrites) {
+            draft.add(Stage.Kind.CHANGE_SITE, SiteView.ofServers(survivor));
+        }
         if (!draft.isRefused()) {
             new Outlooks(context, input.sites().history(), draft).addForFailover();
         }
         return draft.finish(MirroredPlan.Operation.FAILOVER, lost);
     }
 
+    /** The survivor was stopped, so the lost site may have taken over without its knowledge. */
+    private MirroredPlanResult resumeAsPrimary(SiteView view) throws ApplyFailure, QueryFault {
+        input.sites().checkStopped(lost);
+        addChecksAndFencing(view);
+        draft.add(Stage.Kind.CHANGE_SITE, SiteView.ofServers(survivor));
+        draft.warn("""
+                Site `%s` accepts writes again with the messages that it has. If site `%s` took over while it was \
+                stopped, the messages written since are missing, and that site is the primary again when it returns.""", survivor, lost);
+        return draft.finish(MirroredPlan.Operation.FAILOVER, lost);
+    }
+
     private MirroredPlanResult startSurvivor() throws QueryFault {
-        if (input.sitePlanner().inspect(survivor) == SitePlanner.Downtime.STOPPED) {
-            draft.addSitePlan(SiteView.ofServers(survivor));
-            draft.warn("This plan only starts site `%s`. Run the same `plan` command again afterwards.", survivor);
+        if (input.state().site(survivor).isPresent()
+                || input.sitePlanner().inspect(survivor) == SitePlanner.Downtime.STOPPED) {
+            draft.addSitePlan(SiteView.denyingWrites(survivor));
+            draft.warn(
+                    "This plan only starts site `%s`, with writes denied. Run the same `plan` command again afterwards.",
+                    survivor);
         } else {
             draft.refuse(Refusal.of(
                     Refusal.Reason.SITE_UNREACHABLE,

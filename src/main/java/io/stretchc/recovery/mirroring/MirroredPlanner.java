@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * Plans the next operation on mirrored clusters, in this order:
  *
  * <ol>
- *   <li>Start the sites that are stopped. One that may have been replaced as the primary starts with writes denied.
+ *   <li>Start the sites that are stopped, with writes denied until their roles are known.
  *   <li>Complete the roles that the sites have recorded. That finishes an interrupted switchover, and lets a former
  *       primary rejoin as the standby.
  *   <li>Change the standby, then the primary, and then give new streams their mirrors.
@@ -81,6 +81,13 @@ public final class MirroredPlanner {
     }
 
     private MirroredPlanResult planNext() throws QueryFault {
+        for (SiteName site : state.sites().keySet()) {
+            if (input.sitePlanner().isPartlyFenced(site)) {
+                draft.addSitePlan(SiteView.denyingWrites(site));
+                draft.warn("This plan only starts the fenced servers of site `%s`. Run `plan` again afterwards.", site);
+                return draft.finish(MirroredPlan.Operation.CHANGE, null);
+            }
+        }
         boolean isNew = downtimes.values().stream().allMatch(SitePlanner.Downtime.NEW::equals);
         SiteRoles roles = state.roles()
                 .orElse(isNew ? SiteRoles.initial(topology.mirroring().primary()) : null);
@@ -92,7 +99,11 @@ public final class MirroredPlanner {
             return refuseUnreachable(roles.primary(), "fail over");
         }
         if (isDown(roles.primary(), SitePlanner.Downtime.STOPPED)) {
-            draft.addSitePlan(SiteView.ofServers(roles.primary()));
+            // The roles are checked again between the two stages, when this site has reported its own.
+            draft.addSitePlan(SiteView.denyingWrites(roles.primary()));
+            if (!hasOpenStreams(standby, roles)) {
+                draft.add(Stage.Kind.CHANGE_SITE, SiteView.ofServers(roles.primary()));
+            }
             draft.warn("This plan only starts the primary. Run `plan` again afterwards.");
             return draft.finish(MirroredPlan.Operation.CHANGE, null);
         }

@@ -22,6 +22,16 @@ public interface SitePlanner {
 
     Downtime inspect(SiteName site);
 
+    /** Returns whether a site in which some servers respond has others that are fenced. It never has without hosts. */
+    default boolean isPartlyFenced(SiteName site) {
+        return false;
+    }
+
+    /** Returns whether the running servers of a site deny writes. They never do without hosts. */
+    default boolean deniesWrites(SiteName site) {
+        return false;
+    }
+
     /** Creates the next plan of a site: its deployment, its start, or the change that the operator has asked for. */
     PlanResult plan(SiteView view) throws QueryFault;
 

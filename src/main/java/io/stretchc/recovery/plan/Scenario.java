@@ -134,6 +134,11 @@ public sealed interface Scenario {
         return false;
     }
 
+    /** Returns whether the plan starts servers of a mirrored site so that clients cannot publish to its streams. */
+    default boolean deniesWrites() {
+        return false;
+    }
+
     /** Calls the visitor's method for this kind of scenario. */
     <R> R accept(Visitor<R> visitor);
 
@@ -741,6 +746,7 @@ public sealed interface Scenario {
      * Starts servers whose hosts were inspected: for the first time, or with their stores after an outage.
      *
      * @param site the servers that stay down, on the operator's word; null if all hosts were inspected
+     * @param deniesWrites whether the servers first get a configuration with which clients cannot publish to streams
      */
     @JsonTypeName("start")
     record Start(
@@ -750,8 +756,16 @@ public sealed interface Scenario {
             boolean isFirstDeployment,
 
             @JsonProperty("without") @Stored(optional = true) @Nullable
-            SiteName site)
+            SiteName site,
+
+            @JsonProperty("denies_writes") @Stored(optional = true)
+            boolean deniesWrites)
             implements Scenario {
+        /** Creates a start that denies no writes. */
+        public Start(List<ServerLocation> locations, boolean isFirstDeployment, @Nullable SiteName site) {
+            this(locations, isFirstDeployment, site, /* deniesWrites= */ false);
+        }
+
         @Override
         public boolean isPlannedFromHosts() {
             return true;
@@ -761,7 +775,11 @@ public sealed interface Scenario {
         public String title() {
             return isFirstDeployment
                     ? "Deploy a new cluster"
-                    : "Start " + Messages.formatCount(locations.size(), "stopped server");
+                    : "Start " + Messages.formatCount(locations.size(), "stopped server") + describeDenial();
+        }
+
+        private String describeDenial() {
+            return deniesWrites ? ", with writes denied" : "";
         }
 
         @Override

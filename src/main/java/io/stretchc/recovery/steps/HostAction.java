@@ -74,15 +74,20 @@ public sealed interface HostAction extends Action {
             RETURNED,
             /** They still run behind a network partition, and the operator is about to declare them lost. */
             @JsonProperty("partitioned")
-            PARTITIONED
+            PARTITIONED,
+            /** The other mirrored site takes over. It records that itself, so no host has to be reachable. */
+            @JsonProperty("promotion")
+            PROMOTION
         }
 
         @Override
         public String title() {
             String servers = NameLists.joinAll(ServerLocation.names(fencedServers));
-            return cause == Cause.FAILOVER
-                    ? "Record the loss of " + servers + ", and fence where reachable"
-                    : "Fence " + servers;
+            return switch (cause) {
+                case FAILOVER -> "Record the loss of " + servers + ", and fence where reachable";
+                case PROMOTION -> "Fence " + servers + " where reachable";
+                case RETURNED, PARTITIONED -> "Fence " + servers;
+            };
         }
 
         @Override

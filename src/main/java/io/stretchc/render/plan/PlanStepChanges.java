@@ -91,8 +91,11 @@ record PlanStepChanges(Plan plan, Step step) implements Action.Visitor<List<Plan
 
     @Override
     public List<PlanChange> fenceServers(FenceServers action) {
-        String condition =
-                action.cause() == FenceServers.Cause.FAILOVER ? " if it is reachable, and record the loss" : "";
+        String condition = switch (action.cause()) {
+            case FAILOVER -> " if it is reachable, and record the loss";
+            case PROMOTION -> " if it is reachable";
+            case RETURNED, PARTITIONED -> "";
+        };
         return action.fencedServers().stream()
                 .map(server -> new PlanChange(
                         Kind.CHANGE,
@@ -341,7 +344,10 @@ record PlanStepChanges(Plan plan, Step step) implements Action.Visitor<List<Plan
         return List.of();
     }
 
-    private static String describePreparation(ServerLocation server, PrepareServers action) {
+    private String describePreparation(ServerLocation server, PrepareServers action) {
+        if (plan.scenario().deniesWrites()) {
+            return "update at " + server.host() + " to the current topology, with writes denied";
+        }
         if (action.isFirstDeployment()) {
             return "prepare at " + server.host() + " for nats-server " + action.version();
         }

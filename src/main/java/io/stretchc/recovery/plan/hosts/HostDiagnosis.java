@@ -14,6 +14,7 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.release.Quorum;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -101,15 +102,36 @@ public record HostDiagnosis(ResolvedTopology topology, HostInventory inventory) 
     public StartDecision decideStart(@Nullable SiteName absent) {
         boolean isFirstDeployment = isDeploymentUnfinished() || !hasTracesOfCluster();
         SiteName without = isFirstDeployment ? null : absent;
+        boolean deniesWrites = !isFirstDeployment && mustStartWithWritesDenied();
+        List<ServerLocation> candidates = deniesWrites ? findServersToStartWithWritesDenied() : findStoppedServers();
         List<ServerLocation> servers = isFirstDeployment
                 ? regularServers()
-                : findStoppedServers().stream()
-                        .filter(server -> !isIn(without, server))
-                        .toList();
-        var scenario = new Scenario.Start(servers, isFirstDeployment, without);
+                : candidates.stream().filter(server -> !isIn(without, server)).toList();
+        var scenario = new Scenario.Start(servers, isFirstDeployment, without, deniesWrites);
         return findObstacle(scenario)
                 .<StartDecision>map(StartDecision.Impossible::new)
                 .orElseGet(() -> new StartDecision.Possible(scenario));
+    }
+
+    /** The hosts of a mirrored site cannot know whether the other site has taken over while they were down. */
+    private boolean mustStartWithWritesDenied() {
+        return topology.backbone().isMirroredSite() && (isNothingRunning() || hasFencedServerWithData());
+    }
+
+    /** Returns whether a fenced server could start with its store. */
+    public boolean hasFencedServerWithData() {
+        return findServersWithData().stream().anyMatch(server -> inventory.isInState(server, State.FENCED));
+    }
+
+    /** Running servers that lack a quorum start again too, since the others would let them accept writes. */
+    private List<ServerLocation> findServersToStartWithWritesDenied() {
+        long running = inventory.servers().filter(InstalledServer::isRunning).count();
+        boolean hasQuorum = Quorum.isReached(running, regularServers().size());
+        return findServersWithData().stream()
+                .filter(server -> inventory.isInState(server, State.FENCED)
+                        || (inventory.isInState(server, State.INTERRUPTED) && !inventory.isLost(server))
+                        || (inventory.isInState(server, State.RUNNING) && !hasQuorum))
+                .toList();
     }
 
     /** Checks a start against the hosts. {@code apply} repeats this, also when it resumes. */
@@ -137,10 +159,11 @@ public record HostDiagnosis(ResolvedTopology topology, HostInventory inventory) 
         if (hosts.isEmpty()) {
             return Optional.empty();
         }
-        String remedy = HostWording.of(topology.source()).reachAllHosts()
-                + (scenario.isFirstDeployment()
-                        ? ""
-                        : " To start without a site that is down, add `--lost SITE` or `--unavailable SITE`.");
+        String alternative = topology.backbone().isMirroredSite()
+                ? " To start without servers that are down, add `--in-site SITE --unavailable SERVERS`."
+                : " To start without a site that is down, add `--lost SITE` or `--unavailable SITE`.";
+        String remedy =
+                HostWording.of(topology.source()).reachAllHosts() + (scenario.isFirstDeployment() ? "" : alternative);
         return Optional.of(Refusal.ofLiteral(
                 Reason.HOST_UNREACHABLE, """
                 Cannot start the cluster: %s could not be inspected. [It|They] may hold data, or run \
@@ -151,7 +174,8 @@ public record HostDiagnosis(ResolvedTopology topology, HostInventory inventory) 
 
     private Optional<Refusal> checkNoneIsLost(Scenario.Start scenario) {
         List<ServerLocation> lost = scenario.locations().stream()
-                .filter(server -> inventory.isLost(server) || inventory.isInState(server, State.FENCED))
+                .filter(server -> inventory.isLost(server)
+                        || (inventory.isInState(server, State.FENCED) && !scenario.deniesWrites()))
                 .toList();
         return lost.isEmpty()
                 ? Optional.empty()

@@ -39,6 +39,9 @@ import java.util.stream.Stream;
 public record HostSteps(
         PlanInput input, HostInventory inventory, Function<ServerVersion, List<ServerLocation>> outdated) {
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
+    private static final String DENIAL_REASON =
+            "The other site may have become the primary. Before any server starts, all"
+                    + " get the configuration of the topology, with permissions that deny publishing to the streams.";
 
     /** Returns the plan with the steps for its hosts, and with the places of the old stores. */
     public Plan addTo(Plan plan) {
@@ -89,6 +92,14 @@ public record HostSteps(
     }
 
     private Optional<Step> fenceStep(Plan plan) {
+        List<ServerLocation> restarted = plan.scenario() instanceof Scenario.Start start && start.deniesWrites()
+                ? start.locations().stream()
+                        .filter(server -> inventory.isInState(server, InstalledServer.State.RUNNING))
+                        .toList()
+                : List.of();
+        if (!restarted.isEmpty()) {
+            return Optional.of(fenceStep(restarted, FenceServers.Cause.PARTITIONED));
+        }
         List<ServerLocation> declaredLost = findServersDeclaredLost(plan.scenario());
         if (!declaredLost.isEmpty()) {
             return Optional.of(fenceStep(declaredLost, FenceServers.Cause.FAILOVER));
@@ -125,6 +136,9 @@ public record HostSteps(
     private Step fenceStep(List<ServerLocation> servers, FenceServers.Cause cause) {
         String reason = switch (cause) {
             case FAILOVER -> wording().fencingInFailover();
+            case PROMOTION ->
+                "These servers must not accept writes once the other site does. Those that cannot be reached"
+                        + " do not start by themselves, because their boot checks find no running server in their site.";
             case RETURNED ->
                 "These servers were declared lost, and their " + wording().places() + " are reachable again.";
             case PARTITIONED -> "These servers still run, and can acknowledge messages that a failover would lose.";
@@ -145,6 +159,14 @@ public record HostSteps(
 
     /** A failover adopts only the servers that it changes, so that nothing else can delay it. */
     private List<ServerLocation> findServersToPrepareFirst(Plan plan) {
+        if (plan.scenario() instanceof Scenario.Start start && start.deniesWrites()) {
+            // Once one server runs, the boot checks start the others with whatever they have installed.
+            return input.topology().backbone().servers().stream()
+                    .map(ServerLocation::of)
+                    .filter(server -> start.locations().contains(server)
+                            || inventory.isInState(server, InstalledServer.State.INTERRUPTED))
+                    .toList();
+        }
         if (plan.scenario().isFirstDeployment()) {
             Stream<ServerLocation> regular =
                     input.topology().backbone().servers().stream().map(ServerLocation::of);
@@ -214,7 +236,7 @@ public record HostSteps(
                 Risk.SAFE,
                 "nothing to undo: no server is started or restarted",
                 new ByHand(wording().preparationByHand(version)),
-                wording().preparationReason()));
+                scenario.deniesWrites() ? DENIAL_REASON : wording().preparationReason()));
     }
 
     private static Plan with(Plan plan, Scenario scenario, List<Step> steps, List<String> warnings) {

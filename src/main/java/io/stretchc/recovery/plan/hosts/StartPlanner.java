@@ -59,6 +59,10 @@ public final class StartPlanner extends AbstractScenarioPlanner {
             createStreams();
         }
         steps.cluster().verify(null).addWithReason("Runs the checks of `stretchc verify`.");
+        if (scenario.deniesWrites()) {
+            return finish(new Strategy(
+                    null, "These servers start with their stores, but clients cannot publish to their streams."));
+        }
         String strategy = scenario.isFirstDeployment()
                 ? "All " + places() + " were inspected, and none had a store before this deployment."
                 : "These servers were running before the outage, and were not declared lost since, so they start with their stores.";
@@ -68,7 +72,9 @@ public final class StartPlanner extends AbstractScenarioPlanner {
     private PlanResult startWithoutSite() {
         steps.cluster().addAbsenceChecks();
         startServers();
-        findings.warn(new FollowUpWarning.PlanFailoverAfterStart(context.describeScope()));
+        if (!scenario.deniesWrites()) {
+            findings.warn(new FollowUpWarning.PlanFailoverAfterStart(context.describeScope()));
+        }
         return finish(new Strategy(null, "The servers of the reachable " + places() + " start with their stores."));
     }
 
