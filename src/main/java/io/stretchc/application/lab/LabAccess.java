@@ -14,9 +14,11 @@ import io.stretchc.lab.driver.LabDriver;
 import io.stretchc.lab.process.LabHome;
 import io.stretchc.lab.process.LabOperator;
 import io.stretchc.lab.process.LabState;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.nats.ClusterConnectionSettings;
 import io.stretchc.nats.ConnectionSettings;
 import io.stretchc.nats.Credentials;
+import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.text.Messages;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -95,13 +97,29 @@ public final class LabAccess implements LocalCluster {
     }
 
     @Override
+    public LocalCluster selectSite(SiteName site) throws CredentialsException {
+        return new LabAccess(
+                home,
+                lab.findSite(site).orElseThrow(() -> new CredentialsException(describeMissingSite(lab, site))),
+                environment);
+    }
+
+    /** Returns the message for a site that is not among the mirrored ones of a lab. */
+    public static String describeMissingSite(LabState lab, SiteName site) {
+        String remedy = lab.mirroredSites().isEmpty()
+                ? "It was created from a topology without `cluster.mirroring`."
+                : Messages.format("Its sites are %s.", lab.mirroredSites());
+        return Messages.format("lab `%s` has no mirrored site `%s`\n\n", lab.name(), site) + remedy;
+    }
+
+    @Override
     public Path topologyFile() {
         return lab.topology();
     }
 
     @Override
     public Optional<Path> findAppliedTopology() {
-        return Optional.of(home.topologyCopy(lab.name())).filter(Files::isRegularFile);
+        return Optional.of(home.topologyCopy(lab.name(), lab.backbone())).filter(Files::isRegularFile);
     }
 
     @Override

@@ -63,7 +63,7 @@ public record LabCatalog(LabHome home) {
 
     /**
      * Finds the lab of a topology by the names of its cluster and servers. If no lab has these server names, a running
-     * lab of the same cluster matches: its servers may have been renamed, as by {@code plan restore}.
+     * lab of the same cluster matches: its servers may have been renamed, as by {@code plan restore}. The topology of one mirrored site finds that site alone.
      *
      * @throws LocalServerException if several labs match
      */
@@ -71,15 +71,28 @@ public record LabCatalog(LabHome home) {
         ClusterModel backbone = topology.backbone();
         Set<ServerName> declaredNames = Set.copyOf(ServerModel.names(backbone.servers()));
         List<LabState> sameCluster = home.all().stream()
-                .filter(lab -> lab.backbone().name().equals(backbone.name()))
+                .filter(lab -> partFor(lab, backbone).backbone().name().equals(backbone.name()))
                 .toList();
         List<LabState> matches = sameCluster.stream()
-                .filter(lab -> declaredNames.equals(backboneMemberNames(lab)))
+                .filter(lab -> declaredNames.equals(backboneMemberNames(partFor(lab, backbone))))
                 .toList();
         if (matches.isEmpty()) {
             matches = sameCluster.stream().filter(LabCatalog::isRunning).toList();
         }
-        return matches.isEmpty() ? Optional.empty() : Optional.of(selectOnly(matches));
+        if (matches.isEmpty()) {
+            return Optional.empty();
+        }
+        LabState lab = selectOnly(matches);
+        return Optional.of(topology.isMirrored() ? lab : partFor(lab, backbone));
+    }
+
+    /** Returns the mirrored site that runs a cluster, or else the whole lab. */
+    private static LabState partFor(LabState lab, ClusterModel cluster) {
+        return lab.mirroredSites().stream()
+                .flatMap(site -> lab.findSite(site).stream())
+                .filter(site -> site.backbone().name().equals(cluster.name()))
+                .findFirst()
+                .orElse(lab);
     }
 
     private static boolean isRunning(LabState lab) {

@@ -4,9 +4,11 @@ import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.Resources;
 import io.stretchc.application.session.SourceText;
+import io.stretchc.application.session.TopologyLoader;
 import io.stretchc.binary.Origin;
 import io.stretchc.binary.ServerBinary;
 import io.stretchc.compiler.compile.ConfigCompiler;
+import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.driver.process.LocalServer;
@@ -16,6 +18,7 @@ import io.stretchc.lab.process.LabSpec;
 import io.stretchc.lab.process.LabState;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.List;
 
 /** Deploys a new topology to a lab. On real hosts, {@code compile} and copying its output do this. */
 public record LabChange(Console console, LabState lab) {
@@ -23,11 +26,13 @@ public record LabChange(Console console, LabState lab) {
      * Writes the new configurations and adds new servers. Running servers are unaffected until they reload or restart.
      */
     public void begin(LiveTopology topology, Path file) throws LocalServerException {
+        boolean isOneSite = !lab.mirroredSites().isEmpty();
+        ClusterModel cluster = topology.topology().backbone();
         var compiler = new ConfigCompiler(Resources.templates());
         var spec = new LabSpec(
                 lab.name(),
                 file.toAbsolutePath().normalize(),
-                topology.topology(),
+                isOneSite ? withOtherSite(cluster, file) : topology.topology(),
                 null,
                 lab.network() != null,
                 lab.distance(),
@@ -35,8 +40,21 @@ public record LabChange(Console console, LabState lab) {
                 compiler::compile,
                 LabKeys.generate());
         try (Lab openLab = open()) {
-            openLab.changeTopology(spec);
+            if (isOneSite) {
+                openLab.changeSite(spec, cluster);
+            } else {
+                openLab.changeTopology(spec);
+            }
         }
+    }
+
+    /** The configurations of a site need the addresses that the other site has in the lab. */
+    private ResolvedTopology withOtherSite(ClusterModel changed, Path file) {
+        ResolvedTopology both = TopologyLoader.read(console.withSiteView(null), file.toString(), changed.version());
+        List<ClusterModel> clusters = both.clusters().stream()
+                .map(cluster -> cluster.name().equals(changed.name()) ? changed : cluster)
+                .toList();
+        return new ResolvedTopology(both.source(), clusters.get(0), List.of(clusters.get(1)), both.doubts());
     }
 
     /** Records that all servers now run the topology. */

@@ -3,6 +3,7 @@ package io.stretchc.application.mirroring;
 import io.stretchc.application.session.Connection;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LiveTopology;
+import io.stretchc.application.session.LocalCluster;
 import io.stretchc.application.session.LostServerCheck;
 import io.stretchc.application.session.MirroredFile;
 import io.stretchc.cluster.observe.QueryFault;
@@ -218,6 +219,13 @@ final class LiveSites implements Sites {
     @Override
     public void moveClients(SiteName site) throws ApplyFailure {
         console.say(Messages.format("Site `%s` accepts writes.", site));
+        Optional<LocalCluster> lab = findLab(site);
+        if (lab.isPresent()) {
+            // The command would move the clients of the real clusters.
+            console.say("  A lab does not run `move_clients`. Send the clients there now: "
+                    + String.join(",", lab.get().credentials(List.of()).system().urls()));
+            return;
+        }
         List<String> command = file.topology().mirroring().moveClients().stream()
                 .map(argument -> argument.replace("{site}", site.text()))
                 .toList();
@@ -236,6 +244,14 @@ final class LiveSites implements Sites {
                     `%s`: %s
 
                     Fix the cause, then run this command again to resume.""", site, command.get(0), result.failureReason());
+        }
+    }
+
+    private Optional<LocalCluster> findLab(SiteName site) throws ApplyFailure {
+        try {
+            return connection.forSite(site).findLocalCluster(console, connections.topologyOf(site));
+        } catch (CredentialsException e) {
+            throw ApplyFailure.stopped(ApplyFailure.Reason.CALL_FAILED, "%s", e.getMessage());
         }
     }
 

@@ -123,7 +123,9 @@ public record Connection(Map<ConnectionOption, String> options, boolean tlsFirst
             throws CredentialsException {
         String name = options.get(ConnectionOption.LAB);
         if (name != null) {
-            return Optional.of(console.localClusters().getByName(name));
+            LocalCluster lab = console.localClusters().getByName(name);
+            String site = options.get(ConnectionOption.SITE);
+            return Optional.of(site == null ? lab : lab.selectSite(new SiteName(site)));
         }
         if (topology == null || isExplicit(console)) {
             return Optional.empty();

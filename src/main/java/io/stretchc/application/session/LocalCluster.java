@@ -5,7 +5,9 @@ import io.stretchc.driver.Binaries;
 import io.stretchc.driver.ServerRuntime;
 import io.stretchc.driver.process.LocalServer;
 import io.stretchc.driver.process.LocalServerException;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.nats.ClusterConnectionSettings;
+import io.stretchc.nats.CredentialsException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -21,6 +23,13 @@ public interface LocalCluster {
 
     /** The servers and standby servers of the backbone and of all leaf clusters, whether or not they are running. */
     List<LocalServer> servers();
+
+    /**
+     * Returns one site of a lab with mirrored clusters, whose cluster is then the backbone.
+     *
+     * @throws CredentialsException if the lab has no such site
+     */
+    LocalCluster selectSite(SiteName site) throws CredentialsException;
 
     /** The topology file from which the cluster was created. It may have been edited since. */
     Path topologyFile();

@@ -1,5 +1,6 @@
 package io.stretchc.cli.lab;
 
+import io.stretchc.application.lab.LabSites;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.cli.common.AbstractCommand;
@@ -8,6 +9,7 @@ import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.lab.process.Lab;
 import io.stretchc.lab.process.LabOperator;
 import io.stretchc.lab.process.LabState;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -46,13 +48,19 @@ final class LabEnvCommand extends AbstractCommand {
             description = "Account to connect to (default: the system account).")
     private @Nullable String account;
 
+    @Option(
+            names = "--in-site",
+            paramLabel = "SITE",
+            description = "With mirrored clusters: site to connect to (default: the current primary).")
+    private @Nullable String site;
+
     @Mixin
     private final LabSelection selection = new LabSelection();
 
     @Override
     protected ExitCode run(Console console) throws LocalServerException {
         SelectedLab selected = selection.selectWithoutTargets(console, arguments);
-        LabState lab = selected.state();
+        LabState lab = selectSite(selected.state());
         LabState.Cluster cluster = lab.backbone();
         String name = account == null ? cluster.systemAccount() : account;
         LabOperator operator = cluster.operator();
@@ -78,6 +86,13 @@ final class LabEnvCommand extends AbstractCommand {
                     selected.home().credsFile(lab.name(), found).toString());
         }
         return ExitCode.OK;
+    }
+
+    private LabState selectSite(LabState lab) throws LocalServerException {
+        if (site != null) {
+            return new LabSites(lab).select(new SiteName(site));
+        }
+        return lab.mirroredSites().isEmpty() ? lab : new LabSites(lab).selectPrimary();
     }
 
     private static LocalServerException unknownAccount(String name, String systemAccount, List<String> others) {

@@ -20,7 +20,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Partition the network between groups of servers.",
             "Drops packets without closing connections. Needs a lab started with `lab up --netns`. `lab"
-                    + " heal` removes all partitions."
+                    + " heal` removes all partitions.",
+            "Without --netns, mirrored clusters can still be partitioned between their sites, which closes the link."
         },
         footerHeading = AbstractCommand.EXAMPLES,
         footer = {"  stretchc lab partition 'emea|us'", "  stretchc lab partition 'us_1,us_2|us_3|emea'"})

@@ -1,10 +1,10 @@
 package io.stretchc.cli.lab;
 
 import io.stretchc.application.lab.DeclaredStreams;
-import io.stretchc.application.lab.LabCatalog;
 import io.stretchc.application.lab.LabChange;
 import io.stretchc.application.lab.LabKeys;
 import io.stretchc.application.lab.LabView;
+import io.stretchc.application.lab.MirroredDeployment;
 import io.stretchc.application.lab.Readiness;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
@@ -25,9 +25,11 @@ import io.stretchc.driver.process.LocalServer;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.lab.nats.OperatorIssuer;
 import io.stretchc.lab.process.Lab;
+import io.stretchc.lab.process.LabHome;
 import io.stretchc.lab.process.LabName;
 import io.stretchc.lab.process.LabOperator;
 import io.stretchc.lab.process.LabSpec;
+import io.stretchc.lab.process.LabState;
 import io.stretchc.lab.process.WanProfile;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.text.Messages;
@@ -114,7 +116,10 @@ final class LabUpCommand extends AbstractCommand {
         Instant start = Instant.now();
         Map<String, ServerVersion> versions = parseVersions();
         ResolvedTopology topology = TopologyLoader.read(console, topologyFile, versions.get(ALL_SERVERS));
-        LabName lab = labName == null ? LabName.ofCluster(topology.backbone().name()) : parseLabName(labName);
+        if (topology.isMirrored()) {
+            checkMirroredUsage();
+        }
+        LabName lab = labName == null ? LabName.ofCluster(topology.name()) : parseLabName(labName);
         Map<ServerVersion, ServerBinary> binaries = fetchBinaries(console, topology, versions);
         ResolvedTopology oldest = resolveForOldestVersion(console, topology, binaries);
         var compiler = new ConfigCompiler(Resources.templates());
@@ -130,14 +135,33 @@ final class LabUpCommand extends AbstractCommand {
                 tenants == null
                         ? LabKeys.generate()
                         : LabKeys.generate().withOperator(OperatorIssuer.issue(oldest.source(), tenants)));
-        Lab.Opened opened =
-                Lab.createOrOpen(LabCatalog.of(console.environment()).home(), plan, console.environment());
+        LabHome home = LabHome.of(console.environment());
+        Lab.Opened opened = Lab.createOrOpen(home, plan, console.environment());
+        boolean isComplete;
         try (Lab openLab = opened.lab()) {
             opened.notes().forEach(n -> console.say("Note: " + n));
             LabChange.recordRunningTopology(console, openLab, topologyFile, oldest);
             List<LocalServer> started = startMembers(opened);
             console.showActivity("Starting " + Messages.formatCount(started.size(), "server"));
-            return awaitAndReport(console, openLab, oldest, start);
+            isComplete = noWait || awaitAndCreateStreams(console, openLab, oldest);
+        }
+        LabState state = opened.lab().state();
+        if (topology.isMirrored() && !noWait && !noStreams) {
+            isComplete = new MirroredDeployment(
+                            console, home, state, root().program().inProcess())
+                    .run();
+        }
+        report(console, state, start);
+        return isComplete ? ExitCode.OK : ExitCode.DIFFERENT;
+    }
+
+    private void checkMirroredUsage() {
+        if (tenants != null) {
+            throw new UsageException(
+                    "--tenants cannot be used with mirrored clusters, whose link needs users with passwords");
+        }
+        if (topologyFile.equals("-")) {
+            throw new UsageException("a lab with mirrored clusters needs a topology file, not standard input");
         }
     }
 
@@ -159,23 +183,25 @@ final class LabUpCommand extends AbstractCommand {
         }
     }
 
-    private ExitCode awaitAndReport(Console console, Lab lab, ResolvedTopology topology, Instant start)
+    /** Returns false if a stream could not be created. Those of mirrored clusters are left to their deployment. */
+    private boolean awaitAndCreateStreams(Console console, Lab lab, ResolvedTopology topology)
             throws LocalServerException {
         List<LocalServer> members = Lab.members(lab.state());
-        boolean hasAllStreams = true;
-        if (!noWait) {
-            var readiness = new Readiness(
-                    console, lab, Duration.ofSeconds(timeoutSeconds), Lab.runningGatewayClusters(topology));
-            readiness.awaitAllRunning(members);
-            if (!noStreams) {
-                hasAllStreams = new DeclaredStreams(console, lab.state(), topology).create();
-                readiness.awaitAllRunning(lab.state().backbone(), members);
-            }
+        var readiness =
+                new Readiness(console, lab, Duration.ofSeconds(timeoutSeconds), Lab.runningGatewayClusters(topology));
+        readiness.awaitAllRunning(members);
+        if (noStreams || topology.isMirrored()) {
+            return true;
         }
-        console.print(LabView.text(List.of(lab.state()), console.screen()));
-        console.say("Lab " + lab.state().name() + (noWait ? " started in " : " ready in ")
+        boolean hasAllStreams = new DeclaredStreams(console, lab.state(), topology).create();
+        readiness.awaitAllRunning(lab.state().backbone(), members);
+        return hasAllStreams;
+    }
+
+    private void report(Console console, LabState lab, Instant start) {
+        console.print(LabView.text(List.of(lab), console.screen()));
+        console.say("Lab " + lab.name() + (noWait ? " started in " : " ready in ")
                 + Messages.formatSeconds(Duration.between(start, Instant.now()).toNanos()));
-        return hasAllStreams ? ExitCode.OK : ExitCode.DIFFERENT;
     }
 
     /** Parses {@code --server-version} into versions by the name of a server or site, or by {@link #ALL_SERVERS}. */

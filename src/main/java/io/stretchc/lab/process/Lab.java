@@ -151,7 +151,15 @@ public final class Lab implements Closeable {
      * reloads and stops nothing. Servers that the topology no longer has stay in the lab while they run.
      */
     public void changeTopology(LabSpec spec) throws LocalServerException {
-        LabSpec.Compiled compiled = spec.compileChange(home.directory(state.name()), state);
+        deploy(spec.compileChange(home.directory(state.name()), state));
+    }
+
+    /** Does what {@link #changeTopology} does, for one of the mirrored clusters of the new topology. */
+    public void changeSite(LabSpec spec, ClusterModel cluster) throws LocalServerException {
+        deploy(spec.compileChange(home.directory(state.name()), state).limitTo(cluster, state));
+    }
+
+    private void deploy(LabSpec.Compiled compiled) throws LocalServerException {
         var servers = new ArrayList<>(compiled.state().servers());
         writeConfigurations(compiled.files());
         for (LocalServer old : running().keySet()) {
@@ -176,18 +184,32 @@ public final class Lab implements Closeable {
      * Records the topology that all servers now run, and drops the stopped servers that it does not have.
      *
      * @param text the content of the topology file
+     * @param topology that of one site leaves the other mirrored site as it is
      */
     public void recordRunningTopology(String text, ResolvedTopology topology) throws LocalServerException {
-        Path copy = home.topologyCopy(state.name());
-        try {
-            Files.writeString(copy, text);
-        } catch (IOException e) {
-            throw LocalServerException.unreachable("cannot write " + copy + "\n\nCheck the free disk space.");
+        List<String> clusters =
+                topology.clusters().stream().map(ClusterModel::name).toList();
+        var otherSite = new ArrayList<LocalServer>();
+        for (LabState.Cluster cluster : state.clusters()) {
+            if (cluster.mirroredSite() == null || clusters.contains(cluster.name())) {
+                write(home.topologyCopy(state.name(), cluster), text);
+            } else {
+                otherSite.addAll(state.serversOf(cluster));
+            }
         }
         Map<LocalServer, ProcessHandle> running = running();
         saveState(state.withServers(state.servers().stream()
-                .filter(server -> running.containsKey(server) || isDeclared(server, topology))
+                .filter(server ->
+                        running.containsKey(server) || otherSite.contains(server) || isDeclared(server, topology))
                 .toList()));
+    }
+
+    private static void write(Path file, String text) throws LocalServerException {
+        try {
+            Files.writeString(file, text);
+        } catch (IOException e) {
+            throw LocalServerException.unreachable("cannot write " + file + "\n\nCheck the free disk space.");
+        }
     }
 
     private static String claimFreeNetwork(LabHome home, Path directory) throws LocalServerException {
@@ -266,7 +288,7 @@ public final class Lab implements Closeable {
             for (ConfigFile file : files) {
                 Path path = configuration.resolve(file.path());
                 Files.createDirectories(path.getParent());
-                Files.writeString(path, file.text());
+                Files.writeString(path, new LoopbackLink(state).adapt(file.text()));
             }
             Files.createDirectories(home.directory(state.name()).resolve("logs"));
             Files.createDirectories(home.directory(state.name()).resolve("stores"));
@@ -377,6 +399,7 @@ public final class Lab implements Closeable {
             variables.put(name, fromEnvironment.isEmpty() ? state.password() : fromEnvironment);
         }
         variables.put(LabTopology.PASSWORD_VARIABLE, state.password());
+        variables.putAll(state.linkVariables());
         return variables;
     }
 
@@ -485,10 +508,25 @@ public final class Lab implements Closeable {
     /**
      * Partitions two groups of servers from each other, in addition to the existing partitions.
      *
-     * @throws LocalServerException if the lab has no network namespaces, or a server is in both groups
+     * @throws LocalServerException if the partition needs network namespaces that the lab lacks, or a server is in both groups
      */
     public void partition(List<LocalServer> side, List<LocalServer> otherSide) throws LocalServerException {
+        if (LoopbackLink.existsIn(state)) {
+            new LoopbackLink(state).checkAreSites(side, otherSide);
+            recordPartition(side, otherSide);
+            new LoopbackLink(state).reconfigure();
+            return;
+        }
         Namespaces network = network();
+        recordPartition(side, otherSide);
+        for (LocalServer server : side) {
+            for (LocalServer peer : otherSide) {
+                network.cut(server.host(), peer.host());
+            }
+        }
+    }
+
+    private void recordPartition(List<LocalServer> side, List<LocalServer> otherSide) throws LocalServerException {
         var partitions = new LinkedHashSet<>(state.partitions());
         for (LocalServer server : side) {
             for (LocalServer peer : otherSide) {
@@ -500,20 +538,20 @@ public final class Lab implements Closeable {
             }
         }
         saveState(state.withPartitions(new ArrayList<>(partitions)));
-        for (LocalServer server : side) {
-            for (LocalServer peer : otherSide) {
-                network.cut(server.host(), peer.host());
-            }
-        }
     }
 
     /** Removes all partitions, and returns the number of server pairs that were partitioned. */
     public int heal() throws LocalServerException {
+        int partitions = state.partitions().size();
+        if (LoopbackLink.existsIn(state)) {
+            saveState(state.withPartitions(List.of()));
+            new LoopbackLink(state).reconfigure();
+            return partitions;
+        }
         Namespaces network = network();
         for (LocalServer server : state.servers()) {
             network.heal(server.host());
         }
-        int partitions = state.partitions().size();
         saveState(state.withPartitions(List.of()));
         return partitions;
     }

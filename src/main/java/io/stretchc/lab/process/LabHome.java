@@ -2,6 +2,7 @@ package io.stretchc.lab.process;
 
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.driver.process.Processes;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.system.AtomicFile;
 import io.stretchc.platform.system.Directories;
 import io.stretchc.platform.system.OwnerOnly;
@@ -37,9 +38,21 @@ public record LabHome(Path labs) {
         return new StateFile(directory(name).resolve("lab.json"));
     }
 
-    /** Returns the copy of the topology that the servers of a lab run. */
-    public Path topologyCopy(LabName name) {
-        return directory(name).resolve("topology.yaml");
+    /** Returns the copy of the topology that the servers of a cluster run. Mirrored clusters change one at a time. */
+    public Path topologyCopy(LabName name, LabState.Cluster cluster) {
+        SiteName site = cluster.mirroredSite();
+        return directory(name).resolve(site == null ? "topology.yaml" : "topology-" + site + ".yaml");
+    }
+
+    /** Returns an empty directory for the plan that deploys mirrored clusters, and for its journals. */
+    public Path createDeploymentDirectory(LabName name) throws LocalServerException {
+        Path deployment = directory(name).resolve("deployment");
+        delete(deployment);
+        try {
+            return Files.createDirectory(deployment);
+        } catch (IOException e) {
+            throw LocalServerException.unreachable("cannot create " + deployment + "\n\nCheck the free disk space.");
+        }
     }
 
     /** Returns the creds file for an account of a lab with tenants. */

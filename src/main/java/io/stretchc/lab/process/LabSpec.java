@@ -5,6 +5,7 @@ import io.stretchc.compiler.compile.ConfigFile;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.driver.LinkVariables;
 import io.stretchc.driver.process.LocalServer;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.language.topology.Access;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -87,7 +89,18 @@ public record LabSpec(
      *
      * @param notes how the lab differs from the topology, one sentence each
      */
-    record Compiled(LabState state, List<ConfigFile> files, List<String> notes) {}
+    record Compiled(LabState state, List<ConfigFile> files, List<String> notes) {
+
+        /** Returns the change of one mirrored cluster. The other one stays as it is in the existing lab. */
+        Compiled limitTo(ClusterModel cluster, LabState existing) {
+            return new Compiled(
+                    state.withOtherClustersOf(existing, cluster.name()),
+                    files.stream()
+                            .filter(file -> file.path().startsWith(cluster.directory() + "/"))
+                            .toList(),
+                    notes);
+        }
+    }
 
     /** Computes a new lab in a directory, or recomputes an existing one from its secrets and its network. */
     Compiled compile(
@@ -150,7 +163,9 @@ public record LabSpec(
                     LabTopology.userPrefix(access),
                     cluster.access().systemAccountName().orElseThrow(),
                     cluster.access().clientAccountNames(),
-                    clusters.isEmpty() ? operator : null));
+                    clusters.isEmpty() ? operator : null,
+                    topology.isMirrored() ? cluster.servers().get(0).site() : null,
+                    LinkVariables.derive(cluster, Map.of(LabTopology.PASSWORD_VARIABLE, password))));
             for (ServerModel server : cluster.all().toList()) {
                 servers.add(toLocalServer(cluster, server, directory, networking(network)));
             }

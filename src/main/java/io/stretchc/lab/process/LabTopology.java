@@ -2,6 +2,7 @@ package io.stretchc.lab.process;
 
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.HostPort;
+import io.stretchc.compiler.resolve.LinkCredentials;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.RouteAuthorization;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -370,6 +371,13 @@ record LabTopology(
         List<HostPort> labAddresses = remote.addresses().stream()
                 .map(address -> addresses.getOrDefault(address, address))
                 .toList();
+        LinkCredentials link = remote.link();
+        if (link != null) {
+            var credentials =
+                    new LinkCredentials(link.userPrefix(), link.account(), new Password.Environment(PASSWORD_VARIABLE));
+            return new ClusterModel.LeafRemote(
+                    remote.account(), labAddresses, null, null, /* tls= */ false, credentials);
+        }
         if (operator != null) {
             LabOperator.Account account = Optional.ofNullable(leafAccount)
                     .flatMap(name -> operator.findAccount(name.text()))

@@ -139,22 +139,15 @@ record Layout(Map<String, Endpoint> endpoints) {
 
     /** Chooses the endpoints for {@link #afterChange}. */
     private static final class ChangeChooser implements EndpointChooser {
-        /** The path of a configuration is {@code CLUSTER/ROLE/SERVER.conf}. */
-        private static final int PATH_DEPTH = 3;
-
-        private final Map<String, LocalServer> existing = new TreeMap<>();
+        private final List<LocalServer> existing;
         private final @Nullable String network;
         private final boolean usesDeclaredPorts;
         private int nextPort = 1;
         private int highestHost;
 
         ChangeChooser(LabState lab, List<ClusterModel> clusters) {
-            for (LocalServer server : lab.servers()) {
-                Path file = server.configuration();
-                existing.put(
-                        file.subpath(file.getNameCount() - PATH_DEPTH, file.getNameCount())
-                                .toString(),
-                        server);
+            existing = lab.servers();
+            for (LocalServer server : existing) {
                 for (int port : server.ports()) {
                     nextPort = Math.max(nextPort, port + 1);
                 }
@@ -162,13 +155,19 @@ record Layout(Map<String, Endpoint> endpoints) {
                 highestHost = Math.max(highestHost, Integer.parseInt(lastOctet));
             }
             network = lab.network();
-            usesDeclaredPorts = network != null
-                    || clusters.stream().anyMatch(cluster -> hasServerOnDeclaredPorts(cluster, existing));
+            usesDeclaredPorts = network != null || clusters.stream().anyMatch(this::hasServerOnDeclaredPorts);
         }
 
-        private static boolean hasServerOnDeclaredPorts(ClusterModel cluster, Map<String, LocalServer> existing) {
+        private @Nullable LocalServer findExisting(String configurationPath) {
+            return existing.stream()
+                    .filter(server -> server.configuration().endsWith(configurationPath))
+                    .findFirst()
+                    .orElse(null);
+        }
+
+        private boolean hasServerOnDeclaredPorts(ClusterModel cluster) {
             return cluster.servers().stream().anyMatch(server -> {
-                LocalServer old = existing.get(configurationPath(cluster, server));
+                LocalServer old = findExisting(configurationPath(cluster, server));
                 return old != null
                         && old.ports()
                                 .equals(List.copyOf(server.ports().byPurpose().values()));
@@ -177,10 +176,10 @@ record Layout(Map<String, Endpoint> endpoints) {
 
         @Override
         public Endpoint choose(String configurationPath, ServerModel server) {
-            LocalServer old = existing.get(configurationPath);
+            LocalServer old = findExisting(configurationPath);
             if (old == null) {
                 // The topology may now declare a former replacement as an ordinary server.
-                old = existing.get(replacementFileOf(configurationPath));
+                old = findExisting(replacementFileOf(configurationPath));
             }
             return new Endpoint(chooseHost(old), choosePorts(server, old), old == null ? null : old.store());
         }
