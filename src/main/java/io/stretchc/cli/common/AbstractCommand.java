@@ -6,6 +6,7 @@ import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.TopologyLoader;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.diag.StretchcException;
+import io.stretchc.language.topology.SiteName;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -40,6 +41,10 @@ public abstract class AbstractCommand implements Callable<Integer> {
         RootCommand root = root();
         if (root.isVerbose()) {
             DebugLogging.enable();
+        }
+        String site = spec.commandLine().getParseResult().matchedOptionValue(ConnectionOptions.SITE_OPTION, "");
+        if (!site.isEmpty()) {
+            root.selectSite(new SiteName(site));
         }
         Console console = root.console();
         console.showActivity(root.activityOf(spec));

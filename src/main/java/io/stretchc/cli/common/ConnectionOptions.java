@@ -3,19 +3,19 @@ package io.stretchc.cli.common;
 import io.stretchc.application.session.Connection;
 import io.stretchc.application.session.ConnectionOption;
 import io.stretchc.application.session.Console;
-import io.stretchc.language.topology.SiteName;
 import io.stretchc.nats.CredentialsException;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** The options for connecting to a cluster, named as in the nats CLI. They override its environment variables. */
 public final class ConnectionOptions {
+    /** Also selects the site for which the command reads its topology; see {@link AbstractCommand#call}. */
+    static final String SITE_OPTION = "--in-site";
+
     @Option(
             names = {"-s", "--server"},
             paramLabel = "URLS",
@@ -75,19 +75,11 @@ public final class ConnectionOptions {
     @Option(names = "--lab", paramLabel = "NAME", description = "Connect to the lab with this name.")
     private @Nullable String lab;
 
-    @Spec(Spec.Target.MIXEE)
-    private CommandSpec command;
-
-    private @Nullable String site;
-
     @Option(
-            names = "--in-site",
+            names = SITE_OPTION,
             paramLabel = "SITE",
             description = "With mirrored clusters: work only on the servers of this site.")
-    public void selectSite(String name) {
-        site = name;
-        ((RootCommand) command.root().userObject()).selectSite(new SiteName(name));
-    }
+    private @Nullable String site;
 
     @Option(names = "--tlsfirst", description = "Perform the TLS handshake before the server's INFO.")
     private boolean tlsFirst;
