@@ -91,6 +91,11 @@ public final class ConnectionOptions {
                     + " and to detect streams that lost all replicas.")
     private Map<String, String> accountContexts = new LinkedHashMap<>();
 
+    /** Has the effect of {@code --in-site} on the connection. */
+    public void selectSite(String name) {
+        site = name;
+    }
+
     public Connection connection() {
         var given = new EnumMap<ConnectionOption, String>(ConnectionOption.class);
         for (ConnectionOption option : ConnectionOption.values()) {

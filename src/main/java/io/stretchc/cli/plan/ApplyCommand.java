@@ -239,7 +239,10 @@ public final class ApplyCommand extends AbstractCommand {
                 .flatMap(candidate -> TopologyLoader.findMirrored(console, candidate.toString()).stream())
                 .flatMap(mirrored -> mirrored.topology().findSiteOfCluster(plan.cluster()).stream())
                 .findFirst()
-                .ifPresent(site -> connectionOptions.selectSite(site.text()));
+                .ifPresent(site -> {
+                    connectionOptions.selectSite(site.text());
+                    root().selectSite(site);
+                });
         return root().console();
     }
 
