@@ -1,4 +1,4 @@
-# Prometheus alert rules for stretched JetStream clusters.
+# Prometheus alert rules for stretched and mirrored JetStream clusters.
 groups:
   # Based on the metrics of `stretchc status --format openmetrics`.
   - name: stretchc
@@ -255,6 +255,86 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.cluster }} no longer tolerates the loss of site {{ $labels.site }}"
+
+      # Only for topologies with `cluster.mirroring`.
+      - alert: JetStreamPrimaryUnreachable
+        expr: stretchc_mirroring_problems{problem="primary_unreachable"} > 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "The primary site of {{ $labels.cluster }} is unreachable"
+          description: Confirm that it is down, not partitioned, before you fail over. Run `stretchc status` for the next step.
+
+      - alert: JetStreamWritableInBothSites
+        expr: stretchc_mirroring_problems{problem="writable_in_both"} > 0
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $value }} streams of {{ $labels.cluster }} accept writes in both sites"
+          description: Keep clients away from the standby. Run `stretchc plan` for the failback, which parks its streams.
+
+      - alert: JetStreamStreamsParked
+        expr: stretchc_mirroring_problems{problem="parked"} > 0
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $value }} streams of {{ $labels.cluster }} reject writes or have paused consumers in the primary"
+          description: A switchover or failover has not finished. Run `stretchc status` for the next step.
+
+      - alert: JetStreamMirrorDiverged
+        expr: stretchc_mirroring_problems{problem="diverged"} > 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $value }} mirrors of {{ $labels.cluster }} have messages that their origins lack"
+          description: The origins were deleted, recreated or restored. The mirrors may hold the last copy. Run `stretchc status` for the next step.
+
+      - alert: JetStreamNoStandby
+        expr: sum by (cluster) (stretchc_mirroring_problems{problem=~"no_standby|standby_unreachable|no_roles"}) > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.cluster }} has no standby, so nothing is mirrored"
+          description: Restore the standby site. After a failover, run `stretchc plan` for the failback.
+
+      - alert: JetStreamMirroringBehind
+        expr: sum by (cluster) (stretchc_mirroring_problems{problem=~"disconnected|behind"}) > 0
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $value }} mirrors of {{ $labels.cluster }} have lost contact or are behind"
+          description: A failover would lose the messages that they lack. Run `stretchc status` for their number and age.
+
+      - alert: JetStreamMirroringIncomplete
+        expr: sum by (cluster) (stretchc_mirroring_problems{problem=~"mirror_missing|not_demoted|unmirrored_messages|roles_differ|consumer_differs|consumer_not_saved"}) > 0
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "The standby of {{ $labels.cluster }} lacks mirrors or consumers"
+          description: Run `stretchc status` for the next step.
+
+      - alert: JetStreamMirroringUnknown
+        expr: stretchc_mirroring_problems{problem="not_compared"} > 0
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $value }} mirrors or checkpoints of {{ $labels.cluster }} cannot be checked"
+          description: Run `stretchc status` for the cause. It needs the credentials of every account with mirrored streams.
+
+      - alert: JetStreamCheckpointStale
+        expr: stretchc_mirroring_problems{problem="checkpoint_stale"} > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "The consumer positions of {{ $value }} accounts of {{ $labels.cluster }} are not being saved"
+          description: After a failover, consumers receive again what they have acknowledged since. Check that `stretchc checkpoint --every` is running.
+
+      - alert: JetStreamDeletionsNotMirrored
+        expr: stretchc_mirroring_problems{problem="deletions_not_mirrored"} > 0
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $value }} mirrors of {{ $labels.cluster }} keep messages that were deleted in the primary"
+          description: Repeat the deletion or the purge in the standby, or a switchover brings the messages back.
 
   # Based on the metrics of prometheus-nats-exporter, run with the flags -varz -healthz -jsz=all.
   - name: nats-exporter

@@ -2,15 +2,18 @@ package io.stretchc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.networknt.schema.Error;
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
+import io.stretchc.platform.json.JsonText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -32,9 +35,22 @@ public final class JsonOutput {
             return;
         }
         String command = words[0].equals("lab") ? "lab-" + words[1] : words[0];
-        assertThat(errors(NAMES.getOrDefault(command, command), out))
-                .as(() -> line + "\n" + out)
-                .isEmpty();
+        assertThat(errorsOfCommand(command, out)).as(() -> line + "\n" + out).isEmpty();
+    }
+
+    /** The status and the drift of mirrored clusters contain an ordinary document for each reachable site. */
+    public static List<Error> errorsOfCommand(String command, String json) {
+        String schema = NAMES.getOrDefault(command, command);
+        JsonNode document = JsonText.parseOrMissing(json);
+        if (!List.of("status", "drift").contains(command) || !document.has("mirroring")) {
+            return errors(schema, json);
+        }
+        var all = new ArrayList<>(errors("mirrored-" + command, json));
+        document.path("sites")
+                .valueStream()
+                .filter(site -> site.has(command))
+                .forEach(site -> all.addAll(errors(schema, site.get(command).toString())));
+        return all;
     }
 
     /** Returns the violations of the named schema. */

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.stretchc.recovery.mirroring.StatusFixture;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -27,6 +28,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Evaluates the documented alert rules with promtool, on the metrics of a real cluster in each of its states. A table
@@ -143,6 +146,54 @@ final class AlertsIT {
                 "The meta leader changes repeatedly",
                 "stretchc_server_meta_leader{server=\"us_1\"} 0 1 0 1 0 1 0 1 0 1"
                         + " 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1 0 1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "primary_unreachable, The primary is unreachable",
+        "writable_in_both, Streams accept writes in both sites",
+        "parked, A switchover has left streams parked",
+        "diverged, An origin was recreated",
+        "no_standby, There is no standby",
+        "standby_unreachable, There is no standby",
+        "no_roles, There is no standby",
+        "disconnected, The link between the sites is cut",
+        "behind, The link between the sites is cut",
+        "mirror_missing, A mirror or a copy of a consumer is missing",
+        "not_demoted, A mirror or a copy of a consumer is missing",
+        "unmirrored_messages, A mirror or a copy of a consumer is missing",
+        "roles_differ, A mirror or a copy of a consumer is missing",
+        "consumer_differs, A mirror or a copy of a consumer is missing",
+        "consumer_not_saved, A mirror or a copy of a consumer is missing",
+        "not_compared, The lag of a mirror is unknown",
+        "checkpoint_stale, Consumer positions are not being saved",
+        "deletions_not_mirrored, Messages were deleted in the primary only"
+    })
+    void eachProblemOfMirroredClustersFiresItsAlert(String problem, String state) throws Exception {
+        assertAlerts(state, "stretchc_mirroring_problems{cluster=\"SHOP\",problem=\"" + problem + "\"} 1");
+    }
+
+    @Test
+    void mirroredClustersWithOnlyOtherWarningsFireNoAlert() throws Exception {
+        String metrics =
+                StatusFixture.healthy().declaringPrimary(StatusFixture.WEST).renderMetrics();
+
+        assertAlerts("Healthy", metrics);
+    }
+
+    @Test
+    void metricsOfBothSitesFormOneValidExposition() throws Exception {
+        Path metrics = Files.writeString(
+                home.resolve("metrics.txt"), StatusFixture.healthy().renderMetrics());
+        Path output = home.resolve("promtool.txt");
+
+        Process promtool = new ProcessBuilder("promtool", "check", "metrics")
+                .redirectInput(metrics.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+
+        assertThat(promtool.waitFor()).as("%s", Files.readString(output)).isZero();
     }
 
     private void assertTroubleAlerts(String state, String scope, String trouble)

@@ -5,15 +5,20 @@ import io.stretchc.application.session.Connection;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.LiveSource;
+import io.stretchc.application.session.MirroredFile;
+import io.stretchc.application.session.TopologyLoader;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.status.BootCheck;
 import io.stretchc.cluster.status.BootCheck.Decision;
 import io.stretchc.cluster.status.BootCheck.Outcome;
 import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.conf.ConfReader;
+import io.stretchc.compiler.mirroring.MirroredTopology;
+import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.importer.ServerConf;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.system.InputFile;
 import io.stretchc.platform.text.Messages;
@@ -27,11 +32,36 @@ import java.util.List;
 import java.util.Optional;
 
 /** Gathers the evidence for a {@link BootCheck} on the host of a server, and reports the decision. */
-public record BootRun(Console console, Connection connection, ResolvedTopology topology) {
+public record BootRun(
+        Console console, Connection connection, ResolvedTopology topology, Optional<MirroredTopology> mirrored) {
     private static final int MAX_CONFIG_BYTES = 16 * 1024 * 1024;
 
     private static final String MANUAL_START = "If you are sure that no site was declared lost (for example, all sites"
             + " lost power), start the server manually.";
+
+    /** Prepares the check of a server. With mirrored clusters, its configuration file says which site it belongs to. */
+    public static BootRun prepare(Console console, Connection connection, String topologyFile, String configFile)
+            throws ConfException {
+        Optional<MirroredTopology> mirrored = TopologyLoader.findMirrored(console.withSiteView(null), topologyFile)
+                .map(MirroredFile::topology);
+        if (mirrored.isEmpty() || console.siteView() != null) {
+            return new BootRun(console, connection, TopologyLoader.read(console, topologyFile, null), mirrored);
+        }
+        SiteName site = findSite(mirrored.get(), readConfig(configFile));
+        SiteView view = SiteView.ofServers(site);
+        return new BootRun(
+                console.withSiteView(view),
+                connection.forSite(site),
+                mirrored.get().resolve(view),
+                mirrored);
+    }
+
+    private static SiteName findSite(MirroredTopology topology, ServerConf config) throws ConfException {
+        return Optional.ofNullable(config.cluster())
+                .flatMap(topology::findSiteOfCluster)
+                .or(() -> topology.findSiteOfServer(new ServerName(config.name())))
+                .orElseThrow(() -> new ConfException(config.file(), "the server's cluster is not in the topology."));
+    }
 
     /** Checks whether the server with this configuration file may start. */
     public ExitCode run(String configFile) throws ConfException {
@@ -65,6 +95,14 @@ public record BootRun(Console console, Connection connection, ResolvedTopology t
     private Decision decide(ServerConf config) throws ConfException, QueryFault, CredentialsException {
         if (!topology.source().cluster().isFencingEnabled()) {
             return new Decision(Outcome.START, "The check is disabled by `fencing: false` in the topology.");
+        }
+        if (mirrored.isPresent()) {
+            Optional<Decision> objection = new OtherSiteCheck(
+                            console, connection, mirrored.get(), findSite(mirrored.get(), config))
+                    .findObjection();
+            if (objection.isPresent()) {
+                return objection.get();
+            }
         }
         if (!config.isClustered() || !config.settings().containsKey("jetstream")) {
             return new Decision(Outcome.START, "It is not a peer of any Raft group.");

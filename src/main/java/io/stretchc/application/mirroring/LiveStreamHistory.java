@@ -1,5 +1,6 @@
 package io.stretchc.application.mirroring;
 
+import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.MessageReader;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.StoredMessage;
@@ -16,14 +17,23 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 
 /** Reads single messages of the live clusters, with the credentials of their accounts. */
-record LiveStreamHistory(SiteConnections connections) implements StreamHistory {
+record LiveStreamHistory(AccountConnections connections) implements StreamHistory {
     private static final Duration TIMEOUT = Duration.ofSeconds(4);
     private static final int MAX_CONCURRENT_QUERIES = 128;
     private static final String ALL_SUBJECTS = ">";
 
+    /** Provides the connection to an account in a site. */
+    interface AccountConnections {
+        ClusterQuery find(SiteName site, String account) throws QueryFault;
+    }
+
+    LiveStreamHistory(SiteConnections sites) {
+        this((site, account) -> sites.accounts(site).query(account));
+    }
+
     MessageReader reader(SiteName site, StreamId stream) throws QueryFault {
         return new MessageReader(
-                connections.accounts(site).query(stream.account()), MessageReader.LOCAL_API, stream.name(), TIMEOUT);
+                connections.find(site, stream.account()), MessageReader.LOCAL_API, stream.name(), TIMEOUT);
     }
 
     @Override

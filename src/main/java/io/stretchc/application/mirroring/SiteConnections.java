@@ -55,16 +55,20 @@ public final class SiteConnections implements AutoCloseable {
      * @param planId the plan that another run is told of if it cannot get a lock; empty if there is none
      */
     public SiteConnections(Console console, Connection connection, MirroredTopology topology, String planId) {
+        requireAddressesOfTopology(connection);
+        this.console = console;
+        this.connection = connection;
+        this.topology = topology;
+        this.lockHolder = RunIdentity.create(console).asLockHolder(console, planId);
+    }
+
+    static void requireAddressesOfTopology(Connection connection) {
         if (connection.options().containsKey(ConnectionOption.SERVER)) {
             throw new CommandExitException(ExitCode.USAGE, """
                     `--server` cannot be used for both mirrored clusters
 
                     The addresses come from the topology. To work on one cluster, add `--in-site`.""");
         }
-        this.console = console;
-        this.connection = connection;
-        this.topology = topology;
-        this.lockHolder = RunIdentity.create(console).asLockHolder(console, planId);
     }
 
     /** Applies from the next observation on. */
@@ -153,6 +157,15 @@ public final class SiteConnections implements AutoCloseable {
                     null,
                     Messages.toOneLine(e.getMessage().lines().findFirst().orElse("")));
         }
+        requireSite(site, snapshot);
+        if (!snapshot.hasAllStreamReports()) {
+            throw QueryFault.lost(Messages.format("a server in site `%s` has not reported all its streams", site));
+        }
+        return new Observation(site, snapshot, "");
+    }
+
+    /** Refuses a snapshot of any other cluster than that of the site. */
+    static void requireSite(SiteName site, ClusterSnapshot snapshot) throws QueryFault {
         if (!site.text().equals(snapshot.domain())) {
             throw QueryFault.login(Messages.format("""
                     the servers at the addresses of site `%s` belong to another cluster
@@ -160,10 +173,6 @@ public final class SiteConnections implements AutoCloseable {
                     They report cluster `%s`, which does not have the JetStream domain `%s`. Check the hosts and ports \
                     in the topology.""", site, snapshot.cluster(), site));
         }
-        if (!snapshot.hasAllStreamReports()) {
-            throw QueryFault.lost(Messages.format("a server in site `%s` has not reported all its streams", site));
-        }
-        return new Observation(site, snapshot, "");
     }
 
     /** Closes the connections to a site, and so gives up its lock until it is observed again. */

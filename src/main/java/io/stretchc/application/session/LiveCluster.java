@@ -9,6 +9,7 @@ import io.stretchc.cluster.observe.Timeouts;
 import io.stretchc.cluster.observe.UnsettledGroups;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Gap;
+import io.stretchc.cluster.snapshot.StreamEnds;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -20,6 +21,7 @@ import io.stretchc.nats.JnatsQuery;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.Clock;
 import java.util.ArrayList;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -91,6 +93,20 @@ public final class LiveCluster implements AutoCloseable {
     /** Watches the mirrors, sources and work queues of a snapshot; see {@link FlowProbe}. */
     public ClusterSnapshot withMessageFlow(ClusterSnapshot snapshot) throws QueryFault {
         return new FlowProbe(system, accounts, Timeouts.DEFAULT).probe(snapshot);
+    }
+
+    /** Reads the ends of the streams of a snapshot again. */
+    Map<ClusterSnapshot.Group, StreamEnds> readEnds(ClusterSnapshot snapshot) throws QueryFault {
+        return new FlowProbe(system, accounts, Timeouts.DEFAULT).readEnds(snapshot);
+    }
+
+    /** Returns the connection to an account, or says why there is none. */
+    ClusterQuery requireAccount(String name) throws QueryFault {
+        Gap failure = failedAccounts.get(name);
+        if (failure != null) {
+            throw QueryFault.login(failure.reason());
+        }
+        return connections.query(name);
     }
 
     private Gap explainMissingCredentials(Gap gap) {

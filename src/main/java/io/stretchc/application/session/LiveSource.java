@@ -1,8 +1,10 @@
 package io.stretchc.application.session;
 
+import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.cluster.snapshot.StreamEnds;
 import io.stretchc.cluster.status.HealthChecks;
 import io.stretchc.cluster.status.SplitBrain;
 import io.stretchc.cluster.status.Survey;
@@ -11,6 +13,7 @@ import io.stretchc.nats.ClusterConnectionSettings;
 import io.stretchc.nats.Credentials;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.nats.Greetings;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -88,6 +91,21 @@ public final class LiveSource implements AutoCloseable {
             close();
             throw e;
         }
+    }
+
+    /** Reads the ends of the streams of the latest survey again. */
+    public Map<ClusterSnapshot.Group, StreamEnds> readEnds(ClusterSnapshot snapshot) throws QueryFault {
+        try {
+            return Objects.requireNonNull(session).cluster().readEnds(snapshot);
+        } catch (QueryFault e) {
+            close();
+            throw e;
+        }
+    }
+
+    /** Returns the connection of the latest survey to an account. */
+    public ClusterQuery account(String name) throws QueryFault {
+        return Objects.requireNonNull(session).cluster().requireAccount(name);
     }
 
     private Survey connectAndSurvey() throws QueryFault, CredentialsException {

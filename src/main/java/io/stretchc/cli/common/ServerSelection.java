@@ -1,6 +1,7 @@
 package io.stretchc.cli.common;
 
 import io.stretchc.cluster.status.DisplayedArgument;
+import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
@@ -34,6 +35,27 @@ public final class ServerSelection {
             throw new UsageException("pass either server names before the topology file, or --site");
         }
         return arguments.get(arguments.size() - 1);
+    }
+
+    /** Returns the one of two mirrored sites that has the selected servers. */
+    public SiteName findSite(MirroredTopology topology) {
+        List<SiteName> sites = site == null
+                ? resolveSites(topology)
+                : topology.sites().stream().filter(new SiteName(site)::equals).toList();
+        if (sites.size() != 1) {
+            throw new UsageException(Messages.format("""
+                    the selected servers must be in one of the sites %s
+
+                    Each site is a cluster of its own. Check the servers of each separately.""", topology.sites()));
+        }
+        return sites.get(0);
+    }
+
+    private List<SiteName> resolveSites(MirroredTopology topology) {
+        return serverNames().stream()
+                .flatMap(name -> topology.findSiteOfServer(new ServerName(name)).stream())
+                .distinct()
+                .toList();
     }
 
     /** Formats the selection as the value of {@code plan --drain}. */

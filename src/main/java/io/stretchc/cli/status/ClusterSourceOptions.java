@@ -5,8 +5,11 @@ import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.LiveHosts;
 import io.stretchc.application.session.LiveSource;
 import io.stretchc.application.session.LiveTopology;
+import io.stretchc.application.session.MirroredFile;
 import io.stretchc.application.session.SnapshotFile;
+import io.stretchc.application.session.TopologyLoader;
 import io.stretchc.cli.common.ConnectionOptions;
+import io.stretchc.cli.common.UsageException;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.Census;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
@@ -16,6 +19,8 @@ import io.stretchc.cluster.status.ReachabilityText;
 import io.stretchc.cluster.status.Survey;
 import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.nats.CredentialsException;
+import io.stretchc.platform.text.Messages;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -60,14 +65,42 @@ final class ClusterSourceOptions {
     /** Like {@link #compare}, and also inspects the hosts of a live cluster whose driver manages them. */
     ExitCode compareWithHosts(Console console, String file, Comparison comparison)
             throws QueryFault, CredentialsException {
-        return compare(console, file, (topology, live) -> {
-            if (!isLive() || !LiveHosts.areUsedBy(topology)) {
-                return comparison.run(topology, live);
-            }
-            try (LiveHosts hosts = LiveHosts.inspectWithDerivedStandbys(console, topology.topology(), file)) {
-                return comparison.run(topology.withHosts(hosts), live);
-            }
-        });
+        return compare(
+                console,
+                file,
+                (topology, live) -> withHosts(console, file, topology, inspected -> comparison.run(inspected, live)));
+    }
+
+    /** What a command does with a topology whose hosts may have been inspected. */
+    interface Check<T> {
+        T run(LiveTopology topology) throws QueryFault, CredentialsException;
+    }
+
+    /** Runs a check, with the hosts of a live cluster whose driver manages them. */
+    <T> T withHosts(Console console, String file, LiveTopology topology, Check<T> check)
+            throws QueryFault, CredentialsException {
+        if (!isLive() || !LiveHosts.areUsedBy(topology)) {
+            return check.run(topology);
+        }
+        try (LiveHosts hosts = LiveHosts.inspectWithDerivedStandbys(console, topology.topology(), file)) {
+            return check.run(topology.withHosts(hosts));
+        }
+    }
+
+    /** Returns the file if it has mirrored clusters, and no site is selected. */
+    Optional<MirroredFile> findMirrored(Console console, String file) {
+        Optional<MirroredFile> mirrored = TopologyLoader.findMirrored(console, file);
+        if (mirrored.isPresent() && !isLive()) {
+            throw needsOneSite("--snapshot", mirrored.get());
+        }
+        return mirrored;
+    }
+
+    static UsageException needsOneSite(String option, MirroredFile file) {
+        return new UsageException(Messages.format("""
+                %s works on one cluster, but the topology has two
+
+                Add `--in-site` with one of %s.""", option, file.topology().sites()));
     }
 
     /** Formats the topology file and the connection options for a suggested command to the same cluster. */

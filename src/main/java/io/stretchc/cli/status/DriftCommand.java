@@ -1,11 +1,14 @@
 package io.stretchc.cli.status;
 
+import io.stretchc.application.mirroring.MirroredSource;
 import io.stretchc.application.plan.Comparisons;
 import io.stretchc.application.plan.ConfigChangeGoal;
+import io.stretchc.application.session.CommandExitException;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.LiveHosts;
 import io.stretchc.application.session.LiveTopology;
+import io.stretchc.application.session.MirroredFile;
 import io.stretchc.change.baseline.ChangePlanner;
 import io.stretchc.change.diff.ChangeReview;
 import io.stretchc.change.diff.ServerChange;
@@ -24,14 +27,21 @@ import io.stretchc.compiler.compile.StreamUpdateRules;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.nats.CredentialsException;
+import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.KnownVersions;
 import io.stretchc.render.diff.DiffBaseline;
 import io.stretchc.render.diff.JsonDiff;
 import io.stretchc.render.diff.MarkdownDiff;
 import io.stretchc.render.diff.TextDiff;
+import io.stretchc.render.status.MirroredDriftView;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -61,18 +71,70 @@ public final class DriftCommand extends AbstractCommand {
 
     @Override
     protected ExitCode run(Console console) throws QueryFault, CredentialsException {
+        Optional<MirroredFile> mirrored = source.findMirrored(console, topologyFile);
+        if (mirrored.isPresent()) {
+            return reportMirrored(console, mirrored.get());
+        }
         return source.compareWithHosts(
                 console, topologyFile, (topology, live) -> report(console, topology, source.observe(console, live)));
     }
 
-    private ExitCode report(Console console, LiveTopology declared, ClusterSnapshot snapshot) throws QueryFault {
+    private ExitCode reportMirrored(Console console, MirroredFile file) throws QueryFault, CredentialsException {
+        try (var both = new MirroredSource(console, source.connectionOptions.connection(), file)) {
+            MirroredSource.Observation observation = both.observe();
+            var sites = new TreeMap<SiteName, TopologyDiff>();
+            for (MirroredSource.Site site : observation.sites()) {
+                ClusterSnapshot snapshot = withoutOtherForms(file, site);
+                Drift drift = source.withHosts(
+                        site.console(),
+                        topologyFile,
+                        site.topology(),
+                        topology -> compare(site.console(), topology, snapshot));
+                sites.put(site.name(), drift.diff());
+            }
+            var view = new MirroredDriftView(
+                    file.topology().name(), sites, observation.mirroring().drift());
+            console.print(
+                    switch (format) {
+                        case text -> view.renderText(console.screen());
+                        case markdown -> view.renderMarkdown(topologyFile);
+                        case json -> view.renderJson();
+                    });
+            if (view.hasDifferences() && format == ReportFormat.text) {
+                console.say("For the next step, run: " + Stretchc.status().render(both.arguments()));
+            }
+            return view.hasDifferences() ? ExitCode.DIFFERENT : ExitCode.OK;
+        }
+    }
+
+    /** Leaves out the declared streams that the site does not have in its role, which would be listed as undeclared. */
+    private static ClusterSnapshot withoutOtherForms(MirroredFile file, MirroredSource.Site site) {
+        site.survey().splitBrain().ifPresent(split -> {
+            throw new CommandExitException(ExitCode.REFUSED, split.refusal());
+        });
+        Set<StreamId> otherForms = file.topology().source().streams().stream()
+                .map(StreamId::of)
+                .collect(Collectors.toCollection(HashSet::new));
+        site.topology().topology().source().streams().forEach(stream -> otherForms.remove(StreamId.of(stream)));
+        ClusterSnapshot snapshot = site.survey().snapshot();
+        return snapshot.with(
+                snapshot.servers(),
+                snapshot.meta(),
+                snapshot.streams().stream()
+                        .filter(stream -> !otherForms.contains(StreamId.of(stream)))
+                        .toList());
+    }
+
+    /** The differences of one cluster, and the servers that could not be compared. */
+    private record Drift(TopologyDiff diff, List<ServerName> unreachable) {}
+
+    private static Drift compare(Console console, LiveTopology declared, ClusterSnapshot snapshot) throws QueryFault {
         if (!snapshot.partiallyObservedServers().isEmpty()) {
             throw QueryFault.lost("cannot check for drift: the state of the cluster is incomplete\n\n"
                     + ReachabilityText.describePartiallyObserved(snapshot.partiallyObservedServers())
                     + "\n\nRun this command again, preferably on a machine close to the servers.");
         }
-        LiveTopology current = declared.withCurrentNames(snapshot);
-        ResolvedTopology desired = current.topology();
+        ResolvedTopology desired = declared.withCurrentNames(snapshot).topology();
         ResolvedTopology labTopology = ConfigChangeGoal.readAppliedTopology(console, declared);
         ResolvedTopology applied = labTopology == null
                 ? null
@@ -90,6 +152,12 @@ public final class DriftCommand extends AbstractCommand {
         TopologyDiff diff = declared.hosts()
                 .map(hosts -> addHostDifferences(console, reported, hosts, snapshot, desired))
                 .orElse(reported);
+        return new Drift(diff, unreachable);
+    }
+
+    private ExitCode report(Console console, LiveTopology declared, ClusterSnapshot snapshot) throws QueryFault {
+        Drift drift = compare(console, declared, snapshot);
+        TopologyDiff diff = drift.diff();
         console.print(
                 switch (format) {
                     case text -> TextDiff.render(diff, ChangeReview.NONE, DiffBaseline.LIVE_CLUSTER, console.screen());
@@ -99,12 +167,13 @@ public final class DriftCommand extends AbstractCommand {
                 });
 
         String clusterArguments = source.clusterArguments(topologyFile);
-        if (!unreachable.isEmpty()) {
+        if (!drift.unreachable().isEmpty()) {
             console.say("To diagnose the unreachable servers, run: "
                     + Stretchc.status().render(clusterArguments));
             return ExitCode.DIFFERENT;
         }
-        Optional<String> advice = current.findFailbackAdvice(snapshot, clusterArguments)
+        Optional<String> advice = declared.withCurrentNames(snapshot)
+                .findFailbackAdvice(snapshot, clusterArguments)
                 .or(() -> declared.findVersionAdvice(snapshot, clusterArguments));
         if (advice.isPresent()) {
             console.say(advice.get());

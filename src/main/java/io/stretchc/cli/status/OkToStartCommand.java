@@ -3,7 +3,6 @@ package io.stretchc.cli.status;
 import io.stretchc.application.boot.BootRun;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
-import io.stretchc.application.session.TopologyLoader;
 import io.stretchc.cli.common.AbstractCommand;
 import io.stretchc.cli.common.ConnectionOptions;
 import io.stretchc.compiler.conf.ConfException;
@@ -42,7 +41,7 @@ public final class OkToStartCommand extends AbstractCommand {
     @Override
     protected ExitCode run(Console console) throws ConfException, CredentialsException {
         String file = connectionOptions.chooseTopologyFile(console, topologyFile);
-        return new BootRun(console, connectionOptions.connection(), TopologyLoader.read(console, file, null))
+        return BootRun.prepare(console, connectionOptions.connection(), file, configFile)
                 .run(configFile);
     }
 }

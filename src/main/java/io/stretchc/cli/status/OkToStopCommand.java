@@ -4,6 +4,8 @@ import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.LiveSource;
 import io.stretchc.application.session.LiveTopology;
+import io.stretchc.application.session.MirroredFile;
+import io.stretchc.application.session.TopologyLoader;
 import io.stretchc.change.stop.CatchUp;
 import io.stretchc.change.stop.Obstacle;
 import io.stretchc.change.stop.StopAnswer;
@@ -18,8 +20,10 @@ import io.stretchc.cli.common.ViewFormat;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.Instruction.Stretchc;
+import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
@@ -33,6 +37,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -106,17 +111,29 @@ public final class OkToStopCommand extends AbstractCommand {
     }
 
     @Override
-    protected ExitCode run(Console console) throws QueryFault, CredentialsException {
+    protected ExitCode run(Console given) throws QueryFault, CredentialsException {
         OptionChecks.requireAtLeast("--checks", observations, 1);
         OptionChecks.requireAtLeast("--max", maxServers, 1);
         if (!source.isLive() && awaitsCatchUp) {
             throw new UsageException("--then needs a live cluster, so it cannot be used with --snapshot");
         }
+        Console console = selectSite(given);
         return source.compare(
                 console,
                 servers.topologyFile(),
                 (topology, live) ->
                         awaitsCatchUp ? awaitCatchUp(console, topology, live) : checkStop(console, topology, live));
+    }
+
+    /** With mirrored clusters, selects the site of the servers as {@code --in-site} does. */
+    private Console selectSite(Console console) {
+        Optional<MirroredFile> mirrored = TopologyLoader.findMirrored(console, servers.topologyFile());
+        if (mirrored.isEmpty()) {
+            return console;
+        }
+        SiteName site = servers.findSite(mirrored.get().topology());
+        source.connectionOptions.selectSite(site.text());
+        return console.withSiteView(SiteView.ofServers(site));
     }
 
     /** Observes until there are enough snapshots, or until one shows that the answer is no. */

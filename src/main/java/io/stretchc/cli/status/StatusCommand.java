@@ -1,11 +1,13 @@
 package io.stretchc.cli.status;
 
 import io.stretchc.application.backup.SavedStreams;
+import io.stretchc.application.mirroring.MirroredSource;
 import io.stretchc.application.plan.RecommendationPresenter;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.LiveSource;
 import io.stretchc.application.session.LiveTopology;
+import io.stretchc.application.session.MirroredFile;
 import io.stretchc.backups.store.BackupException;
 import io.stretchc.change.survival.FaultTolerance;
 import io.stretchc.cli.common.AbstractCommand;
@@ -17,20 +19,30 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.ClusterState;
 import io.stretchc.cluster.status.ClusterStatus;
 import io.stretchc.cluster.status.Guidance;
+import io.stretchc.cluster.status.Health;
 import io.stretchc.cluster.status.ReachabilityText;
 import io.stretchc.cluster.status.ReplacementResolver;
 import io.stretchc.cluster.status.StatusReader;
 import io.stretchc.cluster.status.Survey;
+import io.stretchc.compiler.mirroring.ControlBucket;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.mirroring.MirroredStatus;
+import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.render.ErrorText;
 import io.stretchc.render.Screen;
+import io.stretchc.render.status.JsonMirroredStatus;
 import io.stretchc.render.status.JsonStatus;
+import io.stretchc.render.status.MetricsMirroredStatus;
 import io.stretchc.render.status.MetricsStatus;
+import io.stretchc.render.status.TextMirroredStatus;
 import io.stretchc.render.status.TextStatus;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -102,17 +114,73 @@ public final class StatusCommand extends AbstractCommand {
         checkUsage();
         SavedStreams backups = backupsDirectory == null ? null : SavedStreams.below(backupsDirectory);
         String file = source.connectionOptions.chooseTopologyFile(console, topologyFile);
+        Optional<MirroredFile> mirrored = source.findMirrored(console, file);
+        if (mirrored.isPresent()) {
+            return runMirrored(console, mirrored.get(), backups);
+        }
         return source.compare(console, file, (topology, live) -> {
             ClusterSnapshot baseline = since.read(console, topology);
             var context = new StatusContext(console, topology, baseline, source.clusterArguments(file));
             if (watchSeconds == null) {
                 return printOnce(context, live, backups);
             }
-            boolean isRedrawn = console.terminal().out() && format == Format.text;
-            new Watcher(console, isRedrawn ? Watcher.Mode.REDRAW : Watcher.Mode.APPEND_CHANGES, Watcher::trySleep)
-                    .run(() -> observeAndRender(context, live), Duration.ofSeconds(watchSeconds));
-            return ExitCode.OK;
+            return watch(console, watchSeconds, () -> observeAndRender(context, live));
         });
+    }
+
+    private ExitCode watch(Console console, int seconds, Supplier<String> content) {
+        boolean isRedrawn = console.terminal().out() && format == Format.text;
+        new Watcher(console, isRedrawn ? Watcher.Mode.REDRAW : Watcher.Mode.APPEND_CHANGES, Watcher::trySleep)
+                .run(content, Duration.ofSeconds(seconds));
+        return ExitCode.OK;
+    }
+
+    private ExitCode runMirrored(Console console, MirroredFile file, @Nullable SavedStreams backups)
+            throws QueryFault, CredentialsException {
+        since.rejectFor(file);
+        try (var sites = new MirroredSource(console, source.connectionOptions.connection(), file)) {
+            if (watchSeconds != null) {
+                return watch(console, watchSeconds, () -> observeAndRenderBoth(console, sites));
+            }
+            MirroredSource.Observation observation = sites.observe();
+            MirroredStatus status = sites.statusOf(observation);
+            console.print(
+                    format == Format.openmetrics
+                            ? renderMetrics(status, observation, backups)
+                            : renderBoth(console, status));
+            return usesExitCode && status.health() != Health.HEALTHY ? ExitCode.DIFFERENT : ExitCode.OK;
+        }
+    }
+
+    private String observeAndRenderBoth(Console console, MirroredSource sites) {
+        try {
+            return renderBoth(console, sites.statusOf(sites.observe()));
+        } catch (QueryFault e) {
+            return renderFailure("out of reach", e.getMessage());
+        }
+    }
+
+    private String renderBoth(Console console, MirroredStatus status) {
+        return format == Format.json
+                ? JsonMirroredStatus.render(status)
+                : new TextMirroredStatus(console.screen(), layout()).render(status);
+    }
+
+    /** Backups are compared with the streams of the primary. */
+    private static String renderMetrics(
+            MirroredStatus status, MirroredSource.Observation observation, @Nullable SavedStreams backups) {
+        var faultTolerances = new TreeMap<SiteName, FaultTolerance>();
+        var backedUpUntil = new TreeMap<StreamId, Instant>();
+        for (MirroredSource.Site site : observation.sites()) {
+            ClusterSnapshot snapshot = site.survey().snapshot();
+            faultTolerances.put(site.name(), FaultTolerance.of(site.topology().topology(), snapshot));
+            if (backups != null && status.mirroring().isPrimary(site.name())) {
+                backedUpUntil.putAll(
+                        backups.savedUntil(snapshot, status.mirroring().time()));
+                backedUpUntil.keySet().removeIf(stream -> stream.name().equals(ControlBucket.streamName(site.name())));
+            }
+        }
+        return MetricsMirroredStatus.render(status, faultTolerances, backedUpUntil);
     }
 
     private void checkUsage() {
@@ -199,7 +267,10 @@ public final class StatusCommand extends AbstractCommand {
         if (format == Format.json) {
             return JsonStatus.render(status);
         }
-        return new TextStatus(console.screen(), isWide ? TextStatus.Layout.WIDE : TextStatus.Layout.COMPACT)
-                .render(status);
+        return new TextStatus(console.screen(), layout()).render(status);
+    }
+
+    private TextStatus.Layout layout() {
+        return isWide ? TextStatus.Layout.WIDE : TextStatus.Layout.COMPACT;
     }
 }

@@ -1,16 +1,20 @@
 package io.stretchc.cli.status;
 
 import io.stretchc.application.importer.RunningSettings;
+import io.stretchc.application.mirroring.MirroredSource;
 import io.stretchc.application.plan.RecommendationPresenter;
+import io.stretchc.application.session.CommandExitException;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.FailoverReadiness;
 import io.stretchc.application.session.LiveSource;
 import io.stretchc.application.session.LiveTopology;
+import io.stretchc.application.session.MirroredFile;
 import io.stretchc.cli.common.AbstractCommand;
 import io.stretchc.cli.common.ViewFormat;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.SiteLink;
 import io.stretchc.cluster.status.CheckContext;
 import io.stretchc.cluster.status.ConfigComparison;
 import io.stretchc.cluster.status.Finding;
@@ -21,11 +25,20 @@ import io.stretchc.cluster.status.StatusReader;
 import io.stretchc.cluster.status.Survey;
 import io.stretchc.cluster.status.Verdict;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.nats.CredentialsException;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.mirroring.MirroringChecks;
+import io.stretchc.recovery.mirroring.MirroringStatus;
 import io.stretchc.render.status.VerifyView;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -87,11 +100,69 @@ public final class VerifyCommand extends AbstractCommand {
     @Override
     protected ExitCode run(Console console) throws QueryFault, CredentialsException {
         String file = source.connectionOptions.chooseTopologyFile(console, topologyFile);
+        Optional<MirroredFile> mirrored = source.findMirrored(console, file);
+        if (mirrored.isPresent()) {
+            return verifyMirrored(console, mirrored.get());
+        }
         return source.compareWithHosts(
                 console, file, (topology, live) -> verify(console, topology, live, source.clusterArguments(file)));
     }
 
     private ExitCode verify(Console console, LiveTopology declared, LiveSource live, String clusterArguments)
+            throws QueryFault, CredentialsException {
+        Result result = check(console, declared, live, clusterArguments, UnaryOperator.identity());
+        return report(console, declared, result.snapshot(), result.view(), clusterArguments);
+    }
+
+    private ExitCode verifyMirrored(Console console, MirroredFile file) throws QueryFault, CredentialsException {
+        since.rejectFor(file);
+        if (!configFiles.isEmpty()) {
+            throw ClusterSourceOptions.needsOneSite("--config", file);
+        }
+        try (var both = new MirroredSource(console, source.connectionOptions.connection(), file)) {
+            MirroredSource.Observation observation = both.observe();
+            var sites = new TreeMap<SiteName, VerifyView>();
+            for (MirroredSource.Site site : observation.sites()) {
+                Result result = source.withHosts(
+                        site.console(),
+                        file.name(),
+                        site.topology(),
+                        topology -> check(
+                                site.console(), topology, site.live(), both.arguments(), SiteLink::withoutOrigins));
+                sites.put(site.name(), result.view());
+            }
+            var checks = new MirroringChecks(observation.mirroring());
+            List<ServerName> lost = file.topology().sites().stream()
+                    .filter(site -> observation.mirroring().roleOf(site) == MirroringStatus.SiteRole.LOST)
+                    .flatMap(site -> both.serversOf(site).stream())
+                    .toList();
+            var mirroring = new VerifyView(file.topology().name(), checks.evaluate(), 0, checks.findExpected(), lost);
+            List<VerifyView> views =
+                    Stream.concat(sites.values().stream(), Stream.of(mirroring)).toList();
+            format.print(
+                    console,
+                    () -> mirroring.renderJsonWith(sites),
+                    screen -> views.stream()
+                            .map(view -> "Cluster " + Messages.sanitize(view.cluster()) + "\n"
+                                    + view.renderText(screen, both.arguments()))
+                            .collect(Collectors.joining("\n")));
+            return views.stream().anyMatch(this::fails) ? ExitCode.DIFFERENT : ExitCode.OK;
+        }
+    }
+
+    private record Result(ClusterSnapshot snapshot, VerifyView view) {}
+
+    /**
+     * Checks one cluster.
+     *
+     * @param scope leaves out of the last snapshot what other checks judge
+     */
+    private Result check(
+            Console console,
+            LiveTopology declared,
+            LiveSource live,
+            String clusterArguments,
+            UnaryOperator<ClusterSnapshot> scope)
             throws QueryFault, CredentialsException {
         ClusterSnapshot baseline = since.read(console, declared);
         Survey survey = source.survey(console, declared, live);
@@ -101,14 +172,14 @@ public final class VerifyCommand extends AbstractCommand {
         for (int observations = 1; ; observations++) {
             LiveTopology current = declared.withCurrentNames(snapshot);
             if (ClusterSourceOptions.reportOtherClusters(console, current.census(snapshot))) {
-                return ExitCode.REFUSED;
+                throw new CommandExitException(ExitCode.REFUSED, null);
             }
             var context = new CheckContext(current.topology(), snapshot, previous, baseline, configurations);
             List<Finding> findings = HealthChecks.evaluateInvariants(context);
             boolean shouldRetry = source.isLive() && observations < MAX_OBSERVATIONS && hasTransientViolation(findings);
             if (!shouldRetry || !Watcher.trySleep(OBSERVATION_INTERVAL)) {
                 if (source.isLive()) {
-                    snapshot = live.withMessageFlow(survey).snapshot();
+                    snapshot = scope.apply(live.withMessageFlow(survey).snapshot());
                     context = new CheckContext(current.topology(), snapshot, previous, baseline, configurations);
                     findings = HealthChecks.evaluateInvariants(context);
                 }
@@ -120,7 +191,7 @@ public final class VerifyCommand extends AbstractCommand {
                         .withExpected(
                                 StatusReader.findExpected(context, findings, removed),
                                 StatusReader.findLostServers(context, removed));
-                return report(console, declared, snapshot, view, clusterArguments);
+                return new Result(snapshot, view);
             }
             previous = snapshot;
             survey = live.survey();
@@ -152,9 +223,12 @@ public final class VerifyCommand extends AbstractCommand {
                 console.say("Next: " + Stretchc.status().render(clusterArguments));
             }
         }
+        return fails(view) ? ExitCode.DIFFERENT : ExitCode.OK;
+    }
+
+    private boolean fails(VerifyView view) {
         boolean isAllowed = allowsFailover && view.failsOnlyByFailover();
-        boolean fails = (view.count(Verdict.BROKEN) > 0 && !isAllowed) || (strict && view.count(Verdict.UNKNOWN) > 0);
-        return fails ? ExitCode.DIFFERENT : ExitCode.OK;
+        return (view.count(Verdict.BROKEN) > 0 && !isAllowed) || (strict && view.count(Verdict.UNKNOWN) > 0);
     }
 
     private static boolean hasTransientViolation(List<Finding> findings) {

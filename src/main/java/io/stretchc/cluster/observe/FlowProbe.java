@@ -3,10 +3,13 @@ package io.stretchc.cluster.observe;
 import io.stretchc.cluster.observe.StreamReadings.Detail;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.MessageFlow;
+import io.stretchc.cluster.snapshot.SiteLink;
+import io.stretchc.cluster.snapshot.StreamEnds;
 import io.stretchc.cluster.snapshot.StreamState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -57,13 +60,18 @@ public record FlowProbe(ClusterQuery system, Map<String, ClusterQuery> accounts,
         }
     }
 
-    /** Probes all streams. Without a meta leader it probes none, because an outage must not be prolonged. */
+    /**
+     * Probes all streams, except the mirrors on a {@link SiteLink}. Without a meta leader it probes none, because an
+     * outage must not be prolonged.
+     */
     public ClusterSnapshot probe(ClusterSnapshot snapshot) throws QueryFault {
         if (snapshot.meta().live().leader() == null && !snapshot.hasNoMetaGroup()) {
             return snapshot;
         }
         return probe(
-                snapshot, (stream, origin) -> true, stream -> stream.config().isWorkQueue());
+                snapshot,
+                (stream, origin) -> !SiteLink.isMirror(snapshot, stream),
+                stream -> stream.config().isWorkQueue());
     }
 
     /** Probes only some mirrors and sources, which are selected by their stream and the name of their origin. */
@@ -135,5 +143,22 @@ public record FlowProbe(ClusterQuery system, Map<String, ClusterQuery> accounts,
         return JetStreamReader.runInParallel(tasks, PARALLEL_WATCHES).stream()
                 .filter(watch -> !watch.isSettled())
                 .toList();
+    }
+
+    /** Reads the ends of all streams that have a leader, with one request for each server and account. */
+    public Map<ClusterSnapshot.Group, StreamEnds> readEnds(ClusterSnapshot snapshot) throws QueryFault {
+        StreamReadings readings = StreamReadings.read(system, timeouts, snapshot, snapshot.streams(), Detail.LEADERS);
+        var ends = new LinkedHashMap<ClusterSnapshot.Group, StreamEnds>();
+        for (StreamState stream : snapshot.streams()) {
+            readings.find(stream)
+                    .ifPresent(reading -> ends.put(
+                            new ClusterSnapshot.Group(stream.account(), stream.name(), ""),
+                            new StreamEnds(
+                                    reading.first(),
+                                    reading.last(),
+                                    reading.messages(),
+                                    reading.lastTime().orElse(null))));
+        }
+        return ends;
     }
 }

@@ -217,6 +217,19 @@ public record StreamState(
                     observed);
         }
 
+        Live withoutOrigins() {
+            return new Live(
+                    listed,
+                    leader,
+                    replicas,
+                    offlineReason,
+                    List.of(),
+                    pendingChange,
+                    unassigned,
+                    latestCreation,
+                    null);
+        }
+
         /** Returns the progress of the mirror or of each source; empty if it was not observed. */
         public List<OriginProgress> originProgress() {
             return flow == null ? List.of() : flow.copies();

@@ -105,8 +105,9 @@ public final class HealthChecks {
         String checked = Messages.formatCount(context.membership().responding().size(), "server") + " and "
                 + Messages.formatCount(context.snapshot().streams().size(), "stream") + " checked.";
         for (Invariant invariant : Invariant.values()) {
-            boolean isApplicable =
-                    !invariant.needsHosts() && (!invariant.needsBaseline() || context.baseline() != null);
+            boolean isApplicable = !invariant.needsHosts()
+                    && !invariant.needsBothSites()
+                    && (!invariant.needsBaseline() || context.baseline() != null);
             if (!isApplicable || reported.findings().stream().anyMatch(f -> f.invariant() == invariant)) {
                 continue;
             }

@@ -41,7 +41,12 @@ public enum Invariant {
     IV407(Category.ENVIRONMENT, "Streams and consumers are within their monitoring thresholds"),
     IV408(Category.ENVIRONMENT, "The hosts or pods are ready for a failover"),
     IV409(Category.ENVIRONMENT, "Accounts that have streams are usable"),
-    IV410(Category.ENVIRONMENT, "Work queues have no stranded messages");
+    IV410(Category.ENVIRONMENT, "Work queues have no stranded messages"),
+    IV501(Category.MIRRORING, "The declared site is the primary, and has a standby"),
+    IV502(Category.MIRRORING, "Streams accept writes in the primary site only"),
+    IV503(Category.MIRRORING, "The standby site mirrors the streams of the primary"),
+    IV504(Category.MIRRORING, "The standby site has no messages that the primary never had"),
+    IV505(Category.MIRRORING, "Declared consumers have a paused copy in the standby site");
 
     private enum Category {
         /** IV1xx: servers and the meta group. */
@@ -51,7 +56,9 @@ public enum Invariant {
         /** IV3xx: the comparison with a baseline snapshot. */
         HISTORY,
         /** IV4xx: capacity, links, certificates, accounts and stored messages, which no plan can change. */
-        ENVIRONMENT
+        ENVIRONMENT,
+        /** IV5xx: the comparison of two mirrored clusters. */
+        MIRRORING
     }
 
     private static final String REMEDY_HEADING = "\nWhat to do\n";
@@ -110,6 +117,11 @@ public enum Invariant {
     /** Returns whether the invariant is about hosts, which no snapshot shows. */
     public boolean needsHosts() {
         return this == IV408;
+    }
+
+    /** Returns whether the invariant is about two mirrored clusters, and so not about a single snapshot. */
+    public boolean needsBothSites() {
+        return category == Category.MIRRORING;
     }
 
     /** Returns whether the invariant compares the cluster with a baseline snapshot. */

@@ -11,6 +11,7 @@ import io.stretchc.language.topology.Mirroring;
 import io.stretchc.language.topology.Placement;
 import io.stretchc.language.topology.Ports;
 import io.stretchc.language.topology.Presence;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Setting;
 import io.stretchc.language.topology.Site;
 import io.stretchc.language.topology.SiteName;
@@ -86,6 +87,15 @@ public final class MirroredTopology {
 
     public Optional<SiteName> findSiteOfCluster(String cluster) {
         return sites.stream().filter(site -> clusterName(site).equals(cluster)).findFirst();
+    }
+
+    public Optional<SiteName> findSiteOfServer(ServerName server) {
+        return sites.stream()
+                .filter(site -> resolve(SiteView.ofServers(site))
+                        .backbone()
+                        .server(server)
+                        .isPresent())
+                .findFirst();
     }
 
     /** Returns the accounts that have declared streams, and therefore a {@link ControlBucket}. */

@@ -36,7 +36,7 @@ record ConsumerCopies(StageContext context) {
     }
 
     /** A copy that started with new messages, or with the last one, would skip those that its original still awaits. */
-    private static SiteConsumer asResettable(SiteConsumer original, SiteStream mirror) {
+    static SiteConsumer asResettable(SiteConsumer original, SiteStream mirror) {
         if (original.canBeReset()) {
             return original;
         }

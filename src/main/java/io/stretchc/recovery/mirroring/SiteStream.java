@@ -2,6 +2,7 @@ package io.stretchc.recovery.mirroring;
 
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.ParsedStreamConfig;
+import io.stretchc.cluster.snapshot.StreamEnds;
 import io.stretchc.cluster.snapshot.StreamSource;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.mirroring.ControlBucket;
@@ -47,6 +48,13 @@ public record SiteStream(
                         .filter(ConsumerState::durable)
                         .map(SiteConsumer::of)
                         .toList());
+    }
+
+    /** Returns this stream with a later reading of its leader. */
+    SiteStream withEnds(StreamEnds ends) {
+        var later = new Contents(
+                ends.firstSequence(), ends.lastSequence(), ends.messages(), contents == null ? 0 : contents.bytes());
+        return new SiteStream(id, config, later, hasOriginContact, consumers);
     }
 
     public boolean hasLeader() {

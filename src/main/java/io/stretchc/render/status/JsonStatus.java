@@ -1,6 +1,7 @@
 package io.stretchc.render.status;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.cluster.snapshot.ServerState.JetStream;
 import io.stretchc.cluster.status.AccountStatus;
 import io.stretchc.cluster.status.ClusterStatus;
@@ -15,6 +16,7 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.json.JsonResult;
+import io.stretchc.platform.json.JsonText;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -61,7 +63,16 @@ public final class JsonStatus {
             @JsonProperty("headline") String headline) {}
 
     public static String render(ClusterStatus status) {
-        return JsonResult.document(new Document(
+        return JsonResult.document(toDocument(status));
+    }
+
+    /** Returns the same document, to be part of another. */
+    static JsonNode toTree(ClusterStatus status) {
+        return JsonText.parseOrMissing(render(status));
+    }
+
+    private static Document toDocument(ClusterStatus status) {
+        return new Document(
                 status.cluster(),
                 status.state().title(),
                 status.headline(),
@@ -75,7 +86,7 @@ public final class JsonStatus {
                 status.streamProblems(),
                 status.warnings(),
                 status.nextSteps(),
-                Optional.ofNullable(status.splitBrain())));
+                Optional.ofNullable(status.splitBrain()));
     }
 
     /** Renders the document for a cluster that could not be observed. */

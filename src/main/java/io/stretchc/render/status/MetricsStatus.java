@@ -1,5 +1,7 @@
 package io.stretchc.render.status;
 
+import static io.stretchc.render.status.Exposition.oneIf;
+
 import io.stretchc.change.survival.FaultTolerance;
 import io.stretchc.cluster.snapshot.AccountState;
 import io.stretchc.cluster.snapshot.OriginProgress;
@@ -15,10 +17,11 @@ import io.stretchc.cluster.status.ProblemKind;
 import io.stretchc.cluster.status.ServerStatus;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.json.JsonResult;
 import io.stretchc.recovery.steps.StreamId;
-import io.stretchc.render.TextLines;
-import java.math.BigDecimal;
+import io.stretchc.render.status.Exposition.Gauge;
+import io.stretchc.render.status.Exposition.Label;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -28,8 +31,6 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
-import java.util.function.ToLongFunction;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,47 +39,12 @@ import org.jspecify.annotations.Nullable;
  * text valid in the older Prometheus format too, which is the only one that the node exporter reads from files.
  */
 public final class MetricsStatus {
-    private static final int NANOSECOND_DIGITS = 9;
-
-    private final TextLines text = new TextLines();
+    private final Exposition exposition;
     private final String cluster;
 
-    private MetricsStatus(String cluster) {
+    MetricsStatus(Exposition exposition, String cluster) {
+        this.exposition = exposition;
         this.cluster = cluster;
-    }
-
-    private record Label(String name, String value) {
-        String render() {
-            return name + "=\""
-                    + value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + "\"";
-        }
-    }
-
-    /** A metric whose header is written. Its samples must be added before the next metric begins. */
-    private final class Gauge {
-        private final String name;
-
-        private Gauge(String name) {
-            this.name = name;
-        }
-
-        /** Adds a sample with the label of the cluster and the given ones. */
-        void addSample(Object value, Label... labels) {
-            String allLabels = Stream.concat(Stream.of(new Label("cluster", cluster)), Stream.of(labels))
-                    .map(Label::render)
-                    .collect(Collectors.joining(","));
-            text.add(name + "{" + allLabels + "} " + value + "\n");
-        }
-
-        void addServerSamples(List<ServerStatus> servers, ToLongFunction<ServerStatus> value) {
-            for (ServerStatus server : servers) {
-                String site = server.site() == null ? "" : server.site().text();
-                addSample(
-                        value.applyAsLong(server),
-                        new Label("site", site),
-                        new Label("server", server.name().text()));
-            }
-        }
     }
 
     /**
@@ -93,24 +59,50 @@ public final class MetricsStatus {
             FaultTolerance faultTolerance,
             SortedMap<StreamId, Instant> backedUpUntil,
             @Nullable Instant observedAt) {
-        var metrics = new MetricsStatus(status.cluster());
+        var exposition = new Exposition();
+        var metrics = new MetricsStatus(exposition, status.cluster());
         if (observedAt != null) {
-            metrics.beginGauge("last_look_timestamp_seconds", "Unix time of the last successful status check.")
-                    .addSample(observedAt.getEpochSecond());
+            metrics.addObservationTime(observedAt);
         }
-        metrics.addClusterState(status.state());
-        metrics.addMetaGroup(status.meta());
-        metrics.addServers(status.servers().stream()
+        metrics.addCluster(status, faultTolerance);
+        metrics.addBackupTimes(backedUpUntil);
+        return exposition.render();
+    }
+
+    void addObservationTime(Instant observedAt) {
+        beginGauge("last_look_timestamp_seconds", "Unix time of the last successful status check.")
+                .addSample(observedAt.getEpochSecond());
+    }
+
+    void addCluster(ClusterStatus status, FaultTolerance faultTolerance) {
+        addClusterState(status.state());
+        addMetaGroup(status.meta());
+        addServers(status.servers().stream()
                 .filter(server -> server.role() == Role.SERVER)
                 .toList());
-        metrics.addRoundTripTimes(status.servers());
-        metrics.beginGauge("streams", "Number of streams found.").addSample(status.streams());
-        metrics.addAccounts(status.accounts());
-        metrics.addCopies(status.copies());
-        metrics.addProblemCounts(status);
-        metrics.addFaultTolerance(faultTolerance);
-        metrics.addBackupTimes(backedUpUntil);
-        return metrics.text.add("# EOF\n").toString();
+        addRoundTripTimes(status.servers());
+        beginGauge("streams", "Number of streams found.").addSample(status.streams());
+        addAccounts(status.accounts());
+        addCopies(status.copies());
+        addProblemCounts(status);
+        addFaultTolerance(faultTolerance);
+    }
+
+    /** Adds what is known of a cluster of which no server is reachable. */
+    void addUnreachableServers(SiteName site, List<ServerName> servers) {
+        for (Gauge gauge : List.of(serverUpGauge(), serverCutOffGauge())) {
+            servers.forEach(
+                    server -> gauge.addSample(0, new Label("site", site.text()), new Label("server", server.text())));
+        }
+    }
+
+    private Gauge serverUpGauge() {
+        return beginGauge("server_up", "1 if the server is reachable, or sends heartbeats to the meta leader.");
+    }
+
+    private Gauge serverCutOffGauge() {
+        return beginGauge(
+                "server_cut_off", "1 if the server is partitioned: running, but not reachable through the cluster.");
     }
 
     private void addClusterState(ClusterState current) {
@@ -136,10 +128,8 @@ public final class MetricsStatus {
     }
 
     private void addServers(List<ServerStatus> servers) {
-        beginGauge("server_up", "1 if the server is reachable, or sends heartbeats to the meta leader.")
-                .addServerSamples(servers, s -> oneIf(s.isReachable() || s.isPartiallyObserved()));
-        beginGauge("server_cut_off", "1 if the server is partitioned: running, but not reachable through the cluster.")
-                .addServerSamples(servers, s -> oneIf(s.isPartitioned()));
+        serverUpGauge().addServerSamples(servers, s -> oneIf(s.isReachable() || s.isPartiallyObserved()));
+        serverCutOffGauge().addServerSamples(servers, s -> oneIf(s.isPartitioned()));
         beginGauge(
                         "server_jetstream_disabled",
                         "1 if the server is up with JetStream disabled, for example because of a full disk.")
@@ -161,9 +151,7 @@ public final class MetricsStatus {
     private void addRoundTripTimes(List<ServerStatus> servers) {
         Gauge gauge = beginGauge("site_round_trip_seconds", "Round-trip time between two sites, on the fastest route.");
         findFastestRoutes(servers).forEach((sitePair, time) -> {
-            String seconds = BigDecimal.valueOf(time.toNanos(), NANOSECOND_DIGITS)
-                    .stripTrailingZeros()
-                    .toPlainString();
+            String seconds = Exposition.formatSeconds(time);
             gauge.addSample(seconds, new Label("site", sitePair.get(0)), new Label("to", sitePair.get(1)));
         });
     }
@@ -254,7 +242,7 @@ public final class MetricsStatus {
                 .forEach((site, survives) -> gauge.addSample(oneIf(survives), new Label("site", site.text())));
     }
 
-    private void addBackupTimes(SortedMap<StreamId, Instant> backedUpUntil) {
+    void addBackupTimes(SortedMap<StreamId, Instant> backedUpUntil) {
         if (backedUpUntil.isEmpty()) {
             return;
         }
@@ -265,17 +253,7 @@ public final class MetricsStatus {
                 time.getEpochSecond(), new Label("account", stream.account()), new Label("stream", stream.name())));
     }
 
-    /** Writes the header of a metric. One whose name ends in {@code _seconds} declares that unit. */
     private Gauge beginGauge(String shortName, String help) {
-        String name = "stretchc_" + shortName;
-        text.addLine("# HELP %s %s", name, help).addLine("# TYPE %s gauge", name);
-        if (name.endsWith("_seconds")) {
-            text.addLine("# UNIT %s seconds", name);
-        }
-        return new Gauge(name);
-    }
-
-    private static long oneIf(boolean condition) {
-        return condition ? 1 : 0;
+        return exposition.gauge(cluster, shortName, help);
     }
 }

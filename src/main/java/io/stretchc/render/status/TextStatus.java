@@ -25,7 +25,7 @@ public record TextStatus(Screen screen, Layout layout) {
     /** The width of paragraphs in a file or a pipe. */
     private static final int FILE_COLUMNS = 80;
 
-    private static final int MAX_STREAMS = 20;
+    static final int MAX_STREAMS = 20;
     private static final int MAX_LIST_ITEMS = 10;
     private static final int MAX_STREAMS_PER_ITEM = 5;
     private static final String SUMMARY_INDENT = " ".repeat("Meta group:  ".length());
@@ -39,6 +39,15 @@ public record TextStatus(Screen screen, Layout layout) {
     }
 
     public String render(ClusterStatus status) {
+        return joinSections(renderFindings(status), renderNextSteps(status.nextSteps()));
+    }
+
+    static String joinSections(String... sections) {
+        return Stream.of(sections).filter(section -> !section.isEmpty()).collect(Collectors.joining("\n"));
+    }
+
+    /** Renders everything but the next steps. */
+    String renderFindings(ClusterStatus status) {
         Overview overview = status.overview();
         var tables = new TextStatusTables(screen);
         int streamLimit = layout == Layout.WIDE ? Integer.MAX_VALUE : MAX_STREAMS;
@@ -46,18 +55,15 @@ public record TextStatus(Screen screen, Layout layout) {
                 .filter(stream -> layout == Layout.WIDE || stream.condition() != StreamStatus.Condition.ONE_SITE)
                 .toList();
         List<StreamStatus> listed = streams.stream().limit(streamLimit).toList();
-        return Stream.of(
-                        renderSummary(status),
-                        status.splitBrain() == null ? "" : tables.renderSides(status.splitBrain()),
-                        tables.renderSites(overview.sites()),
-                        layout == Layout.WIDE ? tables.renderServers(status.servers()) : "",
-                        tables.renderStreams(listed) + renderOmitted(streams, listed.size()),
-                        renderList("Stream details:", describeFurtherProblems(overview.streams())),
-                        renderList("Expected until failback:", overview.intended()),
-                        renderList("Warnings:", status.warnings()),
-                        renderNextSteps(status.nextSteps()))
-                .filter(section -> !section.isEmpty())
-                .collect(Collectors.joining("\n"));
+        return joinSections(
+                renderSummary(status),
+                status.splitBrain() == null ? "" : tables.renderSides(status.splitBrain()),
+                tables.renderSites(overview.sites()),
+                layout == Layout.WIDE ? tables.renderServers(status.servers()) : "",
+                tables.renderStreams(listed) + renderOmitted(streams, listed.size()),
+                renderList("Stream details:", describeFurtherProblems(overview.streams())),
+                renderList("Expected until failback:", overview.intended()),
+                renderList("Warnings:", status.warnings()));
     }
 
     private String renderSummary(ClusterStatus status) {
@@ -70,11 +76,11 @@ public record TextStatus(Screen screen, Layout layout) {
                 + renderField("Meta group:", describeMetaGroup(status));
     }
 
-    private String renderField(String label, String value) {
+    String renderField(String label, String value) {
         return wrap(label + SUMMARY_INDENT.substring(label.length()), SUMMARY_INDENT, value);
     }
 
-    private static Screen.Colour colourOf(Health health) {
+    static Screen.Colour colourOf(Health health) {
         return switch (health) {
             case HEALTHY -> Screen.Colour.GREEN;
             case MAINTENANCE, FAILED_OVER -> Screen.Colour.CYAN;
@@ -145,12 +151,12 @@ public record TextStatus(Screen screen, Layout layout) {
                 .toList();
     }
 
-    private static String describeGroup(FindingGroup<Problem> group) {
+    static String describeGroup(FindingGroup<?> group) {
         String first = group.first().describe();
         return group.hasOthers() ? first + " Also affected: " + group.listOthers(MAX_STREAMS_PER_ITEM) + "." : first;
     }
 
-    private String renderList(String heading, List<String> items) {
+    String renderList(String heading, List<String> items) {
         if (items.isEmpty()) {
             return "";
         }
@@ -164,7 +170,7 @@ public record TextStatus(Screen screen, Layout layout) {
     }
 
     /** Alternatives share their question. A command is never wrapped, so that it can be copied. */
-    private String renderNextSteps(List<NextStep> steps) {
+    String renderNextSteps(List<NextStep> steps) {
         var text = new TextLines();
         String heading = "Next: ";
         boolean isQuestionShown = false;

@@ -8,19 +8,24 @@ import io.stretchc.cluster.status.Remedy;
 import io.stretchc.cluster.status.Verdict;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.json.JsonResult;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.render.FindingGroup;
 import io.stretchc.render.Screen;
 import io.stretchc.render.TextLines;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The results of {@code verify}, and their rendering as text and JSON.
@@ -54,6 +59,7 @@ public record VerifyView(
             @JsonProperty("code") String code,
             @JsonProperty("title") String title,
             @JsonProperty("verdict") Verdict verdict,
+            @JsonProperty("site") Optional<SiteName> site,
             @JsonProperty("subject") String subject,
             @JsonProperty("account_name") Optional<String> accountName,
             @JsonProperty("expected") Optional<Boolean> expected,
@@ -127,10 +133,41 @@ public record VerifyView(
                 countInvariants(Verdict.HOLDS),
                 accepted > 0 ? Optional.of(accepted) : Optional.empty(),
                 Optional.of(lostServers.stream().map(ServerName::text).toList()).filter(names -> !names.isEmpty()),
-                findings.stream().map(this::toJson).toList()));
+                findings.stream()
+                        .map(finding -> toJson(finding, Optional.empty()))
+                        .toList()));
     }
 
-    private FindingJson toJson(Finding finding) {
+    /** Renders these results of the mirroring as one document with those of the sites. */
+    public String renderJsonWith(SortedMap<SiteName, VerifyView> sites) {
+        List<VerifyView> views =
+                Stream.concat(Stream.of(this), sites.values().stream()).toList();
+        var all = new ArrayList<FindingJson>();
+        findings.forEach(finding -> all.add(toJson(finding, Optional.empty())));
+        sites.forEach(
+                (site, view) -> view.findings.forEach(finding -> all.add(view.toJson(finding, Optional.of(site)))));
+        all.sort(Comparator.comparing(FindingJson::verdict));
+        List<String> lost = views.stream()
+                .flatMap(view -> view.lostServers.stream())
+                .map(ServerName::text)
+                .toList();
+        return JsonResult.document(new Document(
+                cluster,
+                views.stream()
+                        .mapToLong(view -> view.countInvariants(Verdict.BROKEN))
+                        .sum(),
+                views.stream()
+                        .mapToLong(view -> view.countInvariants(Verdict.UNKNOWN))
+                        .sum(),
+                views.stream()
+                        .mapToLong(view -> view.countInvariants(Verdict.HOLDS))
+                        .sum(),
+                Optional.of(views.stream().mapToInt(VerifyView::accepted).sum()).filter(count -> count > 0),
+                Optional.of(lost).filter(names -> !names.isEmpty()),
+                all));
+    }
+
+    private FindingJson toJson(Finding finding, Optional<SiteName> site) {
         Invariant invariant = finding.invariant();
         Optional<String> remedy =
                 finding.verdict() == Verdict.BROKEN ? Optional.of(remedyOf(List.of(finding))) : Optional.empty();
@@ -138,6 +175,7 @@ public record VerifyView(
                 invariant.name(),
                 invariant.title(),
                 finding.verdict(),
+                site,
                 finding.about().text(),
                 Optional.of(finding.about().accountName())
                         .filter(name -> !name.equals(finding.about().account())),

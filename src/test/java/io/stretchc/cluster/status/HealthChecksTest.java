@@ -95,7 +95,7 @@ final class HealthChecksTest {
         assertThat(findings)
                 .extracting(Finding::invariant)
                 .containsExactlyInAnyOrderElementsOf(Stream.of(Invariant.values())
-                        .filter(invariant -> !invariant.needsHosts())
+                        .filter(invariant -> !invariant.needsHosts() && !invariant.needsBothSites())
                         .toList());
         assertThat(findings).allSatisfy(f -> assertThat(f.evidence()).endsWith("."));
     }

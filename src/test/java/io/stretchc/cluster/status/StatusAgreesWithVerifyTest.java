@@ -92,6 +92,7 @@ final class StatusAgreesWithVerifyTest {
                     w.stream("foo").flow = new MessageFlow(List.of(), 2L);
                 });
             case IV108, IV404, IV408 -> throw new AssertionError("needs files, another topology, or hosts");
+            case IV501, IV502, IV503, IV504, IV505 -> throw new AssertionError("needs two clusters");
         };
     }
 
@@ -110,7 +111,7 @@ final class StatusAgreesWithVerifyTest {
     @ParameterizedTest
     @EnumSource(
             mode = Mode.EXCLUDE,
-            names = {"IV108", "IV404", "IV408"})
+            names = {"IV108", "IV404", "IV408", "IV501", "IV502", "IV503", "IV504", "IV505"})
     void statusReportsEveryViolationWithANextStep(Invariant invariant) {
         ClusterSnapshot baseline =
                 invariant.needsBaseline() ? ClusterFixture.healthy().snapshot() : null;

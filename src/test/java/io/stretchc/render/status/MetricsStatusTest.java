@@ -10,8 +10,8 @@ import io.stretchc.cluster.snapshot.ServerState.RoundTrip;
 import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.golden.GoldenFile;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.recovery.mirroring.StatusFixture;
 import io.stretchc.recovery.steps.StreamId;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,6 +23,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -101,7 +102,7 @@ final class MetricsStatusTest {
      * exist.
      */
     @Test
-    void referencePageAndAlertRulesMatchTheMetrics() throws IOException {
+    void referencePageAndAlertRulesMatchTheMetrics() throws Exception {
         String text = renderMetrics(clusterWithTwoRoutes()
                 .account("APP", "SHOP", AccountState.Status.ACTIVE, Instant.parse("2099-01-01T00:00:00Z")));
         String alerts = Files.readString(Path.of("src/docs/alerts.yaml"));
@@ -118,24 +119,41 @@ final class MetricsStatusTest {
                 | metric | labels | meaning |
                 |---|---|---|
                 """);
-        Pattern.compile("# HELP (\\w+) (.*)")
+        page.append(describeMetrics("stretchc_", text));
+        String mirrored = StatusFixture.healthy().renderMetrics();
+        page.append("""
+
+                ## Mirrored clusters
+
+                Each site has the metrics above, with `cluster="NAME-SITE"`. An unreachable site has only `stretchc_server_up` and
+                `stretchc_server_cut_off`. The time of the check, the times of backups and the following gauges have `cluster="NAME"`.
+                [Health states](health.md#mirrored-clusters) explains the values of the `problem` label.
+
+                | metric | labels | meaning |
+                |---|---|---|
+                """).append(describeMetrics("stretchc_mirroring_", mirrored));
+        String all = text + mirrored;
+        new GoldenFile(Path.of("src/docs/reference/metrics.md")).assertMatches(page.toString());
+        assertThat(findAll("\\bstretchc_\\w+", alerts)).isNotEmpty().allMatch(m -> all.contains("\n" + m + "{"));
+        assertThat(findAll("(?<=state=\"|trouble=~?\"|problem=~?\"|\\|)\\w+(?=[|\"])", alerts))
+                .isNotEmpty()
+                .allMatch(v -> all.contains("=\"" + v + "\"}"));
+    }
+
+    /** Returns a table row for each metric whose name has the prefix. */
+    private static String describeMetrics(String prefix, String text) {
+        return Pattern.compile("# HELP (" + prefix + "\\w+) (.*)")
                 .matcher(text)
                 .results()
-                .forEach(m -> page.append("| `")
-                        .append(m.group(1))
-                        .append("` | ")
-                        .append(findAll("(?<=\n" + m.group(1) + "\\{cluster=\"STRETCH\",)[^}]*", text).stream()
-                                .findFirst()
-                                .map(l -> "`" + l.replaceAll("=\"[^\"]*\"", "").replace(",", "`, `") + "`")
-                                .orElse(""))
-                        .append(" | ")
-                        .append(m.group(2))
-                        .append(" |\n"));
-        new GoldenFile(Path.of("src/docs/reference/metrics.md")).assertMatches(page.toString());
-        assertThat(findAll("\\bstretchc_\\w+", alerts)).isNotEmpty().allMatch(m -> text.contains("\n" + m + "{"));
-        assertThat(findAll("(?<=state=\"|trouble=~?\"|\\|)\\w+(?=[|\"])", alerts))
-                .isNotEmpty()
-                .allMatch(v -> text.contains("=\"" + v + "\"}"));
+                .map(m -> "| `" + m.group(1) + "` | " + describeLabels(m.group(1), text) + " | " + m.group(2) + " |\n")
+                .collect(Collectors.joining());
+    }
+
+    private static String describeLabels(String metric, String text) {
+        return findAll("(?<=\n" + metric + "\\{cluster=\"(?:STRETCH|SHOP)\",)[^}]*", text).stream()
+                .findFirst()
+                .map(labels -> "`" + labels.replaceAll("=\"[^\"]*\"", "").replace(",", "`, `") + "`")
+                .orElse("");
     }
 
     /** Returns a cluster with two routes between its sites. */
