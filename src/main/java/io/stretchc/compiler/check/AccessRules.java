@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /** Checks accounts, users, and which clients can connect without credentials. */
 final class AccessRules implements Rule {
     /** Settings that precede a user's password in the enclosing blocks, and so would shadow an environment variable. */
-    private static final Set<String> ENCLOSING_SETTINGS =
+    static final Set<String> ENCLOSING_SETTINGS =
             Set.of("system_account", "no_auth_user", "jetstream", "default_permissions", "user");
 
     @Override

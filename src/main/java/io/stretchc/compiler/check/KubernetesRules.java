@@ -66,7 +66,7 @@ final class KubernetesRules implements Rule {
         }
     }
 
-    private static void checkSites(Topology topology, Diagnostics diagnostics) {
+    static void checkSites(Topology topology, Diagnostics diagnostics) {
         for (SiteName site :
                 new TreeSet<>(topology.lifecycle().kubernetes().sites().keySet())) {
             if (topology.site(site).isEmpty()) {

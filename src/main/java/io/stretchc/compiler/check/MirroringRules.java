@@ -1,22 +1,21 @@
 package io.stretchc.compiler.check;
 
+import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.mirroring.MirroredTopology;
-import io.stretchc.compiler.mirroring.SiteRoles;
-import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.diag.Code;
+import io.stretchc.language.diag.Diagnostic;
 import io.stretchc.language.diag.Path;
+import io.stretchc.language.jetstream.DeclaredSettings;
 import io.stretchc.language.syntax.Diagnostics;
-import io.stretchc.language.syntax.SourceDocument;
-import io.stretchc.language.syntax.SourceNode;
-import io.stretchc.language.topology.AccountName;
+import io.stretchc.language.topology.AccountSpec;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.Site;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.language.topology.TlsBlock;
 import io.stretchc.language.topology.Topology;
 import io.stretchc.release.ServerFact;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -28,7 +27,7 @@ final class MirroringRules {
     private static final Path BLOCK = Path.ROOT.child("cluster").child("mirroring");
 
     /** A site's name is also a JetStream domain and part of the name of a bucket. */
-    private static final Pattern SITE_NAME = Pattern.compile("[A-Za-z0-9_-]+");
+    private static final Pattern SITE_NAME = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_-]*");
 
     private final Topology source;
     private final Diagnostics diagnostics;
@@ -40,44 +39,41 @@ final class MirroringRules {
 
     /** Checks the topology. The rules for one cluster need a topology from which the two can be derived. */
     static void check(ResolvedTopology topology, List<Rule> clusterRules, Diagnostics diagnostics) {
-        var rules = new MirroringRules(topology.source(), diagnostics);
         if (!topology.doubts().isEmpty()) {
             return;
         }
+        var rules = new MirroringRules(topology.source(), diagnostics);
         rules.checkSites();
         rules.checkOtherLinks();
         rules.checkVersion();
+        rules.checkClusterReferences();
         PromotionRules.check(topology.source(), diagnostics);
         MirroredTopology.of(topology.source()).ifPresent(mirrored -> {
-            new PortRules().check(topology, diagnostics);
-            rules.checkLink(topology);
-            mirrored.sites().forEach(site -> rules.checkSite(mirrored, site, clusterRules));
+            ResolvedTopology both = mirrored.resolveBoth();
+            new DerivedObjectRules(mirrored, diagnostics).check(both);
+            if (!preventsDerivation(diagnostics.sorted())) {
+                rules.checkLinkEncryption(both);
+                new MirroredSiteRules(mirrored, clusterRules, diagnostics).check(both);
+            }
         });
     }
 
-    private void checkSite(MirroredTopology mirrored, SiteName site, List<Rule> clusterRules) {
-        var findings = new Diagnostics(documentOf(site));
-        ResolvedTopology asPrimary = mirrored.resolve(SiteView.of(site, SiteRoles.initial(site)));
-        clusterRules.forEach(rule -> rule.check(asPrimary, findings));
-        // A cluster that is confined to one site is the point of this design.
-        findings.sorted().stream()
-                .filter(finding -> finding.code() != Code.QM102)
-                .forEach(diagnostics::add);
+    /** Returns whether one of the findings keeps the rules for one cluster from running. */
+    static boolean preventsDerivation(List<Diagnostic> findings) {
+        return findings.stream().anyMatch(finding -> finding.code() == Code.MR101);
     }
 
-    /** Returns the document in which a site is the only one, as in the topology of that site. */
-    private SourceDocument documentOf(SiteName site) {
-        SourceDocument document = diagnostics.document();
-        int index = source.sites().indexOf(source.site(site).orElseThrow());
-        var root = (SourceNode.Mapping) document.root();
-        List<SourceNode.Entry> entries = root.entries().stream()
-                .map(entry -> entry.key().text().equals("sites") && entry.value() instanceof SourceNode.Sequence sites
-                        ? new SourceNode.Entry(
-                                entry.key(),
-                                new SourceNode.Sequence(List.of(sites.items().get(index)), sites.span()))
-                        : entry)
-                .toList();
-        return new SourceDocument(document.file(), new SourceNode.Mapping(entries, root.span()));
+    /** Checks a topology without {@code cluster.mirroring}. */
+    static void checkUnmirrored(Topology topology, Diagnostics diagnostics) {
+        Path.ROOT.child("streams").forEachItem(topology.streamEntries(), (stream, path) -> {
+            Path setting = path.child("mirroring");
+            if (diagnostics.document().findText(setting).isPresent()) {
+                diagnostics.add(Code.MR101, setting.key(), """
+                        `mirroring` has no effect on stream `%s`: the topology has no `cluster.mirroring`.
+
+                        Remove the key, or add `cluster.mirroring`.""", stream.qualifiedName());
+            }
+        });
     }
 
     private void checkSites() {
@@ -96,8 +92,8 @@ final class MirroringRules {
         }
         SiteName primary = Objects.requireNonNull(source.cluster().mirroring()).primary();
         if (!names.contains(primary)) {
-            diagnostics.add(Code.TP105, BLOCK.child("primary"), """
-                    Site `%s` is not declared.
+            diagnostics.add(Code.MR101, BLOCK.child("primary"), """
+                    The primary site `%s` is not declared.
 
                     Use one of %s.""", primary, names);
         }
@@ -106,7 +102,7 @@ final class MirroringRules {
             checkSite(site, path);
             path.child("servers").forEachItem(site.servers(), (server, serverPath) -> {
                 if (serverNames.contains(server.name())) {
-                    diagnostics.add(Code.TP101, serverPath.child("name"), """
+                    diagnostics.add(Code.MR101, serverPath.child("name"), """
                             Both sites have a server named `%s`.
 
                             Give each server a name of its own.""", server.name());
@@ -117,11 +113,12 @@ final class MirroringRules {
     }
 
     private void checkSite(Site site, Path path) {
-        if (!SITE_NAME.matcher(site.name().text()).matches()) {
+        if (!SITE_NAME.matcher(site.name().text()).matches()
+                || NameRules.RESERVED_DOMAIN.matcher(site.name().text()).matches()) {
             diagnostics.add(Code.MR101, path.child("name"), """
                     The site name `%s` cannot be a JetStream domain.
 
-                    Use only letters, digits, `-` and `_`.""", site.name());
+                    Use only letters, digits, `_` and `-`. Do not begin with `-`, and avoid `ACK`, `EVENT`, `FC` and `SNAPSHOT`.""", site.name());
         }
         if (site.servers().isEmpty()) {
             diagnostics.add(Code.MR101, path, """
@@ -150,6 +147,13 @@ final class MirroringRules {
 
                     Declare the accounts in the topology, or stretch one cluster over the sites.""");
         }
+        TlsBlock leafTls = source.tls().forKind("leaf");
+        if (leafTls != null && leafTls.verifyAndMap()) {
+            diagnostics.add(Code.MR101, Path.ROOT.child("tls").child("leaf").child("verify_and_map"), """
+                    The sites could not connect: each account has a link with its own user, but a server has one certificate.
+
+                    Use `verify` instead of `verify_and_map`.""");
+        }
         Stream.of("leaf_clusters", "leaf_listener", "gateway", "hubs")
                 .filter(diagnostics.document()::has)
                 .forEach(key -> diagnostics.add(Code.MR101, Path.ROOT.child(key).key(), """
@@ -169,30 +173,51 @@ final class MirroringRules {
         }
     }
 
-    private void checkLink(ResolvedTopology both) {
+    /** Reports the settings that assume one cluster over both sites. */
+    private void checkClusterReferences() {
+        Path.ROOT.child("placements").forEachItem(source.placements(), (placement, path) -> {
+            if (placement.preferredSite() != null) {
+                diagnostics.add(Code.MR101, path.child("preferred_site").key(), """
+                        Placement `%s` cannot prefer a site: each site places its own replicas of a stream.
+
+                        Remove `preferred_site`. `cluster.mirroring.primary` selects the site that accepts writes.""", placement.name());
+            }
+        });
+        source.streamsByPath().forEach((path, stream) -> {
+            DeclaredSettings settings = stream.config().settings();
+            if (settings.isSet(StreamRequest.PLACEMENT_CLUSTER)) {
+                diagnostics.add(
+                        Code.MR101,
+                        path.child(settings.keyOf(StreamRequest.PLACEMENT_CLUSTER)),
+                        """
+                        Stream `%s` cannot be placed in one cluster: either site may become the primary.
+
+                        Remove the name of the cluster.""",
+                        stream.qualifiedName());
+            }
+        });
+        Path.ROOT
+                .child("accounts")
+                .forEachItem(
+                        source.access().accounts(),
+                        (account, path) -> path.child("mappings").forEachItem(account.mappings(), this::checkMapping));
+    }
+
+    private void checkMapping(AccountSpec.Mapping mapping, Path path) {
+        if (source.cluster().name().equals(mapping.cluster())) {
+            diagnostics.add(Code.MR101, path.child("cluster"), """
+                    The mapping of `%s` would never apply: no cluster is named `%s`, because each has its site in its name.
+
+                    Remove `cluster`, or replace it with `site`.""", mapping.subject(), mapping.cluster());
+        }
+    }
+
+    private void checkLinkEncryption(ResolvedTopology both) {
         if (both.backbone().tls().forKind("leaf") == null) {
             diagnostics.add(Code.NW201, BLOCK, """
                     The link between the sites is not encrypted.
 
                     Add `tls.cluster` or `tls.leaf`, and install a certificate on every server.""");
         }
-        var accountByVariable = new HashMap<String, AccountName>();
-        both.leafClusters().get(0).remotes().stream()
-                .flatMap(remote -> Stream.ofNullable(remote.link()))
-                .forEach(link -> {
-                    AccountName other = accountByVariable.putIfAbsent(link.urlsVariable(), link.account());
-                    if (other != null && !other.equals(link.account())) {
-                        diagnostics.add(
-                                Code.MR101,
-                                Path.ROOT.child("accounts").key(),
-                                """
-                                The links of accounts `%s` and `%s` would share the variable `%s`.
-
-                                Rename one of the accounts.""",
-                                other,
-                                link.account(),
-                                link.urlsVariable());
-                    }
-                });
     }
 }

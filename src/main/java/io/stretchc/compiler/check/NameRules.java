@@ -27,7 +27,7 @@ final class NameRules implements Rule {
     private static final Pattern SITE_NAME = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_-]{0,63}");
     private static final Pattern STREAM_NAME = Pattern.compile("[^\\s.*>/\\\\]{1,255}");
     private static final Pattern ACCOUNT_NAME = Pattern.compile("(?![.]{1,2}$)[^\\s*>\"'/\\\\]{1,255}");
-    private static final Pattern RESERVED_DOMAIN = Pattern.compile("ACK|EVENT|FC|SNAPSHOT");
+    static final Pattern RESERVED_DOMAIN = Pattern.compile("ACK|EVENT|FC|SNAPSHOT");
     private static final Pattern ANY_NAME = Pattern.compile("(?s).*");
     private static final String PLAIN_NAME_REMEDY = "Use letters, digits, `_` and `-`.";
     private static final String DOTTED_NAME_REMEDY =

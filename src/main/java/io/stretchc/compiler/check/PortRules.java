@@ -28,6 +28,11 @@ final class PortRules implements Rule {
     }
 
     @Override
+    public boolean spansSites() {
+        return true;
+    }
+
+    @Override
     public void check(ResolvedTopology topology, Diagnostics diagnostics) {
         Map<String, List<PortUse>> ports = new HashMap<>();
         Map<String, ServerModel> stores = new HashMap<>();

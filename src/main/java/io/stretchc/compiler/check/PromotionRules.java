@@ -10,6 +10,8 @@ import io.stretchc.language.topology.ConsumerSpec;
 import io.stretchc.language.topology.Presence;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Topology;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** Checks that the mirror of a stream can take the place of its origin. */
 record PromotionRules(StreamSpec stream, Path path, Diagnostics diagnostics) {
@@ -21,6 +23,7 @@ record PromotionRules(StreamSpec stream, Path path, Diagnostics diagnostics) {
             if (stream.isMirrored()) {
                 rules.checkSettings();
                 rules.checkConsumers();
+                rules.checkConsumerLimit(topology);
             }
         });
     }
@@ -84,6 +87,23 @@ record PromotionRules(StreamSpec stream, Path path, Diagnostics diagnostics) {
                 stream.config().settings().keyOf(setting));
     }
 
+    /** The limit of an account applies to each of its streams. */
+    private void checkConsumerLimit(Topology topology) {
+        long accountLimit = topology.access().accounts().stream()
+                .filter(account -> account.name().equals(stream.account()))
+                .flatMap(account -> Stream.ofNullable(account.jetstream().maxConsumers()))
+                .findFirst()
+                .orElse(0);
+        int declared = stream.presentConsumers().size();
+        if (LongStream.of(accountLimit, stream.config().settings().number("max_consumers"))
+                .anyMatch(limit -> limit > 0 && limit <= declared)) {
+            diagnostics.add(Code.MR102, path.child("consumers").key(), """
+                    Stream `%s` could store duplicates after a promotion: `max_consumers` leaves no room for the consumer that reads its recent message IDs.
+
+                    Raise `max_consumers` of the stream and its account to at least %s.""", stream.qualifiedName(), declared + 1);
+        }
+    }
+
     private void checkConsumers() {
         path.child("consumers").forEachItem(stream.consumers(), (consumer, consumerPath) -> {
             String policy = consumer.settings().text("deliver_policy");
@@ -92,7 +112,7 @@ record PromotionRules(StreamSpec stream, Path path, Diagnostics diagnostics) {
                         Code.MR102,
                         consumerPath.child(consumer.settings().keyOf("deliver_policy")),
                         """
-                        Consumer `%s` would skip messages after a promotion: nats-server cannot reset a consumer \
+                        Consumer `%s` could not resume as declared after a promotion: nats-server cannot reset a consumer \
                         with `deliver_policy: %s`.
 
                         Use `all`, `by_start_sequence` or `by_start_time`.""",

@@ -49,6 +49,11 @@ final class ReferenceRules implements Rule {
     }
 
     @Override
+    public boolean spansSites() {
+        return true;
+    }
+
+    @Override
     public void check(ResolvedTopology topology, Diagnostics diagnostics) {
         Topology source = topology.source();
         var sites = new DeclaredNames(

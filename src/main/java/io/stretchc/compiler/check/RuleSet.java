@@ -68,6 +68,7 @@ public final class RuleSet {
         if (topology.isMirrored()) {
             MirroringRules.check(topology, RULES, ruleFindings);
         } else {
+            MirroringRules.checkUnmirrored(topology.source(), ruleFindings);
             RULES.forEach(rule -> rule.check(topology, ruleFindings));
         }
         var textFindings = new Diagnostics(document);
@@ -87,7 +88,10 @@ public final class RuleSet {
         }
 
         var acceptListFindings = new Diagnostics(document);
-        checkAcceptList(topology, accepted, acceptListFindings);
+        boolean skippedSites = topology.isMirrored() && MirroringRules.preventsDerivation(findings);
+        if (!skippedSites) {
+            checkAcceptList(topology, accepted, acceptListFindings);
+        }
         reported.addAll(acceptListFindings.sorted());
         return new Result(reported, accepted);
     }

@@ -108,9 +108,9 @@ public final class MirroredTopology {
 
     /** Returns the control buckets of a site, with these roles in their metadata. */
     public List<StreamSpec> controlBuckets(SiteName site, SiteRoles roles) {
-        int servers = source.site(site).orElseThrow().servers().size();
+        int voters = resolve(SiteView.ofServers(site)).backbone().voters().size();
         return streamAccounts().stream()
-                .map(account -> ControlBucket.declare(account, site, servers, roles))
+                .map(account -> ControlBucket.declare(account, site, voters, roles))
                 .toList();
     }
 
