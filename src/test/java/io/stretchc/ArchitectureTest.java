@@ -21,6 +21,7 @@ import com.tngtech.archunit.core.domain.JavaPackage;
 import com.tngtech.archunit.core.domain.ReferencedClassObject;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.hash.Sha256;
 import io.stretchc.platform.json.Mappers;
@@ -28,6 +29,10 @@ import io.stretchc.platform.system.AtomicFile;
 import io.stretchc.platform.system.ShutdownHook;
 import io.stretchc.platform.system.Threads;
 import io.stretchc.recovery.plan.Planner;
+import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.run.Clock;
+import io.stretchc.recovery.run.ProgressListener;
+import io.stretchc.recovery.run.Recorder;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ClusterAction.RemovePeer;
 import io.stretchc.recovery.steps.Condition;
@@ -114,6 +119,10 @@ class ArchitectureTest {
             "lab.render",
             "render");
 
+    /** The interfaces and failures through which the stages of mirrored clusters run on real and on simulated sites. */
+    private static final DescribedPredicate<JavaClass> EXECUTOR_INTERFACES =
+            belongToAnyOf(Clock.class, ProgressListener.class, Recorder.class, ApplyFailure.class, QueryFault.class);
+
     /** Templates look the entries of their maps up by name, so the order of these has no effect. */
     private static final String TEMPLATE_VARIABLE_BUILDERS = ".*\\.(AccountsView|Scaffold)";
 
@@ -187,12 +196,28 @@ class ArchitectureTest {
     void scenarioPlannersAreReachedOnlyThroughThePlanningPackages() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages(in("recovery.plan"), in("change"))
+                .resideOutsideOfPackages(in("recovery.plan"), in("recovery.mirroring"), in("change"))
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(
                         in("recovery.plan.builder"),
                         in("recovery.plan.context"),
+                        in("recovery.plan.failover"),
+                        in("recovery.plan.failback"),
+                        in("recovery.plan.converge"),
+                        in("recovery.plan.maintenance"))
+                .check(CLASSES);
+    }
+
+    @Test
+    void mirroredPlannersShareOnlyTheContextWithTheScenarioPlanners() {
+        noClasses()
+                .that()
+                .resideInAPackage(in("recovery.mirroring"))
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage(
+                        in("recovery.plan.builder"),
                         in("recovery.plan.failover"),
                         in("recovery.plan.failback"),
                         in("recovery.plan.converge"),
@@ -266,14 +291,18 @@ class ArchitectureTest {
     void coreDependsOnlyOnTheCore() {
         DescribedPredicate<JavaClass> shell = describe(
                 "a package of this program outside the core",
-                c -> c.getPackageName().startsWith(ROOT + ".")
-                        && !resideInAnyPackage(core()).test(c));
-
+                c -> c.getPackageName().startsWith(ROOT + ".") && !inCore().test(c));
         noClasses()
-                .that()
-                .resideInAnyPackage(core())
+                .that(inCore())
+                .and()
+                .resideOutsideOfPackage(in("recovery.mirroring"))
                 .should()
                 .dependOnClassesThat(shell)
+                .check(CLASSES);
+        noClasses()
+                .that(inCore())
+                .should()
+                .dependOnClassesThat(shell.and(DescribedPredicate.not(EXECUTOR_INTERFACES)))
                 .check(CLASSES);
     }
 
@@ -304,8 +333,7 @@ class ArchitectureTest {
                         && !c.isEquivalentTo(UncheckedIOException.class));
 
         noClasses()
-                .that()
-                .resideInAnyPackage(core())
+                .that(inCore().or(EXECUTOR_INTERFACES))
                 .and()
                 .doNotBelongToAnyOf(Mappers.class) /* It registers a serializer for Path. */
                 .should()
@@ -613,6 +641,11 @@ class ArchitectureTest {
 
     private static String moduleOf(String javaPackage) {
         return javaPackage.substring(ROOT.length() + 1).split("\\.", -1)[0];
+    }
+
+    /** A codec reads files, so it is outside the core even where its records are inside. */
+    private static DescribedPredicate<JavaClass> inCore() {
+        return resideInAnyPackage(core()).and(DescribedPredicate.not(resideInAPackage(in("recovery.mirroring.codec"))));
     }
 
     private static String[] core() {

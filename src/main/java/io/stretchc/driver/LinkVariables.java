@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Derives the environment variables from which servers read the URLs of the link to the other mirrored site. */
 public final class LinkVariables {
@@ -28,6 +29,17 @@ public final class LinkVariables {
                                 variables.put(link.urlsVariable(), link.urls(remote.addresses(), password)));
             }
         }
+        return variables;
+    }
+
+    /** Returns the variables that the servers of a cluster need: those that are set, and those that can be derived. */
+    static SortedMap<String, String> select(ClusterModel cluster, Map<String, String> environment) {
+        SortedMap<String, String> variables = derive(cluster, environment);
+        cluster.remotes().stream()
+                .flatMap(remote -> Stream.ofNullable(remote.link()))
+                .map(LinkCredentials::urlsVariable)
+                .filter(environment::containsKey)
+                .forEach(variable -> variables.put(variable, environment.get(variable)));
         return variables;
     }
 

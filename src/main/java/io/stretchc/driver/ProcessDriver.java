@@ -36,6 +36,7 @@ import java.util.stream.Stream;
  * @param binary the nats-server executable of {@code version}
  * @param copiesDirectory the directory for copies of stores
  * @param binaries finds the executables for an upgrade
+ * @param environment the variables of this command, from which those of the link between mirrored sites come
  */
 public record ProcessDriver(
         ClusterModel cluster,
@@ -44,7 +45,8 @@ public record ProcessDriver(
         Path binary,
         ServerVersion version,
         Path copiesDirectory,
-        Binaries binaries)
+        Binaries binaries,
+        Map<String, String> environment)
         implements LocalDriver {
     @Override
     public Outcome start(StartServer action) {
@@ -76,7 +78,7 @@ public record ProcessDriver(
     }
 
     private void startProcess(LocalServer server) throws LocalServerException {
-        Processes.startAndWatch(server, Path.of("").toAbsolutePath(), LinkVariables.derive(cluster, System.getenv()));
+        Processes.startAndWatch(server, Path.of("").toAbsolutePath(), LinkVariables.select(cluster, environment));
     }
 
     @Override

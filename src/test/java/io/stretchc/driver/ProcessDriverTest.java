@@ -56,7 +56,8 @@ class ProcessDriverTest {
                 home.resolve("no-such-nats-server"),
                 new ServerVersion(2, 10, 27),
                 home.resolve("copies"),
-                v -> home.resolve("no-such-nats-server"));
+                v -> home.resolve("no-such-nats-server"),
+                Map.of());
     }
 
     /** The store may hold the last replica of a stream. */

@@ -82,7 +82,8 @@ final class ServerRuntimesIT {
                     findBinary(VERSION),
                     VERSION,
                     Path.of(copiesDirectory()),
-                    ServerRuntimesIT::findBinary);
+                    ServerRuntimesIT::findBinary,
+                    Map.of());
         }
     }
 

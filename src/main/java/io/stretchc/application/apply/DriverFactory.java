@@ -181,7 +181,8 @@ record DriverFactory(
                             binaries.of(plan.version()),
                             plan.version(),
                             copiesDirectory,
-                            binaries);
+                            binaries,
+                            console.environment());
                 }
             };
         } catch (LocalServerException e) {

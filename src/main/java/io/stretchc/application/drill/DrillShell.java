@@ -5,7 +5,7 @@ import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.WaitIndicator;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.status.DisplayedArgument;
-import io.stretchc.drill.report.Stage;
+import io.stretchc.drill.report.DrillStage;
 import io.stretchc.platform.text.Messages;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -29,7 +29,7 @@ final class DrillShell {
     private final Console console;
     private final CommandLineProgram program;
     private final DrillProgress progress;
-    private final List<Stage> stages = new ArrayList<>();
+    private final List<DrillStage> stages = new ArrayList<>();
     private final List<Process> children = new CopyOnWriteArrayList<>();
 
     DrillShell(Console console, CommandLineProgram program, DrillProgress progress) {
@@ -100,7 +100,7 @@ final class DrillShell {
         String whatIsMissing() throws DrillException, QueryFault;
     }
 
-    List<Stage> stages() {
+    List<DrillStage> stages() {
         return List.copyOf(stages);
     }
 
@@ -159,7 +159,7 @@ final class DrillShell {
                 : Stream.concat(Stream.of("stretchc"), result.arguments().stream())
                         .toList();
         long nanos = System.nanoTime() - startNanos;
-        stages.add(new Stage(stageName, command, result.exitCode(), asExpected, nanos, result.lastLines()));
+        stages.add(new DrillStage(stageName, command, result.exitCode(), asExpected, nanos, result.lastLines()));
     }
 
     /**

@@ -2,7 +2,7 @@ package io.stretchc.drill.render;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.drill.report.DrillReport;
-import io.stretchc.drill.report.Stage;
+import io.stretchc.drill.report.DrillStage;
 import io.stretchc.platform.json.JsonResult;
 import io.stretchc.platform.template.PackagedText;
 import io.stretchc.platform.template.Template;
@@ -44,7 +44,7 @@ public final class DrillJunit {
 
     private static TestSuite testSuite(DrillReport report) {
         var cases = new ArrayList<TestCase>();
-        for (Stage stage : report.stages()) {
+        for (DrillStage stage : report.stages()) {
             String failure = stage.asExpected() ? "" : "exited with code " + stage.exitCode();
             cases.add(testCase(stage.name(), stage.nanos(), failure, stage.output()));
         }
@@ -58,7 +58,7 @@ public final class DrillJunit {
                 "drill." + report.scenario().replace(' ', '.') + "-"
                         + report.version().replace('.', '-'),
                 cases.stream().filter(testCase -> !testCase.failure().isEmpty()).count(),
-                seconds(report.stages().stream().mapToLong(Stage::nanos).sum()),
+                seconds(report.stages().stream().mapToLong(DrillStage::nanos).sum()),
                 cases);
     }
 

@@ -6,10 +6,10 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.drill.report.ApplicationResult;
 import io.stretchc.drill.report.AppliedPlan;
 import io.stretchc.drill.report.DrillReport;
+import io.stretchc.drill.report.DrillStage;
 import io.stretchc.drill.report.Milestone;
 import io.stretchc.drill.report.Rpo;
 import io.stretchc.drill.report.Rto;
-import io.stretchc.drill.report.Stage;
 import io.stretchc.drill.report.TenantReport;
 import io.stretchc.lab.ledger.StreamTimeline;
 import io.stretchc.platform.json.JsonResult;
@@ -151,7 +151,7 @@ public final class DrillView {
                         .toList());
     }
 
-    private static StageJson toJson(Stage stage) {
+    private static StageJson toJson(DrillStage stage) {
         return new StageJson(
                 stage.name(), stage.command(), stage.exitCode(), stage.asExpected(), seconds(stage.nanos()));
     }

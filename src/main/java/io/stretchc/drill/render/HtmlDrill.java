@@ -5,9 +5,9 @@ import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.drill.report.ApplicationResult;
 import io.stretchc.drill.report.AppliedPlan;
 import io.stretchc.drill.report.DrillReport;
+import io.stretchc.drill.report.DrillStage;
 import io.stretchc.drill.report.Milestone;
 import io.stretchc.drill.report.Rto;
-import io.stretchc.drill.report.Stage;
 import io.stretchc.platform.json.JsonResult;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.render.HtmlTemplate;
@@ -151,7 +151,7 @@ public final class HtmlDrill {
         return new StepRow(Messages.escapeControls(step.step()), formatMillis(step.millis()), result);
     }
 
-    private static StageBlock stageBlock(Stage stage) {
+    private static StageBlock stageBlock(DrillStage stage) {
         return new StageBlock(
                 stage.name(),
                 stage.command().stream().map(DisplayedArgument::quote).collect(Collectors.joining(" ")),

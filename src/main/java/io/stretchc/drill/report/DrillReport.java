@@ -41,7 +41,7 @@ public record DrillReport(
         @Nullable Rpo rpo,
         List<Milestone> milestones,
         List<AppliedPlan> appliedPlans,
-        List<Stage> stages,
+        List<DrillStage> stages,
         List<StreamTimeline> streams,
         List<ApplicationResult> applications,
         @Nullable TenantReport tenants) {

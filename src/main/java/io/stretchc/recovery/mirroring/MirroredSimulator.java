@@ -12,6 +12,7 @@ import io.stretchc.recovery.steps.StreamAction;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.HashSet;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -91,8 +92,9 @@ final class MirroredSimulator {
 
     private void checkStep(SiteName site, StreamAction action) {
         checkSingleWriter(action.stream(), action.describe());
-        if (action instanceof ConsumerAction.ResetConsumer reset
-                && reset.ackFloor() > sites.readLastSequence(site, action.stream())) {
+        OptionalLong ackFloor =
+                action.consumerAction().map(ConsumerAction::newAckFloor).orElse(OptionalLong.empty());
+        if (ackFloor.isPresent() && ackFloor.getAsLong() > sites.readLastSequence(site, action.stream())) {
             throw new IllegalStateException(action.describe() + " would make the consumer skip messages");
         }
     }

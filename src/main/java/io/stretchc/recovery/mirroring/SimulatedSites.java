@@ -15,7 +15,6 @@ import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Clock;
 import io.stretchc.recovery.steps.Backup;
-import io.stretchc.recovery.steps.ConsumerAction;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamAction;
 import io.stretchc.recovery.steps.StreamId;
@@ -124,9 +123,10 @@ class SimulatedSites implements Sites, StreamHistory, Clock {
 
     private void apply(SiteName site, StreamAction action, StreamChanges changes) throws ApplyFailure {
         StreamId id = action.stream();
-        if (action instanceof ConsumerAction consumerAction) {
-            find(site, id).ifPresent(stream -> stream.apply(consumerAction));
-        } else if (action instanceof StreamAction.RestoreStream) {
+        if (action.consumerAction().isPresent()) {
+            find(site, id)
+                    .ifPresent(stream -> stream.apply(action.consumerAction().orElseThrow()));
+        } else if (action.backup() != null) {
             SimulatedStream restored = Objects.requireNonNull(backups.remove(id));
             restored.config = changes.restoredConfig(id, restored.config);
             streamsOf(site).put(id, restored);
@@ -159,7 +159,8 @@ class SimulatedSites implements Sites, StreamHistory, Clock {
         var declared = new StreamChanges(
                 List.of(), topology.resolve(stage.view()).source().streams(), List.of());
         for (Step step : plan == null ? List.<Step>of() : plan.steps()) {
-            if (step.action() instanceof StreamAction action && !(action instanceof StreamAction.RestoreStream)) {
+            StreamAction action = step.action().streamAction().orElse(null);
+            if (action != null && action.backup() == null) {
                 apply(site, action, declared);
             }
         }

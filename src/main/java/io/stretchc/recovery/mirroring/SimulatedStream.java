@@ -66,10 +66,10 @@ final class SimulatedStream {
     void apply(ConsumerAction action) {
         String name = action.consumer();
         SiteConsumer current = consumers.getOrDefault(name, new SiteConsumer(name, "{}", OptionalLong.of(0)));
-        if (action instanceof ConsumerAction.DeleteConsumer) {
+        if (action.deletesConsumer()) {
             consumers.remove(name);
-        } else if (action instanceof ConsumerAction.ResetConsumer reset) {
-            consumers.put(name, new SiteConsumer(name, current.config(), OptionalLong.of(reset.ackFloor())));
+        } else if (action.newAckFloor().isPresent()) {
+            consumers.put(name, new SiteConsumer(name, current.config(), action.newAckFloor()));
         } else {
             consumers.put(
                     name,

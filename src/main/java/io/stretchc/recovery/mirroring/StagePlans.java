@@ -3,6 +3,7 @@ package io.stretchc.recovery.mirroring;
 import io.stretchc.compiler.compile.ConsumerRequests;
 import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.manual.CliCommands;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.Scenario;
@@ -26,6 +27,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.regex.Pattern;
 
 /** Turns the changes of a stage into a plan for the engine. */
@@ -77,47 +80,54 @@ public record StagePlans(ResolvedTopology site, Plan.Source source) {
 
     /** An application may delete its consumer at any time, so a step on one ends with the reply. Its stage observes again. */
     private static List<Condition> postconditions(StreamAction action) {
-        return action instanceof ConsumerAction ? List.of() : List.of(streamCondition(action));
+        return action.consumerAction().isPresent() ? List.of() : List.of(streamCondition(action));
     }
 
     /** A site that has lost a server must still take over, so only a restore waits for all replicas. */
     private static Condition streamCondition(StreamAction action) {
         StreamId stream = action.stream();
-        if (action instanceof StreamAction.RestoreStream restore) {
+        Backup backup = action.backup();
+        if (backup != null) {
             return new StreamCondition.StreamCurrent(
-                    stream, restore.replicas(), restore.backup().lastSequence());
+                    stream, action.configuredReplicas().orElseThrow(), backup.lastSequence());
         }
         return action.is(Trait.DELETES_STREAM)
                 ? new StreamAbsent(stream)
                 : new StreamCondition.StreamCurrent(stream, 1, 0);
     }
 
-    private static List<String> manualCommands(StreamAction action, StreamChanges changes, CliCommands commands) {
+    private List<String> manualCommands(StreamAction action, StreamChanges changes, CliCommands commands) {
         StreamId stream = action.stream();
-        if (action instanceof ConsumerAction.CreateConsumer creation) {
-            return List.of(commands.createConsumer(
-                    stream, creation.consumer(), ConsumerRequests.toSavable(creation.config())));
+        Optional<ConsumerAction> consumerAction = action.consumerAction();
+        if (consumerAction.isPresent()) {
+            return consumerCommands(consumerAction.get(), commands);
         }
-        if (action instanceof ConsumerAction.ResetConsumer reset) {
-            return List.of(commands.resetConsumer(stream, reset.consumer(), reset.ackFloor()));
-        }
-        if (action instanceof ConsumerAction.DeleteConsumer deletion) {
-            return List.of(commands.forConsumer(stream, deletion.consumer(), "rm -f"));
-        }
-        if (action instanceof StreamAction.CreateStream creation) {
-            return List.of(
-                    commands.createStream(stream, StreamRequest.of(changes.declarationOf(stream), creation.tags())));
-        }
-        if (action instanceof StreamAction.RestoreStream restore) {
+        Backup backup = action.backup();
+        if (backup != null) {
             return List.of(
                     commands.forStream(stream, "info"),
                     commands.forStream(stream, "rm -f"),
-                    commands.inAccount(
-                            stream.account(),
-                            "restore",
-                            List.of(),
-                            restore.backup().path()));
+                    commands.inAccount(stream.account(), "restore", List.of(), backup.path()));
+        }
+        if (action.is(Trait.CREATES_STREAM)) {
+            StreamSpec declared = changes.declarationOf(stream);
+            return List.of(commands.createStream(
+                    stream, StreamRequest.of(declared, site.source().placementTags(declared))));
         }
         return action.is(Trait.DELETES_STREAM) ? List.of(commands.forStream(stream, "rm -f")) : List.of();
+    }
+
+    private static List<String> consumerCommands(ConsumerAction action, CliCommands commands) {
+        StreamId stream = action.stream();
+        Optional<String> config = action.createdConfig();
+        if (config.isPresent()) {
+            return List.of(
+                    commands.createConsumer(stream, action.consumer(), ConsumerRequests.toSavable(config.get())));
+        }
+        OptionalLong ackFloor = action.newAckFloor();
+        if (ackFloor.isPresent()) {
+            return List.of(commands.resetConsumer(stream, action.consumer(), ackFloor.getAsLong()));
+        }
+        return action.deletesConsumer() ? List.of(commands.forConsumer(stream, action.consumer(), "rm -f")) : List.of();
     }
 }

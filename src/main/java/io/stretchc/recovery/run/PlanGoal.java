@@ -8,7 +8,6 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.steps.HostAction;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -105,8 +104,6 @@ public final class PlanGoal {
 
     /** Returns whether the plan fences a mirrored site from which the other one takes over. */
     public boolean fencesForPromotion() {
-        return plan.steps().stream()
-                .anyMatch(step -> step.action() instanceof HostAction.FenceServers fence
-                        && fence.cause() == HostAction.FenceServers.Cause.PROMOTION);
+        return plan.steps().stream().anyMatch(step -> step.action().fencesForPromotion());
     }
 }

@@ -119,8 +119,18 @@ public sealed interface Action permits ClusterAction, HostAction, Action.OnServe
         return List.of();
     }
 
+    /** Returns whether the action fences a mirrored site from which the other one takes over. */
+    default boolean fencesForPromotion() {
+        return false;
+    }
+
     /** Returns this action if it concerns one consumer. */
     default Optional<ConsumerAction> consumerAction() {
+        return Optional.empty();
+    }
+
+    /** Returns this action if it concerns one stream or one of its consumers. */
+    default Optional<StreamAction> streamAction() {
         return Optional.empty();
     }
 

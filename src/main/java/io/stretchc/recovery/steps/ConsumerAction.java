@@ -10,6 +10,7 @@ import io.stretchc.platform.text.Messages;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -22,6 +23,21 @@ public sealed interface ConsumerAction extends StreamAction {
 
     /** Returns the old and new value of each setting that the action changes. The old value is a precondition. */
     List<StreamSettingChange> changes();
+
+    /** Returns the configuration, as JSON, if the action creates a consumer that does not exist. */
+    default Optional<String> createdConfig() {
+        return Optional.empty();
+    }
+
+    /** Returns the stream sequence after which the consumer continues, if the action moves it. */
+    default OptionalLong newAckFloor() {
+        return OptionalLong.empty();
+    }
+
+    /** Returns whether the consumer no longer exists afterwards. */
+    default boolean deletesConsumer() {
+        return false;
+    }
 
     @Override
     default Optional<ConsumerAction> consumerAction() {
@@ -78,6 +94,11 @@ public sealed interface ConsumerAction extends StreamAction {
         /** Returns the configuration of the new consumer, as JSON. */
         public String config() {
             return StreamEdit.apply("{}", changes);
+        }
+
+        @Override
+        public Optional<String> createdConfig() {
+            return Optional.of(config());
         }
 
         @Override
@@ -174,6 +195,11 @@ public sealed interface ConsumerAction extends StreamAction {
         }
 
         @Override
+        public boolean deletesConsumer() {
+            return true;
+        }
+
+        @Override
         public String title() {
             return "Delete " + subject();
         }
@@ -214,6 +240,11 @@ public sealed interface ConsumerAction extends StreamAction {
         @Override
         public Set<Trait> traits() {
             return EnumSet.of(Trait.NEVER_SKIPPED, Trait.NEEDS_SUCCESSFUL_REPLY);
+        }
+
+        @Override
+        public OptionalLong newAckFloor() {
+            return OptionalLong.of(ackFloor);
         }
 
         @Override

@@ -81,6 +81,11 @@ public sealed interface HostAction extends Action {
         }
 
         @Override
+        public boolean fencesForPromotion() {
+            return cause == Cause.PROMOTION;
+        }
+
+        @Override
         public String title() {
             String servers = NameLists.joinAll(ServerLocation.names(fencedServers));
             return switch (cause) {

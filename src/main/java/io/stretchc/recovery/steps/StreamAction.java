@@ -60,6 +60,11 @@ public sealed interface StreamAction extends Action
     List<String> describeConflicts(StreamState current);
 
     @Override
+    default Optional<StreamAction> streamAction() {
+        return Optional.of(this);
+    }
+
+    @Override
     default Phase phase() {
         return Phase.MOVE;
     }

@@ -132,15 +132,15 @@ public final class Drills {
                                 new AppliedPlan.StepTime("census", 210, Entry.How.CALLED),
                                 new AppliedPlan.StepTime("await-leader", 6300, Entry.How.HELD)))),
                 List.of(
-                        new Stage(
+                        new DrillStage(
                                 "lab",
                                 List.of("stretchc", "lab", "up", "topologies/stretch.yaml"),
                                 0,
                                 true,
                                 at(2),
                                 List.of("ready")),
-                        new Stage("detection", List.of(), 0, true, at(2.5), List.of()),
-                        new Stage(
+                        new DrillStage("detection", List.of(), 0, true, at(2.5), List.of()),
+                        new DrillStage(
                                 "plan recover",
                                 List.of("stretchc", "plan", "recover", "--lost", "us", text),
                                 outcome.isSuccess() ? 0 : 4,

@@ -10,5 +10,5 @@ import java.util.List;
  * @param nanos the duration
  * @param output the last lines of the output
  */
-public record Stage(
+public record DrillStage(
         String name, List<String> command, int exitCode, boolean asExpected, long nanos, List<String> output) {}
