@@ -41,10 +41,15 @@ class OutIsCurrentTest {
                 Stream<Path> directories = Files.list(Path.of("out"))) {
             assertThat(topologies.map(f -> f.getFileName().toString()))
                     .containsExactlyInAnyOrder(
-                            "cross-region.yaml", "leaf.yaml", "production.yaml", "stretch.yaml", "three-site.yaml");
+                            "cross-region.yaml",
+                            "leaf.yaml",
+                            "mirrored.yaml",
+                            "production.yaml",
+                            "stretch.yaml",
+                            "three-site.yaml");
             List<String> names =
                     directories.map(d -> d.getFileName().toString()).sorted().toList();
-            assertThat(names).containsExactly("BACKBONE", "GLOBE", "PROD", "STRETCH", "TRIAD");
+            assertThat(names).containsExactly("BACKBONE", "GLOBE", "PROD", "SHOP", "STRETCH", "TRIAD");
         }
     }
 }

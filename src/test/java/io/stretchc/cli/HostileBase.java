@@ -51,7 +51,8 @@ final class HostileBase {
 
     static List<HostileBase> all() throws IOException {
         var bases = new ArrayList<HostileBase>();
-        for (String name : List.of("accounts.yaml", "operator.yaml", "resolver.yaml", "routes.yaml", "sites.yaml")) {
+        for (String name : List.of(
+                "accounts.yaml", "mirrored.yaml", "operator.yaml", "resolver.yaml", "routes.yaml", "sites.yaml")) {
             HostileTopology topology = HostileTopology.read(DIRECTORY.resolve(name));
             assertThat(load(topology.escaped()).checked().failed()).as(name).isFalse();
             bases.add(new HostileBase(name, topology));

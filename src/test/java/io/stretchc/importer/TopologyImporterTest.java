@@ -49,7 +49,25 @@ class TopologyImporterTest {
     @ParameterizedTest
     @MethodSource("topologies")
     void publishedTopologySurvivesCompileAndImport(Path file) throws Exception {
-        assertRoundTrip(Files.readString(file));
+        String topology = Files.readString(file);
+        if (Topologies.resolve(topology).isMirrored()) {
+            assertEachSiteRoundTrips(topology);
+        } else {
+            assertRoundTrip(topology);
+        }
+    }
+
+    /** A configuration does not name its site, so each mirrored site becomes a topology with one cluster. */
+    private static void assertEachSiteRoundTrips(String topology) throws ConfException {
+        Map<String, List<ServerConf>> clusters = servers(Topologies.compile(topology));
+        assertThat(clusters).hasSize(2);
+        for (List<ServerConf> servers : clusters.values()) {
+            String text =
+                    TopologyImporter.importCluster(servers, VERSION, List.of()).text();
+
+            assertThat(Topologies.check(text)).as(text).noneMatch(d -> d.severity() == Severity.ERROR);
+            assertCompilesTo(servers, text);
+        }
     }
 
     /** Each setting is randomly declared for a server, for its site or for the whole cluster. */
@@ -478,22 +496,26 @@ class TopologyImporterTest {
                     .forEach((name, value) -> assertThat(content.get(name))
                             .as(name + " of " + topology + text)
                             .isEqualTo(value));
-            List<ServerConf> recompiled =
-                    servers(Topologies.compile(text)).values().iterator().next();
-            for (ServerConf server : servers) {
-                ConfBlock other = recompiled.stream()
-                        .filter(s -> s.name().equals(server.name()))
-                        .findFirst()
-                        .orElseThrow()
-                        .settings();
-                assertThat(SettingChanges.between(server.settings(), other))
-                        .as(text)
-                        .isEmpty();
-            }
-            assertThat(TopologyImporter.importCluster(recompiled, VERSION, List.of())
-                            .text())
-                    .isEqualTo(text);
+            assertCompilesTo(servers, text);
         }
+    }
+
+    private static void assertCompilesTo(List<ServerConf> servers, String text) throws ConfException {
+        List<ServerConf> recompiled =
+                servers(Topologies.compile(text)).values().iterator().next();
+        for (ServerConf server : servers) {
+            ConfBlock other = recompiled.stream()
+                    .filter(s -> s.name().equals(server.name()))
+                    .findFirst()
+                    .orElseThrow()
+                    .settings();
+            assertThat(SettingChanges.between(server.settings(), other))
+                    .as(text)
+                    .isEmpty();
+        }
+        assertThat(TopologyImporter.importCluster(recompiled, VERSION, List.of())
+                        .text())
+                .isEqualTo(text);
     }
 
     /** Returns the resolved settings of the cluster and its servers, independently of where they are declared. */

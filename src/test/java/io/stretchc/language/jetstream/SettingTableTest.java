@@ -15,7 +15,17 @@ import org.junit.jupiter.api.Test;
 /** The table of settings, the schema and the manual say the same. */
 class SettingTableTest {
     private static final List<String> STREAM_KEYS = List.of(
-            "name", "kv", "object", "account", "state", "replicas", "num_replicas", "placement", "consumers", "extra");
+            "name",
+            "kv",
+            "object",
+            "account",
+            "state",
+            "replicas",
+            "num_replicas",
+            "placement",
+            "mirroring",
+            "consumers",
+            "extra");
 
     private static final String INTRODUCTION = """
             # Stream and consumer settings

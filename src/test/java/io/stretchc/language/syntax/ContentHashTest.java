@@ -114,6 +114,7 @@ class ContentHashTest {
     @CsvSource({
         "cross-region.yaml, sha256:68b400b29684685d7d7753693b1f4aca17862eb40d16cfc18dadbd059edb43d2",
         "leaf.yaml, sha256:f1fb61278e2e17f21ff0ccdfb70f3dc21a60d7b5520bc7652939523092d750f1",
+        "mirrored.yaml, sha256:281f16a8f338a0ccf0099ba54502f86d6272dab9cbfd68612f75064ab74f4a35",
         "production.yaml, sha256:8ef8f3531e360b0f0d20e3b78a36afd9fc29844d2063862416acde1aae4d532f",
         "stretch.yaml, sha256:0bc9dfe2f4e83b4fc4d45c45afad729f58d614d23825bf67009a508d56ef9bc9",
         "three-site.yaml, sha256:d4ba04cb12f5f9c7352160b80853a38dfde32811f2f9f4c2792edf894ea21b9a"
@@ -125,7 +126,7 @@ class ContentHashTest {
     @Test
     void everyPublishedTopologyHasAPinnedHash() throws IOException {
         try (Stream<Path> all = Files.list(Path.of("topologies"))) {
-            assertThat(all).hasSize(5);
+            assertThat(all).hasSize(6);
         }
     }
 

@@ -10,6 +10,8 @@ import io.stretchc.codec.RecordValidator;
 import io.stretchc.codec.StoredField;
 import io.stretchc.golden.GoldenFile;
 import io.stretchc.recovery.journal.Entry;
+import io.stretchc.recovery.mirroring.MirroredPlan;
+import io.stretchc.recovery.mirroring.codec.MirroredPlanCodec;
 import io.stretchc.recovery.plan.Plan;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -41,11 +43,7 @@ class SchemaTest {
                         with(type("integer"), "enum", List.of(2L, (long) PlanCodec.FORMAT)),
                         "description",
                         "Version of this format. A plan of format 2 has no limits."));
-        head.put(
-                "id",
-                text(
-                        "^sha256:[0-9a-f]{64}$",
-                        "Hash of the YAML text below this line. An approval names this ID. A file that does not match it is rejected."));
+        head.put("id", planId());
         var schema = schema(
                 "urn:stretchc:plan:1",
                 "Plan",
@@ -55,6 +53,27 @@ class SchemaTest {
         schema.put("definitions", definitions);
 
         mustHold("schema/plan.schema.json", schema);
+    }
+
+    @Test
+    void mirroredPlanSchemaMatchesItsRecords() throws IOException {
+        var head = new LinkedHashMap<String, Object>();
+        head.put("format", constant((long) MirroredPlanCodec.FORMAT, "Version of this format."));
+        head.put("id", planId());
+        var schema = schema(
+                "urn:stretchc:mirrored-plan:1",
+                "Plan for mirrored clusters",
+                "A plan that stretchc plan creates from a topology with cluster.mirroring. Its stages run in order. A stage that"
+                        + " changes one cluster contains the plan of that cluster. stretchc show --format json has the same keys.");
+        schema.putAll(object(MirroredPlan.class, head, Map.of()));
+        schema.put("definitions", definitions);
+        mustHold("schema/mirrored-plan.schema.json", schema);
+    }
+
+    private static Map<String, Object> planId() {
+        return text(
+                "^sha256:[0-9a-f]{64}$",
+                "Hash of the YAML text below this line. An approval names this ID. A file that does not match it is rejected.");
     }
 
     @Test

@@ -169,6 +169,7 @@ class ActionEffectsTest {
                 new ConsumerAction.EditConsumer(stream, "worker", List.of()),
                 new ConsumerAction.RecreateConsumer(stream, "worker", List.of(), "{}"),
                 new ConsumerAction.DeleteConsumer(stream, "worker"),
+                new ConsumerAction.ResetConsumer(stream, "worker", 7),
                 new MoveConsumerLeaders(stream, List.copyOf(world.reachableServers())),
                 new DeleteStream(stream, List.of()));
     }
