@@ -51,8 +51,10 @@ final class ConnectedLeafNodes {
                 .collect(Collectors.toSet());
         boolean areAllDeclared = servers.stream().allMatch(server -> hasOnly(declared, server));
         boolean acceptsLogins = servers.stream().anyMatch(ConnectedLeafNodes::listens);
-        Predicate<ConfBlock> isLogin =
-                user -> acceptsLogins && mayBeLeafNode(user) && (!areAllDeclared || needsNoPassword(user));
+        Predicate<ConfBlock> isLogin = user -> acceptsLogins
+                && mayBeLeafNode(user)
+                && (!areAllDeclared || needsNoPassword(user))
+                && !isClientOfMirroredSite(user);
         addLogins(GLOBAL_USERS, access.block("authorization"), isLogin);
         accountPrefixes.add("mappings");
         AccountName defaultAccount = topology.backbone().leafAccount();
@@ -96,6 +98,11 @@ final class ConnectedLeafNodes {
                 }
             }
         }
+    }
+
+    /** A mirrored site may have no leaf connections but those of the link, whose users name their connection type. */
+    private boolean isClientOfMirroredSite(ConfBlock user) {
+        return topology.backbone().isMirroredSite() && !user.containsKey("allowed_connection_types");
     }
 
     /** A declared leaf cluster logs in with an nkey, a certificate or nothing. */

@@ -100,8 +100,23 @@ public record PlannedEnd(ResolvedTopology topology, Plan plan, Comparison compar
                                 earlier,
                                 null,
                                 ConfigComparison.UNKNOWN),
-                        finding -> unrepaired.contains(streamOf(finding)) || isExempt.test(finding),
+                        finding -> unrepaired.contains(streamOf(finding))
+                                || isExempt.test(finding)
+                                || dependsOnOtherSite(finding, snapshot),
                         server -> !isReturnedToService(server, current));
+    }
+
+    /**
+     * The plan of one mirrored site cannot keep its mirrors connected: a new password of the link, for example, works only
+     * once both sites have it. The plan for both sites waits for the mirrors.
+     */
+    private boolean dependsOnOtherSite(Finding finding, ClusterSnapshot snapshot) {
+        return topology.backbone().isMirroredSite()
+                && finding.invariant() == Invariant.IV211
+                && streamOf(finding)
+                        .in(snapshot)
+                        .filter(stream -> stream.config().parsed().hasExternalOrigin())
+                        .isPresent();
     }
 
     /** An earlier failover or drain is no violation, unless this plan is to end it. */
