@@ -78,7 +78,7 @@ abstract class Operator {
         ProcessResult result = new ProcessRunner(environment).run(command, home, TIMEOUT);
         var run = new CommandRun(result.exitCode(), result.out(), result.err());
         appendToTranscript(command, run);
-        assertThat(run.toString()).doesNotContain("admin-Secret", "app-Secret", "PRIVATE KEY");
+        assertThat(run.toString()).doesNotContain("admin-Secret", "app-Secret", "link-Secret", "PRIVATE KEY");
         return run;
     }
 
@@ -184,7 +184,7 @@ abstract class Operator {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 assertThat(Files.readString(file))
                         .as("%s", file)
-                        .doesNotContain("admin-Secret", "app-Secret", "PRIVATE KEY");
+                        .doesNotContain("admin-Secret", "app-Secret", "link-Secret", "PRIVATE KEY");
             }
         }
     }

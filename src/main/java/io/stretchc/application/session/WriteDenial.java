@@ -16,10 +16,10 @@ public final class WriteDenial {
 
     /** Returns whether a running server has the denial in its installed configuration. */
     public static boolean isInstalled(LiveHosts hosts) {
-        return hosts.hosts().findConfigurations().stream().anyMatch(WriteDenial::hasMarker);
+        return hosts.hosts().findConfigurations().stream().anyMatch(WriteDenial::isIn);
     }
 
-    private static boolean hasMarker(Hosts.ConfigurationSource source) {
+    static boolean isIn(Hosts.ConfigurationSource source) {
         var denied = new HashSet<Object>();
         try {
             String text = Objects.requireNonNullElse(source.files().text(source.path()), "");

@@ -74,7 +74,8 @@ public record HostSteps(
 
     /** Returns a plan that only fences servers. */
     public Plan planFencing(List<ServerLocation> servers, FenceServers.Cause cause) {
-        Plan empty = emptyPlan(wording().fencingStrategy());
+        String nextStep = cause == FenceServers.Cause.PROMOTION ? "" : " Then run `plan` again.";
+        Plan empty = emptyPlan(wording().fencingStrategy() + nextStep);
         return with(empty, empty.scenario(), List.of(fenceStep(servers, cause)), List.of());
     }
 

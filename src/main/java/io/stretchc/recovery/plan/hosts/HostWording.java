@@ -23,9 +23,8 @@ public enum HostWording {
 
     String fencingStrategy() {
         return switch (this) {
-            case SYSTEMD -> "The servers are stopped and masked, and keep their stores. Then run `plan` again.";
-            case KUBERNETES ->
-                "The servers are stopped and lose their configuration files, but keep their stores. Then run `plan` again.";
+            case SYSTEMD -> "The servers are stopped and masked, and keep their stores.";
+            case KUBERNETES -> "The servers are stopped and lose their configuration files, but keep their stores.";
         };
     }
 
