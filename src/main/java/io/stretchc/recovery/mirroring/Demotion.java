@@ -10,36 +10,62 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.run.Clock;
 import io.stretchc.recovery.run.ProgressListener;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.StreamId;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Turns the streams of a former primary into mirrors. No update can do that, so each is deleted. One whose messages the
  * primary has too is restored from a backup as a mirror, and then fetches only newer ones. Any other is copied in full,
  * once the messages that only it has are saved in a stream of their own, and have been compared there.
  */
-record Demotion(Sites sites, StageRun run, ProgressListener listener) {
+final class Demotion {
     /** A batch bounds the disk space for backups, and the number of streams that have no mirror at a time. */
     private static final int MAX_BATCH_STREAMS = 32;
 
     private static final long MAX_BATCH_BYTES = 1L << 30;
 
+    /** Further batches may rely on an observation of this age. One for each batch would take quadratic time. */
+    private static final Duration MAX_OBSERVATION_AGE = Duration.ofSeconds(2);
+
+    private final Sites sites;
+    private final Clock clock;
+    private final ProgressListener listener;
+    private final Set<Comparison> verified = new HashSet<>();
+
+    /** A stream and its tail at the time at which they were compared. */
+    private record Comparison(
+            StreamId stream, long firstSequence, SiteStream.Contents contents, SiteStream.Contents tailContents) {}
+
+    Demotion(Coordinator.Setup setup) {
+        this.sites = setup.sites();
+        this.clock = setup.clock();
+        this.listener = setup.listener();
+    }
+
     /** Saves the unmirrored messages with a local mirror, which keeps their sequences and times, then detaches it. */
-    StreamChanges findChangesToSaveTails(StageContext context) throws QueryFault {
+    StreamChanges findChangesToSaveTails(StageContext context) throws ApplyFailure, QueryFault {
         StreamChanges.Builder changes = context.newChanges();
-        for (FormerOrigin former : compare(context, context.formerOrigins(), changes)) {
-            if (former.firstUnmirrored().isEmpty()) {
-                continue;
-            }
-            StreamSpec tail = declareTail(context, former);
+        Map<StreamId, StreamSpec> declarations = indexDeclarations(context);
+        List<FormerOrigin> withTails = compare(context, context.formerOrigins(), changes).stream()
+                .filter(former -> former.firstUnmirrored().isPresent())
+                .toList();
+        for (FormerOrigin former : withTails) {
+            StreamSpec tail = declareTail(
+                    declarationOf(former, declarations), former, context.roles().epoch());
             SiteStream existing = context.here(tail).orElse(null);
             if (existing == null) {
                 changes.create(followFrom(tail, former));
@@ -54,13 +80,23 @@ record Demotion(Sites sites, StageRun run, ProgressListener listener) {
                 }
             }
         }
-        return changes.build();
+        StreamChanges left = changes.build();
+        if (left.actions().isEmpty() && left.waitingFor().isEmpty()) {
+            for (FormerOrigin former : withTails) {
+                checkMayBeDeleted(context, former); // All tails are verified before the first stream is deleted.
+            }
+        }
+        return left;
     }
 
     private List<FormerOrigin> compare(StageContext context, List<SiteStream> streams, StreamChanges.Builder changes)
             throws QueryFault {
         List<SiteStream> ready = streams.stream()
                 .filter(stream -> changes.requireLeader(context.site(), stream))
+                .filter(stream -> context.state()
+                        .find(context.otherSite(), stream.id())
+                        .filter(successor -> changes.requireLeader(context.otherSite(), successor))
+                        .isPresent())
                 .toList();
         return sites.history()
                 .queryEach(
@@ -70,9 +106,9 @@ record Demotion(Sites sites, StageRun run, ProgressListener listener) {
     }
 
     /** The tail has no limits, except for a size that an account may require. Nothing in it expires. */
-    private static StreamSpec declareTail(StageContext context, FormerOrigin former) {
+    private static StreamSpec declareTail(StreamSpec declared, FormerOrigin former, long epoch) {
         StreamId id = former.stream().id();
-        StreamId tail = SavedTail.idOf(id, context.roles().epoch());
+        StreamId tail = SavedTail.idOf(id, epoch);
         ObjectNode settings = JsonNodeFactory.instance
                 .objectNode()
                 .put("description", "Messages of " + id.name() + " that were not mirrored before a failover.");
@@ -83,8 +119,7 @@ record Demotion(Sites sites, StageRun run, ProgressListener listener) {
                     (former.stream().isInMemory() ? 4 : 1)
                             * former.stream().stored().bytes());
         }
-        return declarationOf(context, id)
-                .withoutConsumers()
+        return declared.withoutConsumers()
                 .withId(new AccountName(tail.account()), new StreamName(tail.name()))
                 .withSettings(new DeclaredSettings(settings, Map.of()));
     }
@@ -97,43 +132,58 @@ record Demotion(Sites sites, StageRun run, ProgressListener listener) {
                         .put("opt_start_seq", former.firstUnmirrored().orElseThrow())));
     }
 
-    private static StreamSpec declarationOf(StageContext context, StreamId id) {
-        return context.topology().source().streamEntries().stream()
-                .filter(declared -> StreamId.of(declared).equals(id))
-                .findFirst()
-                .orElseThrow();
+    private static Map<StreamId, StreamSpec> indexDeclarations(StageContext context) {
+        return context.declaredStreams().stream().collect(Collectors.toMap(StreamId::of, declared -> declared));
     }
 
-    /** Replaces the next batch of streams, and returns what is left. */
-    List<String> replaceBatch(StageContext context) throws ApplyFailure, QueryFault, RecorderFault {
-        List<SiteStream> remaining = context.formerOrigins();
+    private static StreamSpec declarationOf(FormerOrigin former, Map<StreamId, StreamSpec> declarations) {
+        return Objects.requireNonNull(declarations.get(former.stream().id()));
+    }
+
+    /** Replaces batches of streams for as long as the observation is recent, and returns what was left to do in it. */
+    List<String> replaceStreams(StageRun run, StageContext context) throws ApplyFailure, QueryFault, RecorderFault {
+        List<SiteStream> streams = context.formerOrigins();
+        Map<StreamId, StreamSpec> declarations = indexDeclarations(context);
+        var unmet = new ArrayList<String>();
+        long deadline = clock.nanos() + MAX_OBSERVATION_AGE.toNanos();
+        int done = 0;
+        while (done < streams.size() && (done == 0 || clock.nanos() - deadline < 0)) {
+            List<SiteStream> batch = firstBatch(streams.subList(done, streams.size()));
+            StreamChanges replacement = prepareReplacement(context, batch, declarations);
+            run.apply(replacement);
+            unmet.addAll(replacement.waitingFor());
+            done += batch.size();
+        }
+        if (!streams.isEmpty()) {
+            unmet.add(Messages.format("%s [stream is|streams are] not yet a mirror", streams.size()));
+        }
+        return unmet;
+    }
+
+    /** Checks and backs up the streams, and returns the changes that replace them. */
+    private StreamChanges prepareReplacement(
+            StageContext context, List<SiteStream> streams, Map<StreamId, StreamSpec> declarations)
+            throws ApplyFailure, QueryFault {
         StreamChanges.Builder changes = context.newChanges();
-        List<FormerOrigin> batch = compare(context, firstBatch(remaining), changes);
+        List<FormerOrigin> batch = compare(context, streams, changes);
         for (FormerOrigin former : batch) {
             checkMayBeDeleted(context, former);
         }
-        List<Optional<Backup>> backups = sites.history()
-                .queryEach(
-                        batch,
-                        former -> former.keepsMessages()
-                                ? Optional.of(sites.backUp(
-                                        context.site(), former.stream().id()))
-                                : Optional.<Backup>empty());
+        List<Optional<Backup>> backups =
+                sites.history().queryEach(batch, former -> backUpIfKept(context.site(), former));
         sites.history().queryEach(batch, former -> requireUnchanged(context.site(), former.stream()));
         batch.forEach(former -> changes.delete(former.stream()));
         for (int i = 0; i < batch.size(); i++) {
-            SiteStream stream = batch.get(i).stream();
-            StreamSpec mirror = StreamForms.mirror(declarationOf(context, stream.id()), context.otherSite());
-
+            StreamSpec mirror = StreamForms.mirror(declarationOf(batch.get(i), declarations), context.otherSite());
             backups.get(i).ifPresentOrElse(backup -> changes.restore(mirror, backup), () -> changes.create(mirror));
         }
-        StreamChanges replacement = changes.build();
-        run.apply(replacement);
-        return remaining.isEmpty()
-                ? List.of()
-                : Lists.concat(
-                        replacement.waitingFor(),
-                        List.of(Messages.format("%s [stream is|streams are] not yet a mirror", remaining.size())));
+        return changes.build();
+    }
+
+    private Optional<Backup> backUpIfKept(SiteName site, FormerOrigin former) throws QueryFault {
+        return former.keepsMessages()
+                ? Optional.of(sites.backUp(site, former.stream().id()))
+                : Optional.empty();
     }
 
     /** A stream that has changed since it was compared may have a message that the primary lacks. */
@@ -158,7 +208,7 @@ record Demotion(Sites sites, StageRun run, ProgressListener listener) {
         return batch;
     }
 
-    /** Stops unless every message of the stream is in the primary or in its tail.  */
+    /** Stops unless every message of the stream is in the primary or in its tail. */
     private void checkMayBeDeleted(StageContext context, FormerOrigin former) throws ApplyFailure, QueryFault {
         StreamId id = former.stream().id();
         if (former.stream().acceptsWrites()) {
@@ -168,22 +218,31 @@ record Demotion(Sites sites, StageRun run, ProgressListener listener) {
             return;
         }
         StreamId tail = SavedTail.idOf(id, context.roles().epoch());
-        if (context.state()
+
+        SiteStream saved = context.state()
                 .find(context.site(), tail)
                 .filter(SiteStream::isParked)
-                .isEmpty()) {
-            throw unsaved(context, id, "They are not saved yet.");
+                .orElseThrow(() -> unsaved(context, id, "They are not saved yet."));
+        if (!saved.hasLeader()) {
+            throw QueryFault.lost(Messages.format("stream `%s` has no leader in site `%s`", tail, context.site()));
         }
-        long messages = sites.countIfSaved(
-                        context.site(), id, former.firstUnmirrored().getAsLong(), tail)
-                .orElseThrow(() -> unsaved(
-                        context,
-                        id,
-                        Messages.format(
-                                "Stream `%s` does not have all of them. Delete it, so that they are saved again.",
-                                tail)));
-        listener.say(
-                "  " + Messages.format("Verified %s saved [message|messages] of `%s` in `%s`.", messages, id, tail));
+        var comparison = new Comparison(
+                id, former.firstUnmirrored().getAsLong(), former.stream().stored(), saved.stored());
+        if (verified.contains(comparison)) {
+            return;
+        }
+        OptionalLong messages = sites.countIfSaved(context.site(), id, comparison.firstSequence(), tail);
+        if (messages.isEmpty()) {
+            throw unsaved(
+                    context,
+                    id,
+                    Messages.format(
+                            "Stream `%s` does not have all of them. Delete it, so that they are saved again.", tail));
+        }
+        verified.add(comparison);
+        listener.say("  "
+                + Messages.format(
+                        "Verified %s saved [message|messages] of `%s` in `%s`.", messages.getAsLong(), id, tail));
     }
 
     private static ApplyFailure unsaved(StageContext context, StreamId stream, String cause) {

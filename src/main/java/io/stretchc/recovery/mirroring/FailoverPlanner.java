@@ -11,7 +11,6 @@ import io.stretchc.recovery.plan.context.SuggestedCommands;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -36,43 +35,53 @@ final class FailoverPlanner {
         if (site == null || (!site.hasMetaLeader() && input.sitePlanner().isPartlyFenced(survivor))) {
             return startSurvivor();
         }
+
+        if (input.topology().streamAccounts().isEmpty()) {
+            return planChangesOnly(SiteView.ofServers(survivor)); // Without streams, the sites have no roles.
+        }
         SiteRoles recorded = site.roles().orElse(null);
         if (recorded == null || !site.hasMetaLeader()) {
-            draft.refuse(Refusal.of(Refusal.Reason.NO_LEADER, """
-                    Site `%s` cannot take over: it has no meta leader, or was never deployed as a mirrored site.
+            draft.refuse(Refusal.of(
+                    Refusal.Reason.NO_LEADER,
+                    """
+            Site `%s` cannot take over: it %s.
 
-                    Check it: `stretchc status TOPOLOGY`.""", survivor));
+            Check it: `stretchc status TOPOLOGY`.""",
+                    survivor,
+                    site.hasMetaLeader() ? "was never deployed as a mirrored site" : "has no meta leader"));
             return draft.finish(MirroredPlan.Operation.FAILOVER, null);
         }
-        SiteRoles roles = recorded.primary().equals(survivor) ? recorded : recorded.afterFailoverTo(survivor);
+        boolean isPrimary = recorded.primary().equals(survivor);
+        // The streams that an interrupted takeover has promoted belong to its epoch, so the rest of it keeps that.
+        SiteRoles roles = isPrimary
+                ? new SiteRoles(survivor, recorded.epoch(), /* isStandbyLost= */ true)
+                : recorded.afterFailoverTo(survivor);
         SiteView view = SiteView.of(survivor, roles).omitting(findLeaderless(site));
         var context = new StageContext(input.topology(), view, input.state());
         boolean deniesWrites = input.sitePlanner().deniesWrites(survivor);
-        if (roles.equals(recorded) && !new RoleChanges(context).isTakeoverUnfinished()) {
-            if (deniesWrites && !roles.isStandbyLost()) {
-                return resumeAsPrimary(view);
+        if (isPrimary && !context.isTakeoverUnfinished()) {
+            if (deniesWrites && !recorded.isStandbyLost()) {
+                return resumeAsPrimary(context);
             }
-            draft.addSitePlan(MirroredPlanner.primaryView(input.topology(), input.state(), roles));
-            draft.warn(
-                    "Site `%s` is the primary, and has no standby. The changes of site `%s` are deferred.",
-                    survivor, lost);
-            return draft.finish(MirroredPlan.Operation.CHANGE, null);
+            return planAfterTakeover(
+                    new StageContext(input.topology(), SiteView.of(survivor, recorded), input.state()));
         }
-        addChecksAndFencing(view);
-        MirroredPlanner.addTakeover(draft, view);
+        addChecksAndFencing(context);
+        Handover.addTakeover(draft, view);
         if (deniesWrites) {
             draft.add(Stage.Kind.CHANGE_SITE, SiteView.ofServers(survivor));
         }
         if (!draft.isRefused()) {
-            new Outlooks(context, input.sites().history(), draft).addForFailover();
+            new FailoverOutlooks(context, input.sites().history(), draft).add();
         }
         return draft.finish(MirroredPlan.Operation.FAILOVER, lost);
     }
 
     /** The survivor was stopped, so the lost site may have taken over without its knowledge. */
-    private MirroredPlanResult resumeAsPrimary(SiteView view) throws ApplyFailure, QueryFault {
+    private MirroredPlanResult resumeAsPrimary(StageContext context) throws ApplyFailure, QueryFault {
         input.sites().checkStopped(lost);
-        addChecksAndFencing(view);
+        addChecksAndFencing(context);
+        draft.add(Stage.Kind.RECORD_ROLES, context.view());
         draft.add(Stage.Kind.CHANGE_SITE, SiteView.ofServers(survivor));
         draft.warn("""
                 Site `%s` accepts writes again with the messages that it has. If site `%s` took over while it was \
@@ -80,9 +89,44 @@ final class FailoverPlanner {
         return draft.finish(MirroredPlan.Operation.FAILOVER, lost);
     }
 
-    private MirroredPlanResult startSurvivor() throws QueryFault {
+    private MirroredPlanResult planAfterTakeover(StageContext primary) throws ApplyFailure, QueryFault {
+        // Nothing records whether the failover got as far as this, and the command is safe to repeat.
+        if (primary.roles().isStandbyLost()
+                && !input.topology().mirroring().moveClients().isEmpty()) {
+            draft.add(Stage.Kind.MOVE_CLIENTS, primary.view());
+        }
+        return planChangesOnly(primary.viewOfOpenStreams());
+    }
+
+    private MirroredPlanResult planChangesOnly(SiteView view) throws ApplyFailure, QueryFault {
+        refuseIfReplaced();
+        draft.addSitePlan(view);
+        draft.warn("Site `%s` has no standby. The changes of site `%s` are deferred.", survivor, lost);
+        return draft.finish(MirroredPlan.Operation.CHANGE, null);
+    }
+
+    /** A plan without an attestation must not start a former primary, or allow its writes, beside its successor. */
+    private void refuseIfReplaced() throws ApplyFailure, QueryFault {
+        Optional<SiteRoles> own = input.state().roles();
+        boolean isReplaced = input.sites()
+                .observe(List.of(lost))
+                .roles()
+                .filter(theirs -> theirs.primary().equals(lost))
+                .filter(theirs ->
+                        own.filter(roles -> roles.epoch() > theirs.epoch()).isEmpty())
+                .isPresent();
+        if (isReplaced) {
+            draft.refuse(Refusal.of(Refusal.Reason.LOST_SERVER_RUNNING, """
+                Site `%s` is not lost: it responds, and is the primary. This plan could let both sites accept writes.
+
+                To let site `%s` rejoin, run %s.""", lost, survivor, SuggestedCommands.plan()));
+        }
+    }
+
+    private MirroredPlanResult startSurvivor() throws ApplyFailure, QueryFault {
         if (input.state().site(survivor).isPresent()
                 || input.sitePlanner().inspect(survivor) == SitePlanner.Downtime.STOPPED) {
+            refuseIfReplaced();
             draft.addSitePlan(SiteView.denyingWrites(survivor));
             draft.warn(
                     "This plan only starts site `%s`, with writes denied. Run the same `plan` command again afterwards.",
@@ -108,13 +152,13 @@ final class FailoverPlanner {
                         .isPresent())
                 .toList();
         draft.addOutlooks(leaderless.stream()
-                .map(stream -> StreamOutlook.of(StreamId.of(stream), StreamOutlook.Outcome.UNAVAILABLE, 0, 0))
+                .map(stream -> StreamOutlook.ofFailover(StreamId.of(stream), StreamOutlook.Outcome.UNAVAILABLE))
                 .toList());
         return leaderless.stream().map(StreamSpec::qualifiedName).toList();
     }
 
-    private void addChecksAndFencing(SiteView view) throws ApplyFailure, QueryFault {
-        Optional<String> contact = Coordinator.findOriginContact(input.sites(), survivor, input.state(), input.clock());
+    private void addChecksAndFencing(StageContext context) throws ApplyFailure, QueryFault {
+        Optional<String> contact = new OriginContact(input.sites(), input.clock()).find(context);
         if (contact.isPresent()) {
             draft.refuse(Refusal.of(
                     Refusal.Reason.LOST_SERVER_RUNNING,
@@ -130,7 +174,7 @@ final class FailoverPlanner {
                     lost));
             return;
         }
-        draft.add(Stage.Kind.CHECK_LINK, view);
+        draft.add(Stage.Kind.CHECK_LINK, context.view());
         Optional<Plan> fencing = input.sitePlanner().planFencing(lost);
         if (fencing.isPresent()) {
             draft.add(Stage.Kind.FENCE, SiteView.ofServers(lost), fencing.get());
@@ -140,6 +184,6 @@ final class FailoverPlanner {
                     stretchc cannot fence site `%s` with this `lifecycle`. Keep its servers stopped, or its clients away, \
                     until the failback has parked its streams: they accept writes as soon as they start.""", lost);
         }
-        draft.add(Stage.Kind.CHECK_STOPPED, SiteView.of(lost, Objects.requireNonNull(view.roles())));
+        draft.add(Stage.Kind.CHECK_STOPPED, SiteView.of(lost, context.roles()));
     }
 }

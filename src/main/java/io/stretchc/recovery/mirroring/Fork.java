@@ -2,6 +2,7 @@ package io.stretchc.recovery.mirroring;
 
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.StoredMessage;
+import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.compiler.mirroring.StreamForms;
 import io.stretchc.language.jetstream.ApiValues;
 import io.stretchc.language.topology.SiteName;
@@ -46,11 +47,20 @@ record Fork(long sequence, Instant time, long openedAfter) {
                 promoted.stored().lastSequence());
     }
 
-    /** Returns the fork that a stream has recorded in this epoch, or else {@link #UNKNOWN}. */
-    static Fork recordedIn(SiteStream stream, long epoch) {
-        return fromMetadata(stream.metadata())
-                .filter(fork -> stream.wasPromotedIn(epoch))
-                .orElse(UNKNOWN);
+    /** Returns the fork that a stream of the primary has recorded in this epoch, if it still holds, or else {@link #UNKNOWN}. */
+    static Fork recordedIn(SiteRoles roles, SiteStream stream, StreamHistory history) throws QueryFault {
+        Fork fork = fromMetadata(stream.metadata())
+                .filter(recorded -> stream.wasPromotedIn(roles.epoch()))
+                .orElse(null);
+        return fork == null || fork.wasRolledBack(roles.primary(), stream, history) ? UNKNOWN : fork;
+    }
+
+    /** A power failure can take messages from before the fork, and the former origin then has the last copy of them. */
+    private boolean wasRolledBack(SiteName site, SiteStream stream, StreamHistory history) throws QueryFault {
+        return (stream.hasLeader() && stream.stored().lastSequence() < sequence)
+                || history.findAfter(site, stream.id(), time)
+                        .filter(message -> message.sequence() <= sequence)
+                        .isPresent();
     }
 
     static Optional<Fork> fromMetadata(Map<String, String> metadata) {

@@ -16,22 +16,34 @@ import java.util.stream.Stream;
  */
 public record FormerOrigin(SiteStream stream, OptionalLong firstUnmirrored, boolean isPrefix) {
 
-    /** Compares a stream that has a leader with the one in the primary site. */
+    /** Compares a stream that has a leader with the one in the primary site, which needs a leader too if it exists. */
     public static FormerOrigin compare(
             SiteName site, SiteStream stream, MirroredState state, SiteRoles roles, StreamHistory history)
             throws QueryFault {
-        Fork fork = state.find(roles.primary(), stream.id())
-                .map(successor -> Fork.recordedIn(successor, roles.epoch()))
-                .orElse(Fork.UNKNOWN);
+        SiteStream successor = state.find(roles.primary(), stream.id()).orElse(null);
+        Fork fork = successor == null ? Fork.UNKNOWN : Fork.recordedIn(roles, successor, history);
         OptionalLong firstUnmirrored = Stream.concat(
                         history.findNext(site, stream.id(), fork.sequence() + 1).stream(),
                         history.findAfter(site, stream.id(), fork.time()).stream())
                 .mapToLong(StoredMessage::sequence)
                 .min();
-        return new FormerOrigin(
-                stream,
-                firstUnmirrored,
-                firstUnmirrored.isEmpty() && stream.stored().lastSequence() <= fork.openedAfter());
+        boolean isPrefix = firstUnmirrored.isEmpty()
+                && stream.stored().lastSequence() <= fork.openedAfter()
+                && successor != null
+                && !wouldSkipMessages(site, stream, roles.primary(), history);
+        return new FormerOrigin(stream, firstUnmirrored, isPrefix);
+    }
+
+    /** A mirror continues after its last sequence, so it never fetches what the primary has under deleted ones before that. */
+    private static boolean wouldSkipMessages(SiteName site, SiteStream stream, SiteName primary, StreamHistory history)
+            throws QueryFault {
+        long end = stream.stored().lastSequence();
+        long lastStored =
+                history.findLast(site, stream.id()).map(StoredMessage::sequence).orElse(0L);
+        return lastStored < end
+                && history.findNext(primary, stream.id(), lastStored + 1)
+                        .filter(message -> message.sequence() <= end)
+                        .isPresent();
     }
 
     /** Returns whether its messages become those of the mirror. nats-server takes no snapshot of a stream in memory. */

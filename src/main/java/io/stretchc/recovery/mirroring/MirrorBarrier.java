@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Decides, over successive observations, whether the mirrors of a site have caught up.
@@ -39,7 +40,21 @@ final class MirrorBarrier {
                 .filter(StageContext.Pair::hasLeaders)
                 .forEach(pair -> lastSeenEnds.put(
                         pair.origin().id(), pair.origin().stored().lastSequence()));
-        return unmet.stream().flatMap(Optional::stream).toList();
+        return Stream.concat(findMissingMirrors(context), unmet.stream().flatMap(Optional::stream))
+                .toList();
+    }
+
+    /** A switchover would leave the messages of such a stream behind. Once it is decided, the mirrors are being promoted. */
+    private static Stream<String> findMissingMirrors(StageContext context) {
+        if (context.site().equals(context.roles().primary()) && !context.isUndecided()) {
+            return Stream.empty();
+        }
+        return context.declaredStreams().stream()
+                .filter(declared -> declared.isMirrored()
+                        && context.there(declared).isPresent()
+                        && context.here(declared).filter(SiteStream::isMirror).isEmpty())
+                .map(declared -> Messages.format(
+                        "stream `%s` has no mirror in site `%s`", declared.qualifiedName(), context.site()));
     }
 
     private Optional<String> findUnmet(StageContext.Pair pair, SiteName originSite) throws QueryFault {

@@ -34,8 +34,7 @@ public record MirroredPlan(
 
     public MirroredPlan {
         for (Stage stage : stages) {
-            boolean isSitePlan = stage.kind() == Stage.Kind.CHANGE_SITE || stage.kind() == Stage.Kind.FENCE;
-            if (isSitePlan
+            if (stage.kind().isSitePlan()
                     ? stage.kind() == Stage.Kind.FENCE && stage.plan() == null
                     : stage.view().roles() == null) {
                 throw new IllegalArgumentException("a stage lacks its roles or its plan");
@@ -75,8 +74,16 @@ public record MirroredPlan(
             case CHANGE -> "Change the mirrored clusters to match the topology";
             case SWITCHOVER -> "Switch over to site " + primary;
             case FAILOVER -> "Fail over from site " + lostSite + " to site " + primary;
-            case FAILBACK -> "Fail back, with site " + primary + " as the primary";
+            case FAILBACK ->
+                changesPrimary()
+                        ? "Fail back to site " + primary
+                        : "Fail back: rejoin the standby, and keep site " + primary + " as the primary";
         };
+    }
+
+    private boolean changesPrimary() {
+        return roles != null
+                && finalRoles().filter(last -> last.epoch() > roles.epoch()).isPresent();
     }
 
     public List<Stage> irreversibleStages() {

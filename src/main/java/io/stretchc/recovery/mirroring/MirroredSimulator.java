@@ -2,7 +2,9 @@ package io.stretchc.recovery.mirroring;
 
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.compiler.mirroring.MirroredTopology;
+import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.run.ApplyFailure;
@@ -14,7 +16,9 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -27,20 +31,17 @@ import java.util.stream.Stream;
  *
  * <p>The plans of single clusters have passed the {@code Simulator} before. Here, only their steps on streams count.
  */
-final class MirroredSimulator {
-    private final MirroredTopology topology;
-    private final SimulatedSites sites;
+final class MirroredSimulator extends SimulatedSites {
 
     /** The streams that accepted writes in both sites before the plan, and have done so ever since. */
     private final Set<StreamId> splitFromStart = new HashSet<>();
 
     private MirroredSimulator(MirroredTopology topology, MirroredState state) {
-        this.topology = topology;
-        this.sites = new SimulatedSites(topology, state.time(), this::checkStep);
+        super(topology, state.time());
         state.sites().forEach((site, observed) -> {
             var streams = new TreeMap<StreamId, SimulatedStream>();
             observed.streams().forEach((id, stream) -> streams.put(id, model(site, stream, state)));
-            sites.running().put(site, streams);
+            running().put(site, streams);
         });
         declaredStreams().filter(this::acceptsWritesInBoth).forEach(splitFromStart::add);
     }
@@ -49,7 +50,7 @@ final class MirroredSimulator {
     private SimulatedStream model(SiteName site, SiteStream observed, MirroredState state) {
         SimulatedStream stream = SimulatedStream.of(observed);
         if (observed.isMirror()
-                && state.find(topology.otherSite(site), observed.id()).isPresent()) {
+                && state.find(topology().otherSite(site), observed.id()).isPresent()) {
             stream.messages.clear();
             stream.lastSequence = 0;
         }
@@ -63,13 +64,13 @@ final class MirroredSimulator {
      */
     static Optional<Refusal> findObstacle(MirroredPlan plan, MirroredTopology topology, MirroredState state) {
         var simulator = new MirroredSimulator(topology, state);
-        SimulatedSites sites = simulator.sites;
+
         if (plan.lostSite() != null) {
-            sites.running().remove(plan.lostSite());
+            simulator.running().remove(plan.lostSite());
         }
         try {
             new Coordinator(
-                            new Coordinator.Setup(plan, topology, sites, entry -> {}, sites, line -> {}),
+                            new Coordinator.Setup(plan, topology, simulator, entry -> {}, simulator, line -> {}),
                             new Progress())
                     .run(null);
         } catch (ApplyFailure | QueryFault | RecorderFault e) {
@@ -82,33 +83,55 @@ final class MirroredSimulator {
                     e.getMessage().lines().findFirst().orElse("") + "."));
         }
         simulator.splitFromStart.clear();
-        simulator.declaredStreams().forEach(stream -> simulator.checkSingleWriter(stream, "the last stage"));
+        simulator.declaredStreams().forEach(stream -> simulator.checkSingleWriter(stream, () -> "the last stage"));
         return Optional.empty();
     }
 
     private Stream<StreamId> declaredStreams() {
-        return topology.source().streams().stream().map(StreamId::of);
+        return topology().source().streams().stream().map(StreamId::of);
     }
 
-    private void checkStep(SiteName site, StreamAction action) {
-        checkSingleWriter(action.stream(), action.describe());
+    /** If the writes of a site are denied, the worst case is that it was the primary, and has all that the other one has. */
+    @Override
+    SortedMap<StreamId, SimulatedStream> start(SiteView view) {
+        var streams = new TreeMap<StreamId, SimulatedStream>();
+        if (view.deniesWrites()) {
+            for (StreamSpec declared : topology().source().streams()) {
+                var id = StreamId.of(declared);
+                if (find(topology().otherSite(view.site()), id).isPresent()) {
+                    streams.put(id, SimulatedStream.of(declared));
+                }
+            }
+        }
+        return streams;
+    }
+
+    /** The model has too few messages to compare. A run does that itself, before it deletes anything. */
+    @Override
+    public OptionalLong countIfSaved(SiteName site, StreamId stream, long firstSequence, StreamId tail) {
+        return OptionalLong.of(get(site, tail).messages.size());
+    }
+
+    @Override
+    void afterStep(SiteName site, StreamAction action) {
+        checkSingleWriter(action.stream(), action::describe);
         OptionalLong ackFloor =
                 action.consumerAction().map(ConsumerAction::newAckFloor).orElse(OptionalLong.empty());
-        if (ackFloor.isPresent() && ackFloor.getAsLong() > sites.readLastSequence(site, action.stream())) {
+        if (ackFloor.isPresent() && ackFloor.getAsLong() > readLastSequence(site, action.stream())) {
             throw new IllegalStateException(action.describe() + " would make the consumer skip messages");
         }
     }
 
-    private void checkSingleWriter(StreamId stream, String step) {
+    private void checkSingleWriter(StreamId stream, Supplier<String> step) {
         if (!acceptsWritesInBoth(stream)) {
             splitFromStart.remove(stream);
         } else if (!splitFromStart.contains(stream)) {
             throw new IllegalStateException(
-                    "after " + step + ", stream " + stream + " would accept writes in both sites");
+                    "after " + step.get() + ", stream " + stream + " would accept writes in both sites");
         }
     }
 
     private boolean acceptsWritesInBoth(StreamId stream) {
-        return topology.sites().stream().allMatch(site -> sites.acceptsWrites(site, stream));
+        return topology().sites().stream().allMatch(site -> acceptsWrites(site, stream));
     }
 }

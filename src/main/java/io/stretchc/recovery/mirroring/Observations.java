@@ -7,10 +7,12 @@ import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.ApplyFailure;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Observes the sites for the stages of a run. An observation is reused until something changes, or a stage waits. */
@@ -19,7 +21,8 @@ final class Observations {
     private final Sites sites;
     private @Nullable MirroredState latest;
     private boolean isCurrent;
-    private OptionalLong highestEpoch = OptionalLong.empty();
+    private long highestEpoch;
+    private final Map<SiteName, SiteState> lastSeen = new TreeMap<>();
 
     /** The site that is not contacted, because waiting for it would prolong an outage; null if there is none. */
     private @Nullable SiteName ignoredSite;
@@ -34,9 +37,9 @@ final class Observations {
         if (latest == null || !isCurrent) {
             latest = sites.observe(observedSites());
             isCurrent = true;
-            latest.roles()
-                    .ifPresent(
-                            roles -> highestEpoch = OptionalLong.of(Math.max(roles.epoch(), highestEpoch.orElse(0))));
+            lastSeen.putAll(latest.sites());
+            highestEpoch =
+                    Math.max(highestEpoch, latest.roles().map(SiteRoles::epoch).orElse(0L));
         }
         return latest;
     }
@@ -57,7 +60,7 @@ final class Observations {
         return state;
     }
 
-    private List<SiteName> observedSites() {
+    List<SiteName> observedSites() {
         return topology.sites().stream()
                 .filter(site -> !site.equals(ignoredSite))
                 .toList();
@@ -68,9 +71,15 @@ final class Observations {
         isCurrent = false;
     }
 
-    /** Returns the highest epoch that any observation of this run has shown; empty if none had a record. */
-    OptionalLong highestEpoch() {
+    /** Returns the highest epoch that any observation of this run has shown. */
+    long highestEpoch() {
         return highestEpoch;
+    }
+
+    /** Returns each site as this run last saw it, whether or not it is still reachable. */
+    MirroredState lastSeen() {
+        return new MirroredState(
+                latest == null ? Instant.EPOCH : latest.time(), new TreeMap<>(lastSeen), new TreeMap<>());
     }
 
     void ignore(SiteName site) {
@@ -78,10 +87,10 @@ final class Observations {
         discard();
     }
 
-    /** Returns why a stage cannot work on this state, as clauses. */
-    List<String> findUnavailable(MirroredState state) {
+    /** Returns why these sites cannot be worked on in this state, as clauses. */
+    static List<String> findUnavailable(MirroredState state, List<SiteName> required) {
         var obstacles = new ArrayList<String>();
-        for (SiteName site : observedSites()) {
+        for (SiteName site : required) {
             Optional<SiteState> observed = state.site(site);
             if (observed.isEmpty()) {
                 obstacles.add(Messages.format("site `%s` is unreachable", site));
@@ -94,11 +103,13 @@ final class Observations {
 
     /** Returns whether a switchover has parked streams, and can still be undone. */
     boolean areWritesStopped(Stage stage) {
-        SiteRoles live = latest == null ? null : latest.roles().orElse(null);
-        return latest != null
-                && live != null
-                && live.epoch() < stage.roles().epoch()
-                && new RoleChanges(new StageContext(topology, SiteView.of(live.primary(), live), latest))
-                        .isTakeoverUnfinished();
+        MirroredState state = lastSeen();
+        SiteRoles wanted = stage.view().roles();
+        return wanted != null
+                && state.roles()
+                        .filter(live -> live.epoch() < wanted.epoch())
+                        .filter(live ->
+                                new StageContext(topology, SiteView.of(live.primary(), live), state).hasParkedStreams())
+                        .isPresent();
     }
 }

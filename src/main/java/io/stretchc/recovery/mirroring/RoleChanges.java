@@ -31,6 +31,7 @@ record RoleChanges(StageContext context) {
         return metadataKeys.stream().map(key -> "metadata." + key).toList();
     }
 
+    /** A consumer without a leader is left alone: it can only deliver messages that its copy delivers again. */
     StreamChanges park() {
         StreamChanges.Builder changes = context.newChanges();
         for (StreamSpec declared : context.declaredStreams()) {
@@ -99,8 +100,7 @@ record RoleChanges(StageContext context) {
 
     /** Returns the promoted streams that have not accepted writes yet. */
     List<SiteStream> findAwaitingOpening() {
-        return context.declaredStreams().stream()
-                .flatMap(declared -> context.here(declared).stream())
+        return context.streamsHere()
                 .filter(stream -> stream.hasLeader()
                         && stream.awaitsOpening(context.roles().epoch()))
                 .toList();
@@ -148,15 +148,6 @@ record RoleChanges(StageContext context) {
                 .filter(consumer -> stream.consumer(consumer.name()).isEmpty())
                 .forEach(consumer -> changes.add(new ConsumerAction.CreateConsumer(
                         stream.id(), consumer.name(), ConsumerEdit.creation(consumer))));
-    }
-
-    /** Returns whether a stream or consumer of this site has yet to take up the work of the primary. */
-    boolean isTakeoverUnfinished() {
-        return context.declaredStreams().stream()
-                .flatMap(declared -> context.here(declared).stream())
-                .anyMatch(stream -> stream.isMirror()
-                        || stream.isParked()
-                        || stream.consumers().stream().anyMatch(SiteConsumer::isPausedAsStandby));
     }
 
     StreamChanges createMirrors() {

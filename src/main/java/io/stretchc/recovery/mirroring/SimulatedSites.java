@@ -1,14 +1,11 @@
 package io.stretchc.recovery.mirroring;
 
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.cluster.snapshot.ParsedStreamConfig;
 import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.cluster.snapshot.StreamSource;
 import io.stretchc.compiler.compile.StreamEdit;
-import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.mirroring.SiteView;
-import io.stretchc.compiler.mirroring.StreamForms;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.plan.Plan;
@@ -28,31 +25,38 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Two clusters as far as mirroring concerns them. A mirror catches up whenever the sites are observed. */
-class SimulatedSites implements Sites, StreamHistory, Clock {
-    /** Is told of each step after its effect. */
-    interface StepListener {
-        void afterStep(SiteName site, StreamAction action) throws ApplyFailure;
-    }
+abstract class SimulatedSites implements Sites, StreamHistory, Clock {
 
     private final MirroredTopology topology;
-    private final StepListener listener;
+
     private final SortedMap<SiteName, SortedMap<StreamId, SimulatedStream>> running = new TreeMap<>();
     private final Set<SiteName> denyingWrites = new TreeSet<>();
     private final Map<StreamId, SimulatedStream> backups = new HashMap<>();
     private final Map<List<String>, Checkpoint> checkpoints = new HashMap<>();
     private Instant now;
 
-    SimulatedSites(MirroredTopology topology, Instant start, StepListener listener) {
+    SimulatedSites(MirroredTopology topology, Instant start) {
         this.topology = topology;
         this.now = start;
-        this.listener = listener;
+    }
+
+    /** Is called after the effect of each step on a stream or consumer. */
+    abstract void afterStep(SiteName site, StreamAction action) throws ApplyFailure;
+
+    MirroredTopology topology() {
+        return topology;
+    }
+
+    /** Returns the sites whose clients may not publish. The set may be changed. */
+    Set<SiteName> denyingWrites() {
+        return denyingWrites;
     }
 
     /** Returns the sites that run, with their streams. Both maps may be changed. */
@@ -77,7 +81,7 @@ class SimulatedSites implements Sites, StreamHistory, Clock {
     }
 
     @Override
-    public MirroredState observe(List<SiteName> sites) {
+    public MirroredState observe(List<SiteName> sites) throws QueryFault {
         now = now.plusMillis(1);
         var observed = new TreeMap<SiteName, SiteState>();
         var unreachable = new TreeMap<SiteName, String>();
@@ -95,22 +99,27 @@ class SimulatedSites implements Sites, StreamHistory, Clock {
 
     /** Returns whether the stream is a mirror that reaches its origin. */
     private boolean catchUp(SiteName site, SimulatedStream stream) {
-        StreamSource source = ParsedStreamConfig.parse(stream.config).mirror().orElse(null);
+        StreamSource source = stream.form().mirror();
         if (source == null || (source.isExternal() && !isLinked())) {
             return false;
         }
         Optional<SimulatedStream> origin = find(
                 source.isExternal() ? topology.otherSite(site) : site,
                 new StreamId(stream.id.account(), source.name()));
-        origin.ifPresent(found -> stream.follow(found, source.startSequence()));
+        origin.ifPresent(found -> follow(stream, found, source.startSequence()));
         return origin.isPresent();
+    }
+
+    /** Copies the messages after the end of a mirror. It never notices that its earlier ones differ. */
+    void follow(SimulatedStream mirror, SimulatedStream origin, long startSequence) {
+        mirror.append(origin.messages.tailMap(Math.max(mirror.lastSequence + 1, startSequence)));
     }
 
     private SortedMap<StreamId, SimulatedStream> streamsOf(SiteName site) {
         return Objects.requireNonNull(running.get(site));
     }
 
-    private SimulatedStream get(SiteName site, StreamId stream) {
+    SimulatedStream get(SiteName site, StreamId stream) {
         return find(site, stream).orElseThrow();
     }
 
@@ -128,18 +137,18 @@ class SimulatedSites implements Sites, StreamHistory, Clock {
                     .ifPresent(stream -> stream.apply(action.consumerAction().orElseThrow()));
         } else if (action.backup() != null) {
             SimulatedStream restored = Objects.requireNonNull(backups.remove(id));
-            restored.config = changes.restoredConfig(id, restored.config);
+            restored.setConfig(changes.restoredConfig(id, restored.form().config()));
             streamsOf(site).put(id, restored);
         } else if (action.is(Trait.CREATES_STREAM)) {
-            streamsOf(site)
-                    .putIfAbsent(id, new SimulatedStream(id, StreamRequest.of(changes.declarationOf(id), List.of())));
+            streamsOf(site).computeIfAbsent(id, absent -> SimulatedStream.of(changes.declarationOf(id)));
         } else if (action.is(Trait.DELETES_STREAM)) {
             streamsOf(site).remove(id);
         } else {
             find(site, id)
-                    .ifPresent(stream -> stream.config = StreamEdit.apply(stream.config, action.settingChanges()));
+                    .ifPresent(stream ->
+                            stream.setConfig(StreamEdit.apply(stream.form().config(), action.settingChanges())));
         }
-        listener.afterStep(site, action);
+        afterStep(site, action);
     }
 
     @Override
@@ -156,9 +165,13 @@ class SimulatedSites implements Sites, StreamHistory, Clock {
             denyingWrites.remove(site);
         }
         Plan plan = stage.plan();
-        var declared = new StreamChanges(
-                List.of(), topology.resolve(stage.view()).source().streams(), List.of());
-        for (Step step : plan == null ? List.<Step>of() : plan.steps()) {
+        if (plan == null) {
+            return;
+        }
+        Map<StreamId, StreamSpec> forms = topology().resolve(stage.view()).source().streams().stream()
+                .collect(Collectors.toMap(StreamId::of, stream -> stream));
+        var declared = new StreamChanges(List.of(), forms, List.of());
+        for (Step step : plan.steps()) {
             StreamAction action = step.action().streamAction().orElse(null);
             if (action != null && action.backup() == null) {
                 apply(site, action, declared);
@@ -166,18 +179,8 @@ class SimulatedSites implements Sites, StreamHistory, Clock {
         }
     }
 
-    /** Returns the streams of a site that was down. If its writes are denied, the worst case is that it was the primary. */
-    SortedMap<StreamId, SimulatedStream> start(SiteView view) {
-        var streams = new TreeMap<StreamId, SimulatedStream>();
-        if (view.deniesWrites()) {
-            for (StreamSpec declared : topology.source().streams()) {
-                var stream = new SimulatedStream(
-                        StreamId.of(declared), StreamRequest.of(StreamForms.origin(declared), List.of()));
-                streams.put(stream.id, stream);
-            }
-        }
-        return streams;
-    }
+    /** Returns the streams with which a site starts that was down. */
+    abstract SortedMap<StreamId, SimulatedStream> start(SiteView view);
 
     @Override
     public void checkStopped(SiteName site) throws ApplyFailure {
@@ -194,25 +197,14 @@ class SimulatedSites implements Sites, StreamHistory, Clock {
     }
 
     @Override
-    public OptionalLong countIfSaved(SiteName site, StreamId stream, long firstSequence, StreamId tail) {
-        Map<Long, Instant> unmirrored = get(site, stream).messages.tailMap(firstSequence);
-        return get(site, tail).messages.entrySet().containsAll(unmirrored.entrySet())
-                ? OptionalLong.of(unmirrored.size())
-                : OptionalLong.empty();
-    }
-
-    @Override
     public Backup backUp(SiteName site, StreamId stream) {
-        SimulatedStream original = get(site, stream);
-        var backup = new SimulatedStream(stream, original.config);
-        backup.messages.putAll(original.messages);
-        backup.lastSequence = original.lastSequence;
+        SimulatedStream backup = get(site, stream).copyWithoutConsumers();
         backups.put(stream, backup);
         return new Backup(stream.path(), "", "", 0, 1, backup.messages.size(), backup.lastSequence);
     }
 
     @Override
-    public void moveClients(SiteName site) {}
+    public void moveClients(SiteName site) throws ApplyFailure {}
 
     @Override
     public void saveCheckpoint(SiteName site, String account, Checkpoint checkpoint) {

@@ -2,6 +2,9 @@ package io.stretchc.recovery.mirroring;
 
 import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.compiler.compile.StreamEdit;
+import io.stretchc.compiler.compile.StreamRequest;
+import io.stretchc.compiler.mirroring.StreamForms;
+import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.steps.ConsumerAction;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Instant;
@@ -19,17 +22,41 @@ final class SimulatedStream {
     final StreamId id;
     final NavigableMap<Long, Instant> messages = new TreeMap<>();
     final SortedMap<String, SiteConsumer> consumers = new TreeMap<>();
-    String config;
     long lastSequence;
+    private SiteStream.Form form;
 
-    SimulatedStream(StreamId id, String config) {
+    private SimulatedStream(StreamId id, String config) {
+        this(id, SiteStream.Form.parse(config));
+    }
+
+    private SimulatedStream(StreamId id, SiteStream.Form form) {
         this.id = id;
-        this.config = config;
+        this.form = form;
+    }
+
+    SiteStream.Form form() {
+        return form;
+    }
+
+    void setConfig(String config) {
+        form = SiteStream.Form.parse(config);
+    }
+
+    SimulatedStream copyWithoutConsumers() {
+        var copy = new SimulatedStream(id, form);
+        copy.messages.putAll(messages);
+        copy.lastSequence = lastSequence;
+        return copy;
+    }
+
+    /** Creates a stream as nats-server does, which fills in its subjects. */
+    static SimulatedStream of(StreamSpec declared) {
+        return new SimulatedStream(StreamId.of(declared), StreamRequest.of(StreamForms.origin(declared), List.of()));
     }
 
     /** Creates the model of an observed stream. Its last message stands for all. */
     static SimulatedStream of(SiteStream observed) {
-        var stream = new SimulatedStream(observed.id(), observed.config());
+        var stream = new SimulatedStream(observed.id(), observed.form());
         observed.consumers().forEach(consumer -> stream.consumers.put(consumer.name(), consumer));
         if (observed.hasLeader()) {
             stream.lastSequence = observed.stored().lastSequence();
@@ -49,15 +76,14 @@ final class SimulatedStream {
         long first = messages.isEmpty() ? lastSequence + 1 : messages.firstKey();
         return new SiteStream(
                 id,
-                config,
+                form,
                 new SiteStream.Contents(first, lastSequence, messages.size(), messages.size()),
                 hasOriginContact,
                 List.copyOf(consumers.values()));
     }
 
-    /** Copies the messages after its own end, as a mirror does. It never notices that its earlier ones differ. */
-    void follow(SimulatedStream origin, long startSequence) {
-        messages.putAll(origin.messages.tailMap(Math.max(lastSequence + 1, startSequence)));
+    void append(Map<Long, Instant> more) {
+        messages.putAll(more);
         if (!messages.isEmpty()) {
             lastSequence = Math.max(lastSequence, messages.lastKey());
         }

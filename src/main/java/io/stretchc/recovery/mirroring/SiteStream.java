@@ -1,5 +1,6 @@
 package io.stretchc.recovery.mirroring;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.ParsedStreamConfig;
 import io.stretchc.cluster.snapshot.StreamEnds;
@@ -20,17 +21,36 @@ import org.jspecify.annotations.Nullable;
 /**
  * A stream in one site.
  *
- * @param config its configuration, as JSON
  * @param contents what its leader has stored; null without a leader
  * @param hasOriginContact whether it is a mirror that receives messages or heartbeats from its origin
  * @param consumers its durable consumers, ordered by name
  */
 public record SiteStream(
-        StreamId id,
-        String config,
-        @Nullable Contents contents,
-        boolean hasOriginContact,
-        List<SiteConsumer> consumers) {
+        StreamId id, Form form, @Nullable Contents contents, boolean hasOriginContact, List<SiteConsumer> consumers) {
+
+    /** Creates a stream from its configuration, as JSON. */
+    public SiteStream(
+            StreamId id,
+            String config,
+            @Nullable Contents contents,
+            boolean hasOriginContact,
+            List<SiteConsumer> consumers) {
+        this(id, Form.parse(config), contents, hasOriginContact, consumers);
+    }
+
+    /** A configuration, with the settings that every stage reads. They are parsed once. */
+    public record Form(
+            String config, List<String> subjects, @Nullable StreamSource mirror, Map<String, String> metadata) {
+        static Form parse(String config) {
+            JsonNode json = JsonText.parseOrMissing(config);
+            var parsed = ParsedStreamConfig.from(json);
+            return new Form(
+                    config,
+                    JsonText.texts(json.path("subjects")),
+                    parsed.mirror().orElse(null),
+                    parsed.metadata());
+        }
+    }
 
     /** The stored messages. Sequences that were deleted count towards the last sequence. */
     public record Contents(long firstSequence, long lastSequence, long messages, long bytes) {}
@@ -54,7 +74,12 @@ public record SiteStream(
     SiteStream withEnds(StreamEnds ends) {
         var later = new Contents(
                 ends.firstSequence(), ends.lastSequence(), ends.messages(), contents == null ? 0 : contents.bytes());
-        return new SiteStream(id, config, later, hasOriginContact, consumers);
+        return new SiteStream(id, form, later, hasOriginContact, consumers);
+    }
+
+    /** Returns its configuration, as JSON. */
+    public String config() {
+        return form.config();
     }
 
     public boolean hasLeader() {
@@ -68,20 +93,17 @@ public record SiteStream(
 
     /** Returns whether it mirrors a stream of the other site. */
     public boolean isMirror() {
-        return parsedConfig().mirror().filter(StreamSource::isExternal).isPresent();
+        StreamSource mirror = form.mirror();
+        return mirror != null && mirror.isExternal();
     }
 
     public boolean isParked() {
-        return subjects().equals(List.of(StreamForms.parkedSubject(id.name())));
+        return form.subjects().equals(List.of(StreamForms.parkedSubject(id.name())));
     }
 
     /** Returns whether clients can publish to it. */
     public boolean acceptsWrites() {
-        return !subjects().isEmpty() && !isParked();
-    }
-
-    private List<String> subjects() {
-        return JsonText.texts(JsonText.parseOrMissing(config).path("subjects"));
+        return !form.subjects().isEmpty() && !isParked();
     }
 
     /** Returns whether it was a mirror until the switchover or failover of this epoch. */
@@ -112,15 +134,15 @@ public record SiteStream(
     }
 
     boolean isInMemory() {
-        return JsonText.parseOrMissing(config).path("storage").asText().equals("memory");
+        return JsonText.parseOrMissing(config()).path("storage").asText().equals("memory");
     }
 
     Map<String, String> metadata() {
-        return parsedConfig().metadata();
+        return form.metadata();
     }
 
     ParsedStreamConfig parsedConfig() {
-        return ParsedStreamConfig.parse(config);
+        return ParsedStreamConfig.parse(config());
     }
 
     public Optional<SiteConsumer> consumer(String name) {

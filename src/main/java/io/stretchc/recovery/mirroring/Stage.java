@@ -67,6 +67,11 @@ public record Stage(
             this.title = title;
         }
 
+        /** Returns whether such a stage applies the ordinary plan of one cluster. */
+        boolean isSitePlan() {
+            return this == CHANGE_SITE || this == FENCE;
+        }
+
         /** Returns the beginning of the ids of such stages. */
         String idPrefix() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -5,11 +5,14 @@ import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * One site of an observation, as a stage sees it.
@@ -17,6 +20,10 @@ import java.util.Set;
  * @param view the site, the roles to work towards, and the streams to leave alone
  */
 record StageContext(MirroredTopology topology, SiteView view, MirroredState state) {
+
+    StageContext forOtherSite() {
+        return new StageContext(topology, SiteView.of(otherSite(), roles()), state);
+    }
 
     SiteName site() {
         return view.site();
@@ -30,12 +37,79 @@ record StageContext(MirroredTopology topology, SiteView view, MirroredState stat
         return Objects.requireNonNull(view.roles());
     }
 
-    /** Returns the declared streams that the stage works on. */
+    /** Returns the declared streams that the stage works on. A mirror that the topology declares itself has no role. */
     List<StreamSpec> declaredStreams() {
         Set<String> omitted = Set.copyOf(view.omittedStreams());
         return topology.source().streams().stream()
-                .filter(stream -> !omitted.contains(stream.qualifiedName()))
+                .filter(stream -> !omitted.contains(stream.qualifiedName()) && !isDeclaredExternalMirror(stream))
                 .toList();
+    }
+
+    private static boolean isDeclaredExternalMirror(StreamSpec stream) {
+        StreamSpec.Origin origin = stream.isMirrored() ? null : stream.config().mirror();
+        return origin != null && !origin.isLocal();
+    }
+
+    /** Returns the declared streams that exist in this site. */
+    Stream<SiteStream> streamsHere() {
+        return declaredStreams().stream().flatMap(declared -> here(declared).stream());
+    }
+
+    boolean hasOpenStreams() {
+        return streamsHere().anyMatch(SiteStream::acceptsWrites);
+    }
+
+    boolean hasParkedStreams() {
+        return streamsHere().anyMatch(SiteStream::isParked);
+    }
+
+    /** Returns whether a stream is still to be promoted, or was promoted and is still to be opened. */
+    boolean hasUnfinishedPromotions() {
+        return streamsHere().anyMatch(stream -> stream.isMirror() || stream.awaitsOpening(roles().epoch()));
+    }
+
+    /** Returns whether a stream or consumer of this site has yet to take up the work of the primary. */
+    boolean isTakeoverUnfinished() {
+        return declaredStreams().stream()
+                .anyMatch(declared -> here(declared)
+                        .map(StageContext::isInactive)
+                        .orElseGet(() -> there(declared)
+                                .filter(other -> !other.isMirror())
+                                .isPresent()));
+    }
+
+    private static boolean isInactive(SiteStream stream) {
+        return stream.isMirror()
+                || stream.isParked()
+                || stream.consumers().stream().anyMatch(SiteConsumer::isPausedAsStandby);
+    }
+
+    /** Returns whether the stage belongs to a switchover that no site has recorded yet. */
+    boolean isUndecided() {
+        return state.roles().filter(live -> live.epoch() < roles().epoch()).isPresent();
+    }
+
+    /** Returns the view for the plan of a standby. A mirror is created after its origin, and by a stage of its own. */
+    SiteView viewOfMirrors() {
+        return viewWithout(
+                declared -> here(declared).filter(SiteStream::isMirror).isEmpty());
+    }
+
+    /** Returns the view for the plan of a primary, which would open a mirror or a parked stream whatever the other site does. */
+    SiteView viewOfOpenStreams() {
+        return viewWithout(declared -> here(declared)
+                .filter(live -> live.isMirror() || live.isParked())
+                .isPresent());
+    }
+
+    /** Returns the view that also omits these declared streams. */
+    SiteView viewWithout(Predicate<StreamSpec> isOmitted) {
+        return view.omitting(Lists.concat(
+                view.omittedStreams(),
+                declaredStreams().stream()
+                        .filter(isOmitted)
+                        .map(StreamSpec::qualifiedName)
+                        .toList()));
     }
 
     Optional<SiteStream> here(StreamSpec stream) {

@@ -1,12 +1,15 @@
 package io.stretchc.recovery.mirroring;
 
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.compiler.mirroring.SiteRoles;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Clock;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -40,9 +43,22 @@ final class StageRun {
         List<String> run(StageContext context) throws ApplyFailure, QueryFault, RecorderFault;
     }
 
+    private interface Attempt {
+        List<String> findUnmet() throws ApplyFailure, QueryFault, RecorderFault;
+    }
+
     /** Finds the changes that a state calls for. */
     interface ChangeFinder {
         StreamChanges find(StageContext context) throws ApplyFailure, QueryFault;
+    }
+
+    /** Returns the state of the sites, whichever of them respond. An observation that fails is repeated. */
+    MirroredState observe() throws ApplyFailure, QueryFault, RecorderFault {
+        retry(() -> {
+            observations.current();
+            return List.of();
+        });
+        return observations.current();
     }
 
     /** Applies changes until there are none left. */
@@ -65,20 +81,38 @@ final class StageRun {
         }
     }
 
-    /** Repeats a round until it is done. It may take any time, as long as its result keeps changing. */
+    /** Repeats a round until it is done. It may take any time, as long as it keeps having new results. */
     void repeat(Round round) throws ApplyFailure, RecorderFault {
+        retry(() -> {
+            MirroredState state = observations.current(stage);
+            List<String> unavailable = Observations.findUnavailable(state, requiredSites());
+            return unavailable.isEmpty()
+                    ? round.run(new StageContext(setup.topology(), stage.view(), state))
+                    : unavailable;
+        });
+    }
+
+    /** A former primary that has returned accepts writes until it is parked, so that does not wait for the other site. */
+    private List<SiteName> requiredSites() {
+        SiteRoles recorded = setup.plan().roles();
+        boolean isRejoining = stage.kind() == Stage.Kind.PARK
+                && recorded != null
+                && recorded.epoch() == stage.roles().epoch();
+        return isRejoining ? List.of(stage.site()) : observations.observedSites();
+    }
+
+    private void retry(Attempt attempt) throws ApplyFailure, RecorderFault {
         Clock clock = setup.clock();
-        List<String> previous = List.of();
+        var earlierResults = new HashSet<Integer>();
         long changedNanos = clock.nanos();
         Duration interval = INITIAL_POLL_INTERVAL;
         while (true) {
             hasApplied = false;
-            List<String> unmet = attempt(round);
+            List<String> unmet = findUnmet(attempt);
             if (unmet.isEmpty()) {
                 return;
             }
-            if (!unmet.equals(previous)) {
-                previous = unmet;
+            if (earlierResults.add(unmet.hashCode())) {
                 changedNanos = clock.nanos();
             } else if (clock.nanos() - changedNanos > stallTimeout().toNanos()) {
                 throw ApplyFailure.stopped(
@@ -120,13 +154,9 @@ final class StageRun {
     }
 
     /** A request fails during an election, and applications change consumers. The next round starts from a new observation. */
-    private List<String> attempt(Round round) throws ApplyFailure, RecorderFault {
+    private static List<String> findUnmet(Attempt attempt) throws ApplyFailure, RecorderFault {
         try {
-            MirroredState state = observations.current(stage);
-            List<String> unavailable = observations.findUnavailable(state);
-            return unavailable.isEmpty()
-                    ? round.run(new StageContext(setup.topology(), stage.view(), state))
-                    : unavailable;
+            return attempt.findUnmet();
         } catch (QueryFault e) {
             return List.of(Messages.toOneLine(e.getMessage()));
         } catch (ApplyFailure e) {

@@ -14,23 +14,28 @@ import io.stretchc.recovery.steps.StreamAction;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
  * Changes of streams and consumers in one site, for one run of the engine.
  *
- * @param declarations the forms that the changed and created streams are to have
+ * @param forms the forms that the changed and created streams are to have
  * @param waitingFor what keeps further changes from being made now, as clauses
  */
-public record StreamChanges(List<StreamAction> actions, List<StreamSpec> declarations, List<String> waitingFor) {
+public record StreamChanges(List<StreamAction> actions, Map<StreamId, StreamSpec> forms, List<String> waitingFor) {
+
+    /** Returns the forms, as a topology would declare them. */
+    public List<StreamSpec> declarations() {
+        return List.copyOf(forms.values());
+    }
 
     /** Returns the form that a changed or created stream is to have. */
     public StreamSpec declarationOf(StreamId stream) {
-        return declarations.stream()
-                .filter(declared -> StreamId.of(declared).equals(stream))
-                .findFirst()
-                .orElseThrow();
+        return Objects.requireNonNull(forms.get(stream));
     }
 
     /** Returns the configuration with which a stream is restored as a mirror, given the one in its backup. */
@@ -44,7 +49,7 @@ public record StreamChanges(List<StreamAction> actions, List<StreamSpec> declara
         private final Topology topology;
         private final List<StreamAction> streamActions = new ArrayList<>();
         private final List<StreamAction> consumerActions = new ArrayList<>();
-        private final List<StreamSpec> declarations = new ArrayList<>();
+        private final Map<StreamId, StreamSpec> forms = new LinkedHashMap<>();
         private final List<String> waitingFor = new ArrayList<>();
 
         Builder(Topology topology) {
@@ -52,13 +57,13 @@ public record StreamChanges(List<StreamAction> actions, List<StreamSpec> declara
         }
 
         void create(StreamSpec stream) {
-            declarations.add(stream);
+            forms.put(StreamId.of(stream), stream);
             streamActions.add(new StreamAction.CreateStream(
                     StreamId.of(stream), stream.replicas(), topology.placementTags(stream)));
         }
 
         void restore(StreamSpec stream, Backup backup) {
-            declarations.add(stream);
+            forms.put(StreamId.of(stream), stream);
             streamActions.add(new StreamAction.RestoreStream(
                     StreamId.of(stream), stream.replicas(), topology.placementTags(stream), backup));
         }
@@ -73,7 +78,7 @@ public record StreamChanges(List<StreamAction> actions, List<StreamSpec> declara
                     .filter(change -> settings.contains(change.setting()))
                     .toList();
             if (!changes.isEmpty()) {
-                declarations.add(wanted);
+                forms.put(stream.id(), wanted);
                 streamActions.add(StreamAction.EditStream.of(stream.id(), changes));
             }
         }
@@ -109,7 +114,7 @@ public record StreamChanges(List<StreamAction> actions, List<StreamSpec> declara
                     .toList();
             return new StreamChanges(
                     Stream.concat(byPhase.stream(), consumerActions.stream()).toList(),
-                    List.copyOf(declarations),
+                    new LinkedHashMap<>(forms),
                     List.copyOf(waitingFor));
         }
     }

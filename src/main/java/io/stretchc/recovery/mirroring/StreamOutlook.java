@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record StreamOutlook(
         StreamId stream,
+        @JsonProperty("phase") Phase phase,
         @JsonProperty("outcome") Outcome outcome,
         @JsonProperty("sequence") @Stored(optional = true) long sequence,
 
@@ -27,14 +28,30 @@ public record StreamOutlook(
         @JsonProperty("bytes") @Stored(optional = true) long bytes,
         @JsonProperty("consumers") @Stored(optional = true) List<ConsumerOutlook> consumers) {
 
+    /** The parts of a plan that have outlooks. A failback can have a rejoin and then a switchover. */
+    public enum Phase {
+        @JsonProperty("failover")
+        FAILOVER,
+        @JsonProperty("rejoin")
+        REJOIN,
+        @JsonProperty("switchover")
+        SWITCHOVER
+    }
+
     /** The kinds of outlooks. */
     public enum Outcome {
         /** A failover keeps the messages up to {@code sequence}, and loses later ones: at least {@code messages}. */
         @JsonProperty("cut")
         CUT,
-        /** The new primary has no mirror of the stream, so it starts without the messages of the other site. */
+        /** The stream has no mirror, so its {@code messages} stay in the site that is no longer the primary. */
         @JsonProperty("not_mirrored")
         NOT_MIRRORED,
+        /** The new primary has no mirror, but opens the stream with the {@code messages} that it had when it was parked. */
+        @JsonProperty("reopened")
+        REOPENED,
+        /** The topology does not declare the stream, so it is neither parked nor promoted. */
+        @JsonProperty("undeclared")
+        UNDECLARED,
         /** The mirror has no leader, so the failover leaves it alone. */
         @JsonProperty("unavailable")
         UNAVAILABLE,
@@ -60,7 +77,20 @@ public record StreamOutlook(
             @JsonProperty("resumes_at") @Stored(optional = true)
             long resumesAt) {}
 
-    static StreamOutlook of(StreamId stream, Outcome outcome, long messages, long bytes) {
-        return new StreamOutlook(stream, outcome, 0, null, messages, bytes, List.of());
+    static StreamOutlook ofFailover(StreamId stream, Outcome outcome) {
+        return new StreamOutlook(stream, Phase.FAILOVER, outcome, 0, null, 0, 0, List.of());
+    }
+
+    /** Creates an outlook that concerns all messages of a stream that has a leader. */
+    static StreamOutlook of(SiteStream stream, Phase phase, Outcome outcome) {
+        return new StreamOutlook(
+                stream.id(),
+                phase,
+                outcome,
+                0,
+                null,
+                stream.stored().messages(),
+                stream.stored().bytes(),
+                List.of());
     }
 }

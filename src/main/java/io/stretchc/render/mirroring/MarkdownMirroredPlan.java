@@ -27,22 +27,25 @@ public final class MarkdownMirroredPlan {
                     + Markdown.escapeName(
                             MirroredPlanView.describe(plan.stages().get(i))) + "\n");
         }
-        if (!plan.outlooks().isEmpty()) {
-            text.append("\n## Data at risk\n")
-                    .append(Markdown.table(
-                            List.of("Stream", "Kept", "At risk"),
-                            view.outlookRows().stream()
-                                    .map(row -> row.stream()
-                                            .map(Markdown::escapeName)
-                                            .toList())
-                                    .toList()));
-        }
+        OutlookTable.allOf(plan).forEach(table -> appendTable(text, table));
         appendList(text, "Consumers", view.describeConsumers());
         appendList(text, "Warnings", plan.warnings());
+        appendList(text, "Limits of the approval", new ApprovalRules(plan).describe());
         plan.stages().forEach(stage -> appendSitePlan(text, stage, view));
+        if (view.file().isEmpty()) {
+            return text.toString();
+        }
         String command = Messages.escapeControls(view.applyCommand());
         String fence = Markdown.fenceFor(List.of(command));
         return text + "\n## To apply this plan\n\n" + fence + "sh\n" + command + "\n" + fence + "\n";
+    }
+
+    private static void appendTable(StringBuilder text, OutlookTable table) {
+        List<List<String>> rows = table.rows().stream()
+                .map(row -> row.stream().map(Markdown::escapeName).toList())
+                .toList();
+        text.append("\n## " + Markdown.escapeName(table.heading()) + "\n")
+                .append(Markdown.table(table.columns(), rows));
     }
 
     private static void appendList(StringBuilder text, String heading, List<String> sentences) {
@@ -53,7 +56,7 @@ public final class MarkdownMirroredPlan {
     }
 
     private static void appendSitePlan(StringBuilder text, Stage stage, MirroredPlanView view) {
-        Plan plan = stage.plan();
+        Plan plan = MirroredPlanView.findShownPlan(stage).orElse(null);
         if (plan != null) {
             String rendered =
                     TextPlan.render(new PlanView(plan, view.id(), ""), Screen.FILE, TextPlan.StepDetail.TITLES);

@@ -11,6 +11,7 @@ import io.stretchc.render.TextPlan;
 import io.stretchc.render.TextTable;
 import io.stretchc.render.plan.PlanSummary;
 import java.util.List;
+import java.util.Locale;
 
 /** Renders a plan for mirrored clusters as plain text. The plans of single sites appear as they do by themselves. */
 public final class TextMirroredPlan {
@@ -42,8 +43,12 @@ public final class TextMirroredPlan {
                 .render(INDENT));
         addStages();
         plan.stages().forEach(this::addSitePlan);
-        addDataAtRisk();
+        OutlookTable.allOf(plan).forEach(this::addOutlooks);
+        List<String> consumers = view.describeConsumers();
+        addList("Consumers", consumers.stream().limit(maxRows()).toList());
+        addOmitted(consumers.size());
         addList("Warnings", plan.warnings());
+        addList("Limits of the approval", new ApprovalRules(plan).describe());
         if (!view.file().isEmpty()) {
             text.add("\nTo apply this plan\n" + INDENT + Messages.escapeControls(view.applyCommand()) + "\n");
         }
@@ -63,7 +68,7 @@ public final class TextMirroredPlan {
     }
 
     private void addSitePlan(Stage stage) {
-        Plan plan = stage.plan();
+        Plan plan = MirroredPlanView.findShownPlan(stage).orElse(null);
         if (plan != null) {
             var narrower = new Screen(screen.isTerminal() ? screen.columns() - INDENT.length() : 0, screen.colour());
             String rendered = TextPlan.render(new PlanView(plan, view.id(), ""), narrower, detail);
@@ -73,29 +78,24 @@ public final class TextMirroredPlan {
         }
     }
 
-    private void addDataAtRisk() {
-        List<List<String>> rows = view.outlookRows();
-        if (rows.isEmpty()) {
-            return;
-        }
-        TextTable table = screen.newTable().addRow(MirroredPlanView.OUTLOOK_HEADER.toArray(String[]::new));
-        rows.stream()
+    private void addOutlooks(OutlookTable outlooks) {
+        TextTable table = screen.newTable()
+                .addRow(outlooks.columns().stream()
+                        .map(column -> column.toUpperCase(Locale.ROOT))
+                        .toArray(String[]::new));
+        outlooks.rows().stream()
                 .limit(maxRows())
                 .forEach(row ->
                         table.addRow(row.stream().map(Messages::escapeControls).toArray(String[]::new)));
-        text.add("\nData at risk\n" + table.render(INDENT));
-        addOmitted(rows.size());
-        addList("Consumers", view.describeConsumers());
+        text.add("\n" + Messages.escapeControls(outlooks.heading()) + "\n" + table.render(INDENT));
+        addOmitted(outlooks.rows().size());
     }
 
     private void addList(String heading, List<String> sentences) {
         if (!sentences.isEmpty()) {
             text.add("\n" + heading + "\n");
-            sentences.stream()
-                    .limit(maxRows())
-                    .forEach(sentence ->
-                            text.add(screen.wrapParagraph("  - ", "    ", Messages.escapeControls(sentence))));
-            addOmitted(sentences.size());
+            sentences.forEach(
+                    sentence -> text.add(screen.wrapParagraph("  - ", "    ", Messages.escapeControls(sentence))));
         }
     }
 

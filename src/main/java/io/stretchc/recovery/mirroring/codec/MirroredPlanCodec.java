@@ -63,6 +63,9 @@ public final class MirroredPlanCodec {
                 new BoundedInput(in, limit - 1L, () -> new FormatException(FileLimits.describeExcess(limit))));
         var lines = new ArrayList<String>();
         for (String line = reader.readLine(); line != null; line = reader.readLine()) {
+            if (reader.isTruncated()) {
+                throw new FormatException("its last line is cut off");
+            }
             lines.add(line);
         }
         MirroredPlan plan = MAPPER.read(CanonicalYamlReader.read(lines), MirroredPlan.class);
@@ -72,7 +75,7 @@ public final class MirroredPlanCodec {
             }
         }
         PlanCodec.Encoded expected = encode(plan);
-        if (reader.isTruncated() || !expected.yaml().lines().toList().equals(lines)) {
+        if (!expected.yaml().lines().toList().equals(lines)) {
             throw new FormatException("it was edited, so its ID no longer matches its content");
         }
         return new Saved(plan, expected.id());

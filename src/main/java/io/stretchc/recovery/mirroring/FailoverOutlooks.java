@@ -1,0 +1,107 @@
+package io.stretchc.recovery.mirroring;
+
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.snapshot.StoredMessage;
+import io.stretchc.language.topology.AccountName;
+import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.recovery.steps.StreamId;
+import java.time.temporal.ChronoUnit;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Predicts what a failover loses, and what it delivers again.
+ *
+ * @param context the site that takes over
+ */
+record FailoverOutlooks(StageContext context, StreamHistory history, PlanDraft draft) {
+
+    void add() throws QueryFault {
+        var checkpoints = new TreeMap<String, Checkpoint>();
+        for (AccountName account : context.topology().streamAccounts()) {
+            history.findCheckpoint(context.site(), account.text())
+                    .filter(checkpoint -> checkpoint.epoch() == context.roles().epoch() - 1)
+                    .ifPresent(checkpoint -> checkpoints.put(account.text(), checkpoint));
+        }
+        history.queryEach(context.declaredStreams(), declared -> predict(declared, checkpoints))
+                .forEach(outlook -> draft.addOutlooks(outlook.stream().toList()));
+        draft.addOutlooks(findUndeclaredMirrors());
+        if (context.streamsHere().anyMatch(SiteStream::isMirror)) {
+            warnOfPromotion(checkpoints.values());
+        }
+        draft.warn(
+                "There is no standby until site `%s` rejoins. The failback then saves the messages that only it has.",
+                context.otherSite());
+    }
+
+    private void warnOfPromotion(Collection<Checkpoint> checkpoints) {
+        checkpoints.stream()
+                .map(Checkpoint::time)
+                .min(Comparator.naturalOrder())
+                .ifPresentOrElse(
+                        time -> draft.warn("""
+                        The consumer positions were saved at %s. Messages that were acknowledged later are \
+                        delivered again, and consumers that were created later start as their applications \
+                        define.""", time.truncatedTo(ChronoUnit.SECONDS)),
+                        () -> draft.warn("It is unknown when the consumer positions were saved."));
+        draft.warn("""
+                Streams that the topology does not declare were not mirrored. Messages that were deleted or purged in \
+                site `%s` reappear. New messages reuse the sequences of the lost ones.""", context.otherSite());
+    }
+
+    private List<StreamOutlook> findUndeclaredMirrors() {
+        Set<StreamId> declared = context.topology().source().streamEntries().stream()
+                .map(StreamId::of)
+                .collect(Collectors.toSet());
+        return context.state().site(context.site()).stream()
+                .flatMap(site -> site.streams().values().stream())
+                .filter(stream -> stream.isMirror() && !declared.contains(stream.id()))
+                .map(stream -> StreamOutlook.ofFailover(stream.id(), StreamOutlook.Outcome.UNDECLARED))
+                .toList();
+    }
+
+    private Optional<StreamOutlook> predict(StreamSpec declared, Map<String, Checkpoint> checkpoints)
+            throws QueryFault {
+        SiteStream stream = context.here(declared).orElse(null);
+        if (stream == null) {
+            return Optional.of(StreamOutlook.ofFailover(StreamId.of(declared), StreamOutlook.Outcome.NOT_MIRRORED));
+        }
+        if (stream.isMirror()) {
+            return Optional.of(predictCut(declared, stream, checkpoints));
+        }
+        return stream.isParked() && !stream.awaitsOpening(context.roles().epoch())
+                ? Optional.of(StreamOutlook.of(stream, StreamOutlook.Phase.FAILOVER, StreamOutlook.Outcome.REOPENED))
+                : Optional.empty();
+    }
+
+    private StreamOutlook predictCut(StreamSpec declared, SiteStream mirror, Map<String, Checkpoint> checkpoints)
+            throws QueryFault {
+        StreamId id = mirror.id();
+        long kept = mirror.stored().lastSequence();
+        long knownEnd = Optional.ofNullable(checkpoints.get(id.account()))
+                .map(checkpoint -> checkpoint.lastSequences().get(id.name()))
+                .orElse(kept);
+        Stream<StreamOutlook.ConsumerOutlook> saved = mirror.consumers().stream()
+                .map(consumer -> new StreamOutlook.ConsumerOutlook(
+                        consumer.name(), consumer.ackFloor().orElse(0) + 1));
+        Stream<StreamOutlook.ConsumerOutlook> unsaved = declared.presentConsumers().stream()
+                .filter(consumer -> mirror.consumer(consumer.name()).isEmpty())
+                .map(consumer -> new StreamOutlook.ConsumerOutlook(consumer.name(), 0));
+        return new StreamOutlook(
+                id,
+                StreamOutlook.Phase.FAILOVER,
+                StreamOutlook.Outcome.CUT,
+                kept,
+                history.findLast(context.site(), id).map(StoredMessage::time).orElse(null),
+                Math.max(0, knownEnd - kept),
+                mirror.stored().bytes(),
+                Stream.concat(saved, unsaved).toList());
+    }
+}

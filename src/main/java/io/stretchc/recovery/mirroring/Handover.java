@@ -1,0 +1,142 @@
+package io.stretchc.recovery.mirroring;
+
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.compiler.mirroring.MirroredTopology;
+import io.stretchc.compiler.mirroring.SiteRoles;
+import io.stretchc.compiler.mirroring.SiteView;
+import io.stretchc.language.topology.StreamSpec;
+import java.util.stream.Stream;
+
+/** Adds the stages with which one site hands the work of the primary over to the other. */
+final class Handover {
+    private final MirroredTopology topology;
+    private final MirroredState state;
+    private final PlanDraft draft;
+    private final StreamHistory history;
+    private final StageContext primary;
+    private final StageContext standby;
+
+    /**
+     * Prepares the stages.
+     *
+     * @param roles the newest that a site has recorded
+     */
+    Handover(MirroredPlanner.Input input, SiteRoles roles, PlanDraft draft) {
+        this.topology = input.topology();
+        this.state = input.state();
+        this.draft = draft;
+        this.history = input.sites().history();
+        this.primary = new StageContext(topology, SiteView.of(roles.primary(), roles), state);
+        this.standby = primary.forOtherSite();
+    }
+
+    /** Returns whether the records or the streams of a site do not match its role yet. */
+    boolean isUnfinished() {
+        return doRecordsDiffer()
+                || standby.hasOpenStreams()
+                || !standby.formerOrigins().isEmpty()
+                || primary.isTakeoverUnfinished();
+    }
+
+    /** Without declared streams, there is no bucket in which the records could be changed. */
+    private boolean doRecordsDiffer() {
+        return !topology.streamAccounts().isEmpty()
+                && state.sites().values().stream()
+                                .flatMap(site -> site.roles().stream())
+                                .distinct()
+                                .count()
+                        > 1;
+    }
+
+    private boolean followsFailover() {
+        return state.site(primary.site())
+                .flatMap(SiteState::roles)
+                .filter(SiteRoles::isStandbyLost)
+                .isPresent();
+    }
+
+    /** Returns the operation that {@link #addCompletion} completes. */
+    MirroredPlan.Operation nameCompletion() {
+        if (followsFailover()) {
+            return MirroredPlan.Operation.FAILBACK;
+        }
+        if (primary.hasUnfinishedPromotions()) {
+            return MirroredPlan.Operation.SWITCHOVER;
+        }
+        return standby.hasOpenStreams() || !standby.formerOrigins().isEmpty()
+                ? MirroredPlan.Operation.FAILBACK
+                : MirroredPlan.Operation.CHANGE;
+    }
+
+    /** Adds the stages that give both sites the roles that one of them has recorded. */
+    void addCompletion() throws QueryFault {
+        draft.add(Stage.Kind.PARK, standby.view());
+        // A failover has accepted that the mirrors are behind, and must finish without the link too.
+        if (!followsFailover() && primary.streamsHere().anyMatch(SiteStream::isMirror)) {
+            draft.add(Stage.Kind.AWAIT_MIRRORS, primary.view());
+            draft.add(Stage.Kind.COPY_CONSUMERS, primary.view());
+        }
+        draft.add(Stage.Kind.RECORD_ROLES, standby.view());
+        if (primary.hasUnfinishedPromotions()) {
+            addTakeover(draft, primary.view());
+        } else {
+            addRestOfTakeover();
+        }
+        if (state.site(standby.site()).isEmpty()
+                || standby.declaredStreams().stream().anyMatch(this::isStillToBeDemoted)) {
+            draft.add(Stage.Kind.SAVE_UNMIRRORED, standby.view());
+            draft.add(Stage.Kind.DEMOTE, standby.view());
+        }
+        new RejoinOutlooks(standby, history, draft).add();
+    }
+
+    private boolean isStillToBeDemoted(StreamSpec declared) {
+        return declared.isMirrored()
+                && standby.here(declared).filter(stream -> !stream.isMirror()).isPresent();
+    }
+
+    /** Nothing records that the clients were moved, and some may have found their way back to a former primary. */
+    private void addRestOfTakeover() {
+        draft.add(Stage.Kind.RECORD_ROLES, primary.view());
+        if (primary.isTakeoverUnfinished()) {
+            draft.add(Stage.Kind.OPEN, primary.view());
+        }
+        if (followsFailover() || isUnfinished()) {
+            draft.add(Stage.Kind.MOVE_CLIENTS, primary.view());
+        }
+    }
+
+    /** Adds the stages with which a site takes up the work of the primary, once the other one has stopped it. */
+    static void addTakeover(PlanDraft draft, SiteView primary) {
+        Stream.of(
+                        Stage.Kind.RECORD_ROLES,
+                        Stage.Kind.PROMOTE,
+                        Stage.Kind.REGISTER_IDS,
+                        Stage.Kind.OPEN,
+                        Stage.Kind.MOVE_CLIENTS)
+                .forEach(kind -> draft.add(kind, primary));
+    }
+
+    /** Adds the stages that exchange the roles. */
+    void addSwitchover() {
+        SiteRoles next = primary.roles().afterSwitchoverTo(standby.site());
+        SiteView successor = SiteView.of(standby.site(), next);
+        SiteView former = SiteView.of(primary.site(), next);
+        draft.add(Stage.Kind.PARK, former);
+        draft.add(Stage.Kind.AWAIT_MIRRORS, successor);
+        draft.add(Stage.Kind.COPY_CONSUMERS, successor);
+        draft.add(Stage.Kind.RECORD_ROLES, former);
+        addTakeover(draft, successor);
+        draft.add(Stage.Kind.DEMOTE, former);
+        addMirroring(former);
+        new SwitchoverOutlooks(standby, draft).add();
+    }
+
+    /** Adds the stages that give a standby its mirrors and the positions of the consumers. */
+    void addMirroring(SiteView site) {
+        if (topology.source().streams().stream().anyMatch(StreamSpec::isMirrored)) {
+            Stream.of(Stage.Kind.CREATE_MIRRORS, Stage.Kind.AWAIT_MIRRORS, Stage.Kind.COPY_CONSUMERS)
+                    .forEach(kind -> draft.add(kind, site));
+        }
+    }
+}

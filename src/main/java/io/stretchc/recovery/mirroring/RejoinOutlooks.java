@@ -1,0 +1,68 @@
+package io.stretchc.recovery.mirroring;
+
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Predicts what becomes of the messages of a former primary when it rejoins as the standby.
+ *
+ * @param context the site that rejoins
+ */
+record RejoinOutlooks(StageContext context, StreamHistory history, PlanDraft draft) {
+
+    void add() throws QueryFault {
+        if (context.state().site(context.site()).isEmpty()) {
+            draft.warn(
+                    """
+                    Site `%s` is stopped, so it is unknown which messages only it has. They are saved there, in streams \
+                    named `%s`, and are not replayed.""",
+                    context.site(),
+                    SavedTail.idOf(new StreamId("", "STREAM"), context.roles().epoch())
+                            .name());
+            return;
+        }
+        history.queryEach(context.declaredStreams(), this::predict)
+                .forEach(outlook -> draft.addOutlooks(outlook.stream().toList()));
+    }
+
+    private Optional<StreamOutlook> predict(StreamSpec declared) throws QueryFault {
+        SiteStream stream = context.here(declared)
+                .filter(found -> found.hasLeader() && !found.isMirror())
+                .orElse(null);
+        if (stream == null) {
+            return Optional.empty();
+        }
+        if (!declared.isMirrored()) {
+            return Optional.of(StreamOutlook.of(stream, StreamOutlook.Phase.REJOIN, StreamOutlook.Outcome.NOT_MIRRORED))
+                    .filter(outlook -> stream.acceptsWrites() && outlook.messages() > 0);
+        }
+        Optional<SiteStream> successor = context.there(declared);
+        if (successor.filter(this::hasNoForkYet).isPresent()) {
+            return Optional.empty();
+        }
+        var former = FormerOrigin.compare(context.site(), stream, context.state(), context.roles(), history);
+        if (former.firstUnmirrored().isPresent()) {
+            return Optional.of(new StreamOutlook(
+                    stream.id(),
+                    StreamOutlook.Phase.REJOIN,
+                    StreamOutlook.Outcome.TAIL_SAVED,
+                    former.firstUnmirrored().getAsLong(),
+                    null,
+                    former.countUnmirrored(),
+                    successor.map(found -> found.stored().bytes()).orElse(0L),
+                    List.of()));
+        }
+        return successor
+                .filter(found -> !former.keepsMessages() && found.stored().messages() > 0)
+                .map(found -> StreamOutlook.of(found, StreamOutlook.Phase.REJOIN, StreamOutlook.Outcome.COPIED_AGAIN));
+    }
+
+    private boolean hasNoForkYet(SiteStream successor) {
+        return !successor.hasLeader()
+                || successor.isMirror()
+                || successor.awaitsOpening(context.roles().epoch());
+    }
+}

@@ -1,0 +1,171 @@
+package io.stretchc.recovery.mirroring;
+
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.compiler.mirroring.SiteView;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.run.Recorder.RecorderFault;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/** Does the work of each kind of stage. All of it is safe to repeat. */
+final class StageWork {
+    private final Coordinator.Setup setup;
+    private final Sites sites;
+    private final Observations observations;
+    private final Consumer<String> warnings;
+    private final Demotion demotion;
+
+    StageWork(Coordinator.Setup setup, Observations observations, Consumer<String> warnings) {
+        this.setup = setup;
+        this.sites = setup.sites();
+        this.observations = observations;
+        this.warnings = warnings;
+        this.demotion = new Demotion(setup);
+    }
+
+    void run(Stage stage) throws ApplyFailure, QueryFault, RecorderFault {
+        var run = new StageRun(setup, stage, observations);
+        switch (stage.kind()) {
+            case CHANGE_SITE, FENCE -> {
+                observations.discard();
+                sites.applySitePlan(stage);
+            }
+            case CHECK_LINK -> run.repeat(this::checkOriginsAreSilent);
+            case CHECK_STOPPED -> sites.checkStopped(stage.site());
+            case PARK -> run.converge(context -> new RoleChanges(context).park());
+            case AWAIT_MIRRORS -> {
+                var barrier = new MirrorBarrier(sites.history());
+                run.repeat(context -> findUnmet(barrier, context));
+            }
+            case COPY_CONSUMERS -> run.repeat(context -> copyConsumers(run, context));
+            case RECORD_ROLES -> run.converge(context -> new RoleChanges(context).recordRoles());
+            case PROMOTE -> run.converge(context -> new RoleChanges(context).promote());
+            case REGISTER_IDS -> run.repeat(this::registerMessageIds);
+            case OPEN -> {
+                run.converge(context -> new RoleChanges(context).open(sites.history()));
+                run.repeat(this::warnOfPausedConsumers);
+            }
+            case MOVE_CLIENTS -> sites.moveClients(stage.site());
+            case SAVE_UNMIRRORED -> run.converge(demotion::findChangesToSaveTails);
+            case DEMOTE -> run.repeat(context -> demotion.replaceStreams(run, context));
+            case CREATE_MIRRORS -> run.converge(context -> new RoleChanges(context).createMirrors());
+        }
+    }
+
+    private List<String> checkOriginsAreSilent(StageContext context) throws ApplyFailure, QueryFault {
+        Optional<String> contact = new OriginContact(sites, setup.clock()).find(context);
+        if (contact.isPresent()) {
+            throw ApplyFailure.refused(
+                    ApplyFailure.Reason.LOST_SERVER_RESPONDS, """
+                    cannot declare site `%s` lost: %s
+
+                    No further changes were made. A failover now would let both sites accept writes. Stop the servers \
+                    of that site, then run this command again.""", context.otherSite(), contact.get());
+        }
+        return List.of();
+    }
+
+    private List<String> findUnmet(MirrorBarrier barrier, StageContext context) throws ApplyFailure, QueryFault {
+        List<String> unmet = barrier.findUnmet(context);
+        List<StreamId> diverged = unmet.isEmpty() && isStandby(context)
+                ? MirrorBarrier.findDiverged(context, sites.history())
+                : List.of();
+        if (!diverged.isEmpty()) {
+            throw ApplyFailure.refused(ApplyFailure.Reason.UNMIRRORED_MESSAGES, """
+                    the mirrors of %s in site `%s` have messages that their origins lack
+
+                    No further changes were made. Create a new plan, which says what to do.""", diverged, context.site());
+        }
+        return unmet;
+    }
+
+    private static boolean isStandby(StageContext context) {
+        return !context.site().equals(context.roles().primary());
+    }
+
+    /** Runs once: the positions in a site that accepts writes never stand still. */
+    private List<String> copyConsumers(StageRun run, StageContext context)
+            throws ApplyFailure, QueryFault, RecorderFault {
+        run.apply(new ConsumerCopies(context.isUndecided() ? context : withoutDivergedMirrors(context)).findChanges());
+        if (isStandby(context)) {
+            saveCheckpoints(context);
+        }
+        return List.of();
+    }
+
+    /**
+     * A position in an origin means nothing in a mirror that has other messages. A switchover has compared the two just
+     * before it stopped the writes, and does not spend that time again.
+     */
+    private StageContext withoutDivergedMirrors(StageContext context) throws QueryFault {
+        SiteView withConsumers = context.viewWithout(declared -> context.there(declared)
+                .filter(origin -> !origin.consumers().isEmpty())
+                .isEmpty());
+        var diverged = new TreeSet<>(MirrorBarrier.findDiverged(
+                new StageContext(context.topology(), withConsumers, context.state()), sites.history()));
+        if (!diverged.isEmpty()) {
+            warnings.accept(Messages.format("""
+                    The consumer positions of %s were not saved: the mirror has messages that its origin lacks. Run `plan`, \
+                    which says what to do.""", diverged));
+        }
+        return new StageContext(
+                context.topology(),
+                context.viewWithout(declared -> diverged.contains(StreamId.of(declared))),
+                context.state());
+    }
+
+    private void saveCheckpoints(StageContext context) throws QueryFault {
+        var sequencesByAccount = new TreeMap<String, SortedMap<String, Long>>();
+        context.mirrors().stream()
+                .filter(StageContext.Pair::hasLeaders)
+                .map(StageContext.Pair::origin)
+                .forEach(origin -> sequencesByAccount
+                        .computeIfAbsent(origin.id().account(), account -> new TreeMap<>())
+                        .put(origin.id().name(), origin.stored().lastSequence()));
+        for (var account : sequencesByAccount.entrySet()) {
+            var checkpoint =
+                    new Checkpoint(context.roles().epoch(), context.state().time(), account.getValue());
+            sites.saveCheckpoint(context.site(), account.getKey(), checkpoint);
+        }
+    }
+
+    /** A failure here must not keep the streams from accepting writes, so it is only a warning. */
+    private List<String> registerMessageIds(StageContext context) throws QueryFault {
+        List<SiteStream> promoted = new RoleChanges(context).findAwaitingOpening();
+        observations.discard();
+        List<Optional<String>> problems = sites.history().queryEach(promoted, stream -> {
+            // With the last sequence of the parked origin, that stream can become the mirror of this one.
+            long originEnd = context.state()
+                    .find(context.otherSite(), stream.id())
+                    .filter(SiteStream::hasLeader)
+                    .map(origin -> origin.stored().lastSequence())
+                    .orElse(0L);
+            return sites.registerMessageIds(context.site(), stream, originEnd)
+                    .map(problem -> Messages.format(
+                            "Stream `%s` may store a message again that a publisher repeats: %s.",
+                            stream.id(), problem));
+        });
+        problems.stream().flatMap(Optional::stream).forEach(warnings);
+        return List.of();
+    }
+
+    /** The opening does not wait for the leader of a consumer, because the clients are moved only after it. */
+    private List<String> warnOfPausedConsumers(StageContext context) {
+        List<String> paused = context.streamsHere()
+                .flatMap(stream -> stream.consumers().stream()
+                        .filter(SiteConsumer::isPausedAsStandby)
+                        .map(consumer -> stream.id().path() + "/" + consumer.name()))
+                .toList();
+        if (!paused.isEmpty()) {
+            warnings.accept(Messages.format("""
+                    %s [is|are] still paused in site `%s`, for lack of a leader. When there is one, run `plan` and `apply` again.""", paused, context.site()));
+        }
+        return List.of();
+    }
+}

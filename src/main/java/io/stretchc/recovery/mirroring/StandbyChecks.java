@@ -1,0 +1,90 @@
+package io.stretchc.recovery.mirroring;
+
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.compiler.mirroring.SiteView;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.manual.CliCommands;
+import io.stretchc.recovery.plan.Refusal;
+import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Finds what is wrong with the streams of the standby, and what no plan can put right. */
+record StandbyChecks(StageContext standby, StreamHistory history) {
+
+    /** Refuses for each mirror with messages that a plan would otherwise discard, or bury under an empty origin. */
+    List<Refusal> findEndangeredMirrors() throws QueryFault {
+        List<StreamId> orphans = standby.declaredStreams().stream()
+                .filter(declared ->
+                        declared.isMirrored() && standby.there(declared).isEmpty())
+                .flatMap(declared -> standby.here(declared).stream())
+                .filter(stream -> stream.isMirror()
+                        && (!stream.hasLeader() || stream.stored().lastSequence() > 0))
+                .map(SiteStream::id)
+                .toList();
+        List<StreamId> diverged = MirrorBarrier.findDiverged(standby, history);
+        return Lists.concat(
+                refuse(orphans, "no longer exists"), refuse(diverged, "has other messages under the same sequences"));
+    }
+
+    private List<Refusal> refuse(List<StreamId> streams, String cause) {
+        if (streams.isEmpty()) {
+            return List.of();
+        }
+        var commands = new CliCommands(
+                standby.topology().resolve(SiteView.ofServers(standby.site())).backbone());
+        SiteName primary = standby.otherSite();
+        return streams.stream()
+                .map(stream -> Refusal.ofLiteral(
+                        Refusal.Reason.PRECONDITION_UNMET,
+                        """
+                Site `%s` may have the last copy of messages of `%s`: the stream in the primary `%s` %s.
+
+                If the primary has lost its data, stop its servers, and fail over with `--lost %s`. Otherwise back up \
+                what you need of the stream in the standby, and delete it there: `%s`.""",
+                        standby.site(),
+                        stream,
+                        primary,
+                        cause,
+                        primary,
+                        commands.forStream(stream, "rm")))
+                .toList();
+    }
+
+    /** Refuses a switchover that would only stop the writes, wait for the mirrors, and be undone. */
+    Optional<Refusal> findDisconnectedMirrors() {
+        List<StreamId> disconnected = standby.mirrors().stream()
+                .map(StageContext.Pair::mirror)
+                .filter(mirror -> !mirror.hasOriginContact())
+                .map(SiteStream::id)
+                .toList();
+        if (disconnected.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(Refusal.of(Refusal.Reason.PARTITIONED, """
+                Cannot switch over: the mirrors of %s have no contact with their origins.
+
+                Restore the link between the sites, then run this command again.""", disconnected));
+    }
+
+    /** Returns a warning if streams that no plan parks accept writes in both sites. */
+    Optional<String> findSplitUndeclaredStreams() {
+        Set<StreamId> declared = standby.topology().source().streamEntries().stream()
+                .map(StreamId::of)
+                .collect(Collectors.toSet());
+        List<StreamId> split = standby.state().site(standby.site()).stream()
+                .flatMap(site -> site.streams().keySet().stream())
+                .filter(stream -> !declared.contains(stream) && standby.state().acceptsWritesInBoth(stream))
+                .toList();
+        if (split.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(Messages.format("""
+                %s [accepts|accept] writes in both sites: stretchc leaves streams alone that the topology does not declare. \
+                Declare each, so that its messages in site `%s` are saved and it becomes a mirror there, or delete it there.""", split, standby.site()));
+    }
+}

@@ -1,0 +1,106 @@
+package io.stretchc.recovery.mirroring;
+
+import io.stretchc.language.topology.Presence;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.platform.text.ByteCounts;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Predicts what a switchover does to the streams and consumers that it cannot carry over as they are.
+ *
+ * @param context the site that takes over
+ */
+record SwitchoverOutlooks(StageContext context, PlanDraft draft) {
+    private static final long NOTABLE_BYTES = 1_000_000;
+
+    void add() {
+        SiteName former = context.otherSite();
+        Map<StreamId, StreamSpec> declarations = context.topology().source().streamEntries().stream()
+                .collect(Collectors.toMap(StreamId::of, declared -> declared));
+        List<SiteStream> streams = context.state().site(former).stream()
+                .flatMap(site -> site.streams().values().stream())
+                .filter(stream -> stream.hasLeader() && stream.holdsApplicationData(former))
+                .toList();
+        var origins = new ArrayList<SiteStream>();
+        for (SiteStream stream : streams) {
+            StreamSpec declared = declarations.get(stream.id());
+            if (declared == null) {
+                add(stream, StreamOutlook.Outcome.UNDECLARED);
+            } else if (declared.presence() == Presence.PRESENT && declared.isMirrored()) {
+                origins.add(stream);
+            } else if (declared.presence() == Presence.PRESENT) {
+                add(stream, StreamOutlook.Outcome.NOT_MIRRORED);
+            }
+        }
+        origins.forEach(this::addForOrigin);
+        warnOfConsumers(origins);
+        draft.warn("""
+                Writes are rejected from when the streams in site `%s` are parked until those in site `%s` are opened. \
+                Publishers that do not wait for acknowledgements lose messages in that time.""", former, context.site());
+        long backupBytes = origins.stream()
+                .filter(origin -> !origin.isInMemory())
+                .mapToLong(origin -> origin.stored().bytes())
+                .sum();
+        if (backupBytes >= NOTABLE_BYTES) {
+            draft.warn("""
+                    %s of messages pass through the machine that runs `apply`, to become the mirrors in site `%s`. Run it \
+                    there, so that they do not cross the link.""", ByteCounts.formatMegabytes(backupBytes), former);
+        }
+    }
+
+    private void addForOrigin(SiteStream origin) {
+        long surplus = context.state()
+                .find(context.site(), origin.id())
+                .filter(mirror -> mirror.isMirror() && mirror.hasLeader())
+                .map(mirror -> mirror.countDeletedOnlyIn(origin))
+                .orElse(0L);
+        if (surplus > 0) {
+            draft.addOutlooks(List.of(new StreamOutlook(
+                    origin.id(),
+                    StreamOutlook.Phase.SWITCHOVER,
+                    StreamOutlook.Outcome.DELETIONS_UNDONE,
+                    0,
+                    null,
+                    surplus,
+                    origin.stored().bytes(),
+                    List.of())));
+        }
+        if (origin.isInMemory()) {
+            add(origin, StreamOutlook.Outcome.COPIED_AGAIN);
+        }
+    }
+
+    private void add(SiteStream stream, StreamOutlook.Outcome outcome) {
+        draft.addOutlooks(List.of(StreamOutlook.of(stream, StreamOutlook.Phase.SWITCHOVER, outcome)));
+    }
+
+    private void warnOfConsumers(List<SiteStream> origins) {
+        List<String> restarted = findConsumers(origins, consumer -> !consumer.canBeReset());
+        if (!restarted.isEmpty()) {
+            draft.warn("""
+                    %s will have `deliver_policy: by_start_sequence`, because nats-server cannot reset a consumer with \
+                    its present one. An application that creates such a consumer again gets an error, and must bind to it.""", restarted);
+        }
+        List<String> leaderless =
+                findConsumers(origins, consumer -> consumer.ackFloor().isEmpty());
+        if (!leaderless.isEmpty()) {
+            draft.warn("""
+                    %s [has|have] no leader. Such a consumer resumes at the position that was last saved, and is lost if \
+                    none was and the topology does not declare it.""", leaderless);
+        }
+    }
+
+    private static List<String> findConsumers(List<SiteStream> streams, Predicate<SiteConsumer> filter) {
+        return streams.stream()
+                .flatMap(stream -> stream.consumers().stream()
+                        .filter(filter)
+                        .map(consumer -> stream.id().path() + "/" + consumer.name()))
+                .toList();
+    }
+}

@@ -1,0 +1,68 @@
+package io.stretchc.render.mirroring;
+
+import io.stretchc.compiler.mirroring.SiteRoles;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.mirroring.MirroredPlan;
+import io.stretchc.recovery.mirroring.Stage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** States what the approval of a plan covers, since the steps of its stages are only known when they run. */
+record ApprovalRules(MirroredPlan plan) {
+
+    /** Returns the rules as sentences; none for a plan that only changes the two clusters and their mirrors. */
+    List<String> describe() {
+        var rules = new ArrayList<String>();
+        List<Stage> stages = plan.stages();
+        for (int i = 0; i < stages.size(); i++) {
+            describe(stages.get(i), i + 1).ifPresent(rules::add);
+        }
+        if (!rules.isEmpty()) {
+            rules.add("""
+                    Each stage finds its steps when it runs, so the numbers in this plan can still change. The plan is \
+                    refused if anything else changes the roles of the sites.""");
+        }
+        return rules;
+    }
+
+    private Optional<String> describe(Stage stage, int number) {
+        if (stage.kind() == Stage.Kind.CHANGE_SITE && stage.plan() == null) {
+            return Optional.of(Messages.format(
+                    "Stage %s is planned when the servers in site `%s` run. `apply` stops if it has an irreversible step.",
+                    number, stage.site()));
+        }
+        if (stage.kind() == Stage.Kind.CHECK_STOPPED) {
+            return Optional.of(Messages.format("""
+                    `apply` stops at stage %s if a server in site `%s` responds. After that, the failover is never undone, \
+                    however many messages it loses.""", number, stage.site()));
+        }
+        if (decidesSwitchover(stage)) {
+            return Optional.of(Messages.format("""
+                    A failure of the switchover before stage %s is undone, and site `%s` stays the primary. From then on, \
+                    it can only be completed.""", number, stage.site()));
+        }
+        if (stage.kind() == Stage.Kind.SAVE_UNMIRRORED) {
+            return Optional.of(Messages.format("""
+                    Stage %s deletes streams in site `%s` only when stage %s has saved and verified every message that \
+                    the primary lacks. Saved messages are not replayed.""", number + 1, stage.site(), number));
+        }
+        if (stage.kind() == Stage.Kind.DEMOTE && belongsToSwitchover(stage)) {
+            return Optional.of(Messages.format(
+                    "Stage %s deletes a stream in site `%s` only if the new primary has all its messages.",
+                    number, stage.site()));
+        }
+        return Optional.empty();
+    }
+
+    private boolean decidesSwitchover(Stage stage) {
+        return stage.kind() == Stage.Kind.RECORD_ROLES
+                && !stage.site().equals(stage.roles().primary())
+                && belongsToSwitchover(stage);
+    }
+
+    private boolean belongsToSwitchover(Stage stage) {
+        SiteRoles before = plan.roles();
+        return stage.roles().epoch() > (before == null ? 0 : before.epoch());
+    }
+}

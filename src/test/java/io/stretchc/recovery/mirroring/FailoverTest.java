@@ -1,0 +1,119 @@
+package io.stretchc.recovery.mirroring;
+
+import static io.stretchc.recovery.mirroring.ModelSites.EAST;
+import static io.stretchc.recovery.mirroring.ModelSites.JOBS;
+import static io.stretchc.recovery.mirroring.ModelSites.ORDERS;
+import static io.stretchc.recovery.mirroring.ModelSites.SETTINGS;
+import static io.stretchc.recovery.mirroring.ModelSites.STREAMS;
+import static io.stretchc.recovery.mirroring.ModelSites.WEST;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.stretchc.language.diag.StretchcException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class FailoverTest {
+    private static final String STALE = "the plan is stale";
+
+    @ParameterizedTest
+    @EnumSource(names = {"DEPLOYMENT", "CHANGE", "SWITCHOVER"})
+    void olderPlanChangesNothingAfterAFailover(Situation situation) throws StretchcException {
+        ModelOperator operator = situation.arrange();
+        ModelOperator.Saved older = operator.plan();
+        if (situation == Situation.DEPLOYMENT) {
+            operator.apply(older.withoutJournal());
+        }
+        operator.sites.lose(EAST);
+        operator.apply(operator.planWithout(EAST));
+        operator.sites.bringBack(EAST);
+        forbidSteps(operator);
+
+        assertThatThrownBy(() -> operator.apply(older)).hasMessageStartingWith(STALE);
+    }
+
+    @Test
+    void olderPlanDoesNotStartAFencedSiteWhileItsSuccessorIsUnreachable() throws StretchcException {
+        ModelOperator operator = Situation.FAILOVER_WITH_FENCING.arrange();
+        ModelOperator.Saved start = operator.plan();
+        operator.apply(operator.planWithout(EAST));
+        operator.sites.hidden.add(WEST);
+        forbidSteps(operator);
+
+        assertThatThrownBy(() -> operator.apply(start)).hasMessageStartingWith("cannot confirm the roles");
+    }
+
+    @Test
+    void failoverDoesNotFenceTheSiteAgainAfterItHasRejoined() throws StretchcException {
+        ModelOperator operator = Situation.FAILOVER_WITH_FENCING.arrange();
+        ModelOperator.Saved failover = operator.planWithout(EAST);
+        operator.apply(failover);
+        operator.primary = WEST;
+        operator.settle();
+        forbidSteps(operator);
+
+        assertThatThrownBy(() -> operator.apply(failover.withoutJournal())).hasMessageStartingWith(STALE);
+    }
+
+    @Test
+    void stopsIfThePrimaryHasReturnedSinceThePlan() throws StretchcException {
+        ModelOperator operator = Situation.FAILOVER.arrange();
+        ModelOperator.Saved failover = operator.planWithout(EAST);
+        operator.sites.bringBack(EAST);
+        forbidSteps(operator);
+
+        assertThatThrownBy(() -> operator.apply(failover)).hasMessageContaining("still hears from its origin");
+        operator.sites.isLinkCut = true;
+        assertThatThrownBy(() -> operator.apply(failover)).hasMessageContaining("site `east` is running");
+    }
+
+    @Test
+    void mirrorWithoutALeaderDoesNotHoldUpTheOthers() throws StretchcException {
+        ModelOperator operator = Situation.FAILOVER.arrange();
+        operator.sites.leaderless.add(SETTINGS);
+
+        operator.apply(operator.planWithout(EAST));
+        assertThat(STREAMS)
+                .filteredOn(stream -> operator.sites.acceptsWrites(WEST, stream))
+                .containsExactly(ORDERS, JOBS);
+
+        operator.sites.leaderless.clear();
+        operator.apply(operator.planWithout(EAST));
+        assertThat(operator.sites.acceptsWrites(WEST, SETTINGS)).isTrue();
+    }
+
+    @Test
+    void interruptedFailoverFinishesWithoutTheLinkWhenThePrimaryReturns() throws StretchcException {
+        ModelOperator operator = Situation.FAILOVER.arrange();
+        operator.interrupt(operator.planWithout(EAST), 2);
+        operator.sites.isLinkCut = true;
+        operator.sites.bringBack(EAST);
+        operator.primary = WEST;
+
+        assertThatThrownBy(() -> operator.apply(operator.plan())).hasMessageStartingWith("stage `await-mirrors-east`");
+
+        assertThat(STREAMS).allMatch(stream -> operator.sites.acceptsWrites(WEST, stream));
+        operator.sites.isLinkCut = false;
+        operator.settleAndCheck();
+    }
+
+    @Test
+    void checkpointLeavesTheCopiesOnADivergedMirrorAlone() throws StretchcException {
+        ModelOperator operator = Situation.deployed();
+        operator.sites.rollBack(EAST, ORDERS, 2);
+        operator.sites.publish(EAST, ORDERS, 2);
+        operator.sites.consume(EAST, ORDERS);
+
+        operator.saveCheckpoint();
+
+        assertThat(operator.warnings).singleElement().asString().contains("`APP/ORDERS` were not saved");
+        operator.sites.rules().checkNoConsumerSkips("the checkpoint");
+    }
+
+    private static void forbidSteps(ModelOperator operator) {
+        operator.sites.hook = step -> {
+            throw new AssertionError("unexpected step " + step);
+        };
+    }
+}

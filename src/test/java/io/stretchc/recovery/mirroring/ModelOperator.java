@@ -1,0 +1,223 @@
+package io.stretchc.recovery.mirroring;
+
+import static io.stretchc.recovery.mirroring.ModelSites.EAST;
+
+import io.stretchc.Topologies;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.compiler.mirroring.MirroredTopology;
+import io.stretchc.compiler.mirroring.SiteRoles;
+import io.stretchc.compiler.mirroring.SiteView;
+import io.stretchc.language.diag.StretchcException;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.journal.Progress;
+import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.steps.StepId;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+
+/** Edits a topology, and runs {@code plan} and {@code apply} on {@link ModelSites}. */
+public final class ModelOperator {
+    static final String ORDERS_ENTRY =
+            "{ name: ORDERS, account: APP, subjects: [\"orders.>\"], consumers: [{ name: billing }] }";
+    static final String SETTINGS_ENTRY = "{ kv: SETTINGS, account: OPS }";
+    static final String JOBS_ENTRY =
+            "{ name: JOBS, account: APP, subjects: [\"jobs.>\"], retention: workqueue, mirroring: false }";
+    static final List<String> ENTRIES = List.of(ORDERS_ENTRY, SETTINGS_ENTRY, JOBS_ENTRY);
+    private static final Map<List<Object>, MirroredTopology> TOPOLOGIES = new ConcurrentHashMap<>();
+    private static final int MAX_PLANS = 4;
+
+    final ModelSites sites;
+    SiteName primary = EAST;
+    List<String> entries = ENTRIES;
+    List<String> warnings = List.of();
+
+    /** A plan, with the topology and the journal that {@code apply} keeps beside it. */
+    record Saved(MirroredPlan plan, MirroredTopology topology, Progress journal) {
+        Saved withoutJournal() {
+            return new Saved(plan, topology, new Progress());
+        }
+
+        Saved withStages(List<Stage> stages) {
+            var edited = new MirroredPlan(
+                    plan.operation(),
+                    plan.cluster(),
+                    plan.topology(),
+                    plan.roles(),
+                    plan.lostSite(),
+                    plan.outlooks(),
+                    plan.warnings(),
+                    stages);
+            return new Saved(edited, topology, journal);
+        }
+
+        Saved without(Stage.Kind kind) {
+            return withStages(
+                    plan.stages().stream().filter(stage -> stage.kind() != kind).toList());
+        }
+    }
+
+    ModelOperator() {
+        this(new ModelSites(topologyOf(EAST, ENTRIES)));
+    }
+
+    private ModelOperator(ModelSites sites) {
+        this.sites = sites;
+    }
+
+    /** Returns an operator with the same file, and other sites. */
+    ModelOperator on(ModelSites others) {
+        var copy = new ModelOperator(others);
+        copy.primary = primary;
+        copy.entries = entries;
+        return copy;
+    }
+
+    ModelOperator copy() {
+        return on(new ModelSites(sites));
+    }
+
+    static MirroredTopology topologyOf(SiteName primary, List<String> entries) {
+        return TOPOLOGIES.computeIfAbsent(
+                List.of(primary, entries),
+                key -> MirroredTopology.of(Topologies.read("""
+                format: 1
+                cluster:
+                  name: SHOP
+                  server_version: 2.15.4
+                  mirroring:
+                    primary: %s
+                    authorization: { user: link, password: { env: LINK_PASSWORD } }
+                    move_clients: [move-clients, "{site}"]
+                defaults: { store_dir: /var/lib/nats }
+                sites:
+                  - { name: east, servers: [{ name: east_1, host: e1.example.net }] }
+                  - { name: west, servers: [{ name: west_1, host: w1.example.net }] }
+                accounts:
+                  - { name: SYS, system: true, users: [{ user: admin, password: { env: ADMIN_PASSWORD } }] }
+                  - { name: APP, users: [{ user: app, password: { env: APP_PASSWORD } }] }
+                  - { name: OPS, users: [{ user: ops, password: { env: OPS_PASSWORD } }] }
+                streams: [%s]
+                """.formatted(primary, String.join(", ", entries))))
+                        .orElseThrow());
+    }
+
+    MirroredTopology topology() {
+        return topologyOf(primary, entries);
+    }
+
+    void changePrimary() {
+        primary = topology().otherSite(primary);
+    }
+
+    MirroredPlanner.Input input(List<SiteName> observed) throws QueryFault {
+        return new MirroredPlanner.Input(
+                topology(),
+                ModelSitePlanner.SOURCE,
+                sites.observe(observed),
+                sites,
+                new ModelSitePlanner(sites, topology()),
+                sites);
+    }
+
+    MirroredPlanResult tryPlan() throws QueryFault {
+        return MirroredPlanner.planNext(input(topology().sites()));
+    }
+
+    MirroredPlanResult tryPlanWithout(SiteName lost) throws ApplyFailure, QueryFault {
+        return MirroredPlanner.planWithout(lost, input(List.of(topology().otherSite(lost))));
+    }
+
+    Saved plan() throws QueryFault {
+        return save(tryPlan());
+    }
+
+    Saved planWithout(SiteName lost) throws ApplyFailure, QueryFault {
+        return save(tryPlanWithout(lost));
+    }
+
+    Saved save(MirroredPlanResult result) {
+        if (result instanceof MirroredPlanResult.Planned planned) {
+            return new Saved(planned.plan(), topology(), new Progress());
+        }
+        throw new AssertionError(result);
+    }
+
+    void apply(Saved saved) throws StretchcException {
+        sites.applied = saved.topology();
+        var coordinator = new Coordinator(
+                new Coordinator.Setup(saved.plan(), saved.topology(), sites, saved.journal()::add, sites, line -> {}),
+                saved.journal());
+        coordinator.run(null);
+        warnings = coordinator.warnings();
+    }
+
+    /** Applies a plan, and kills the run after a step. Returns whether it got that far. */
+    boolean interrupt(Saved saved, int steps) throws StretchcException {
+        var count = new AtomicInteger();
+        return interrupt(saved, step -> count.incrementAndGet() == steps);
+    }
+
+    boolean interrupt(Saved saved, Predicate<String> isLast) throws StretchcException {
+        ModelSites.StepHook previous = sites.hook;
+        sites.hook = step -> {
+            previous.after(step);
+            if (isLast.test(step)) {
+                throw new CancellationException();
+            }
+        };
+        try {
+            apply(saved);
+            return false;
+        } catch (CancellationException e) {
+            return true;
+        } finally {
+            sites.hook = previous;
+        }
+    }
+
+    /** Plans and applies until nothing is left. */
+    void settle() throws StretchcException {
+        for (int i = 0; i < MAX_PLANS; i++) {
+            Saved next = plan();
+            if (next.plan().isEmpty()) {
+                return;
+            }
+            apply(next);
+        }
+        throw new AssertionError("the plans never end: " + plan().plan().stages());
+    }
+
+    /** Runs {@code checkpoint}. */
+    void saveCheckpoint() throws StretchcException {
+        SiteRoles roles = roles();
+        var stage = new Stage(
+                new StepId("checkpoint"),
+                Stage.Kind.COPY_CONSUMERS,
+                SiteView.of(topology().otherSite(roles.primary()), roles),
+                null);
+        var plan = new MirroredPlan(
+                MirroredPlan.Operation.CHANGE,
+                "SHOP",
+                ModelSitePlanner.SOURCE,
+                roles,
+                null,
+                List.of(),
+                List.of(),
+                List.of(stage));
+        apply(new Saved(plan, topology(), new Progress()));
+    }
+
+    SiteRoles roles() throws QueryFault {
+        return sites.observe(topology().sites()).roles().orElseThrow();
+    }
+
+    /** Settles the sites, and checks all guarantees. */
+    void settleAndCheck() throws StretchcException {
+        settle();
+        sites.rules().checkSettled(primary);
+    }
+}

@@ -1,0 +1,286 @@
+package io.stretchc.recovery.mirroring;
+
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.compiler.mirroring.MirroredTopology;
+import io.stretchc.compiler.mirroring.SiteView;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.steps.StreamAction;
+import io.stretchc.recovery.steps.StreamId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Two simulated clusters with clients, a link and faults. The {@link Rules} are checked after every step. */
+public class ModelSites extends SimulatedSites {
+    public static final SiteName EAST = new SiteName("east");
+    public static final SiteName WEST = new SiteName("west");
+    public static final StreamId ORDERS = new StreamId("APP", "ORDERS");
+    static final StreamId SETTINGS = new StreamId("OPS", "KV_SETTINGS");
+    static final StreamId JOBS = new StreamId("APP", "JOBS");
+    static final List<StreamId> STREAMS = List.of(ORDERS, SETTINGS, JOBS);
+
+    /** Sites whose servers are down, with what they have stored. */
+    final SortedMap<SiteName, SortedMap<StreamId, SimulatedStream>> stopped = new TreeMap<>();
+    /** Sites that run, but that stretchc cannot reach. */
+    final Set<SiteName> hidden = new TreeSet<>();
+    /** Sites whose hosts a driver reaches, so that it can fence and start their servers. */
+    final Set<SiteName> managed = new TreeSet<>();
+
+    final Set<StreamId> leaderless = new HashSet<>();
+    Ledger ledger = new Ledger();
+    SiteName clients = EAST;
+    boolean isLinkCut;
+    /** Whether a mirror copies only one message between two observations. */
+    boolean isLagging;
+
+    int observationsToFail;
+    StepHook hook = step -> {};
+    /** The topology of the plan that is being applied. */
+    @Nullable
+    MirroredTopology applied;
+
+    private final Rules rules = new Rules(this);
+
+    /** Runs after the effect of each step, so a failure that it throws is that of a request whose reply was lost. */
+    interface StepHook {
+        void after(String step) throws ApplyFailure;
+    }
+
+    ModelSites(MirroredTopology topology) {
+        super(topology, Instant.parse("2030-01-01T12:00:00Z"));
+    }
+
+    /** Creates a copy without the hook. */
+    ModelSites(ModelSites original) {
+        super(original.topology(), original.now());
+        original.running().forEach((site, streams) -> running().put(site, copyOf(streams)));
+        original.stopped.forEach((site, streams) -> stopped.put(site, copyOf(streams)));
+        denyingWrites().addAll(original.denyingWrites());
+        managed.addAll(original.managed);
+        ledger = original.ledger.copy();
+        clients = original.clients;
+        isLinkCut = original.isLinkCut;
+        isLagging = original.isLagging;
+        rules.noteSplitStreams();
+    }
+
+    private static SortedMap<StreamId, SimulatedStream> copyOf(SortedMap<StreamId, SimulatedStream> streams) {
+        var copies = new TreeMap<StreamId, SimulatedStream>();
+        streams.forEach((id, stream) -> {
+            SimulatedStream copy = stream.copyWithoutConsumers();
+            copy.consumers.putAll(stream.consumers);
+            copies.put(id, copy);
+        });
+        return copies;
+    }
+
+    Rules rules() {
+        return rules;
+    }
+
+    /** Returns the streams of a site, whether or not it runs. */
+    SortedMap<StreamId, SimulatedStream> stored(SiteName site) {
+        return running().getOrDefault(site, stopped.getOrDefault(site, new TreeMap<>()));
+    }
+
+    // What clients do
+
+    /** Publishes a message if the site accepts it. */
+    void publish(SiteName site, StreamId id) {
+        if (acceptsWrites(site, id)) {
+            pause(Duration.ofMillis(1));
+            SimulatedStream stream = get(site, id);
+            stream.messages.put(++stream.lastSequence, now());
+            ledger.acknowledge(id, now());
+        }
+    }
+
+    void publish(SiteName site, StreamId id, int count) {
+        IntStream.range(0, count).forEach(i -> publish(site, id));
+    }
+
+    /** Lets each consumer that is not paused receive and acknowledge its next message. */
+    void consume(SiteName site, StreamId id) {
+        find(site, id)
+                .ifPresent(stream -> stream.consumers.replaceAll((name, consumer) -> {
+                    Map.Entry<Long, Instant> next =
+                            stream.messages.higherEntry(consumer.ackFloor().orElse(Long.MAX_VALUE));
+                    if (next == null || consumer.isPausedAt(now())) {
+                        return consumer;
+                    }
+                    ledger.receive(name, next.getValue());
+                    return new SiteConsumer(name, consumer.config(), OptionalLong.of(next.getKey()));
+                }));
+    }
+
+    /** Publishes and consumes wherever that is possible. */
+    void runClients() {
+        for (SiteName site : running().keySet()) {
+            for (StreamId stream : STREAMS) {
+                publish(site, stream);
+                consume(site, stream);
+            }
+        }
+    }
+
+    void deleteLastMessage(SiteName site, StreamId id) {
+        Optional.ofNullable(get(site, id).messages.pollLastEntry()).ifPresent(last -> ledger.delete(last.getValue()));
+    }
+
+    // Faults
+
+    void lose(SiteName site) {
+        Optional.ofNullable(running().remove(site)).ifPresent(streams -> stopped.put(site, streams));
+    }
+
+    /** Starts a site without a plan, as when its power returns. */
+    void bringBack(SiteName site) {
+        Optional.ofNullable(stopped.remove(site)).ifPresent(streams -> running().put(site, streams));
+        rules.noteSplitStreams();
+    }
+
+    /** Takes the last sequences of a stream, which it then uses again, as after a power failure. */
+    void rollBack(SiteName site, StreamId id, int sequences) {
+        SimulatedStream stream = Objects.requireNonNull(stored(site).get(id));
+        stream.lastSequence = Math.max(0, stream.lastSequence - sequences);
+        Map<Long, Instant> lost = stream.messages.tailMap(stream.lastSequence + 1);
+        SimulatedStream other = stored(topology().otherSite(site)).get(id);
+        lost.values().stream()
+                .filter(message -> other == null || !other.messages.containsValue(message))
+                .forEach(ledger::delete);
+        lost.clear();
+        stream.consumers.replaceAll((name, consumer) -> new SiteConsumer(
+                name,
+                consumer.config(),
+                OptionalLong.of(
+                        Math.min(stream.lastSequence, consumer.ackFloor().orElseThrow()))));
+    }
+
+    /** Lets the mirrors copy, as they do at each observation. */
+    void letMirrorsCopy() throws QueryFault {
+        super.observe(topology().sites());
+    }
+
+    // The simulation
+
+    @Override
+    MirroredTopology topology() {
+        return Objects.requireNonNullElse(applied, super.topology());
+    }
+
+    @Override
+    boolean isLinked() {
+        return super.isLinked() && !isLinkCut;
+    }
+
+    @Override
+    void follow(SimulatedStream mirror, SimulatedStream origin, long startSequence) {
+        if (isLagging) {
+            Optional.ofNullable(origin.messages.ceilingEntry(Math.max(mirror.lastSequence + 1, startSequence)))
+                    .ifPresent(next -> mirror.append(Map.ofEntries(next)));
+        } else {
+            super.follow(mirror, origin, startSequence);
+        }
+    }
+
+    @Override
+    public MirroredState observe(List<SiteName> sites) throws QueryFault {
+        if (observationsToFail > 0) {
+            observationsToFail--;
+            throw QueryFault.lost("a server has not reported all its streams");
+        }
+        MirroredState state = super.observe(sites);
+        for (SiteName site : hidden) {
+            if (state.sites().remove(site) != null) {
+                state.unreachable().put(site, "");
+            }
+        }
+        for (SiteState site : state.sites().values()) {
+            leaderless.forEach(id -> site.streams()
+                    .computeIfPresent(
+                            id,
+                            (key, stream) ->
+                                    new SiteStream(id, stream.form(), null, /* hasOriginContact= */ false, List.of())));
+        }
+        return state;
+    }
+
+    @Override
+    public void apply(Stage stage, StreamChanges changes) throws ApplyFailure {
+        requireRunning(stage.site());
+        super.apply(stage, changes);
+    }
+
+    private void requireRunning(SiteName site) throws ApplyFailure {
+        if (!running().containsKey(site)) {
+            throw ApplyFailure.stopped(ApplyFailure.Reason.CALL_FAILED, "site `%s` is down", site);
+        }
+    }
+
+    @Override
+    public void applySitePlan(Stage stage) throws ApplyFailure {
+        SiteName site = stage.site();
+        if (stage.kind() == Stage.Kind.FENCE) {
+            if (managed.contains(site)) {
+                lose(site);
+            }
+        } else {
+            if (stopped.containsKey(site)
+                    && !(managed.contains(site) && stage.view().deniesWrites())) {
+                requireRunning(site);
+            }
+            super.applySitePlan(stage);
+        }
+        rules.checkSingleWriter(stage.id().text());
+        hook.after(stage.id().text());
+    }
+
+    @Override
+    SortedMap<StreamId, SimulatedStream> start(SiteView view) {
+        return Objects.requireNonNullElseGet(stopped.remove(view.site()), TreeMap::new);
+    }
+
+    @Override
+    void afterStep(SiteName site, StreamAction action) throws ApplyFailure {
+        String step = site + ": " + action.describe();
+        rules.checkSingleWriter(step);
+        rules.checkNoConsumerSkips(step);
+        hook.after(step);
+        requireRunning(site);
+    }
+
+    /** Like the real registration, this uses up sequences. */
+    @Override
+    public Optional<String> registerMessageIds(SiteName site, SiteStream stream, long minLastSequence) {
+        if (stream.id().equals(ORDERS)) {
+            get(site, ORDERS).lastSequence += 2;
+        }
+        return super.registerMessageIds(site, stream, minLastSequence);
+    }
+
+    @Override
+    public OptionalLong countIfSaved(SiteName site, StreamId stream, long firstSequence, StreamId tail) {
+        Map<Long, Instant> unmirrored = get(site, stream).messages.tailMap(firstSequence);
+        return get(site, tail).messages.entrySet().containsAll(unmirrored.entrySet())
+                ? OptionalLong.of(unmirrored.size())
+                : OptionalLong.empty();
+    }
+
+    @Override
+    public void moveClients(SiteName site) throws ApplyFailure {
+        clients = site;
+        hook.after("move the clients");
+    }
+}

@@ -1,0 +1,41 @@
+package io.stretchc.render.mirroring;
+
+import io.stretchc.golden.GoldenFile;
+import io.stretchc.language.diag.StretchcException;
+import io.stretchc.recovery.mirroring.MirroredPlan;
+import io.stretchc.recovery.mirroring.Situation;
+import io.stretchc.recovery.mirroring.codec.MirroredPlanCodec;
+import io.stretchc.render.Screen;
+import io.stretchc.render.TextPlan;
+import java.nio.file.Path;
+import java.util.Locale;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** What an operator reads of each kind of plan. */
+class MirroredPlanGoldenTest {
+
+    @ParameterizedTest
+    @EnumSource
+    void text(Situation situation) throws StretchcException {
+        golden(situation, ".txt")
+                .assertMatches(TextMirroredPlan.render(viewOf(situation), Screen.FILE, TextPlan.StepDetail.COUNT));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void markdown(Situation situation) throws StretchcException {
+        golden(situation, ".md").assertMatches(MarkdownMirroredPlan.render(viewOf(situation)));
+    }
+
+    private static MirroredPlanView viewOf(Situation situation) throws StretchcException {
+        MirroredPlan plan = situation.createPlan();
+        return new MirroredPlanView(plan, MirroredPlanCodec.encode(plan).id(), "plan.yaml");
+    }
+
+    private static GoldenFile golden(Situation situation, String extension) {
+        return new GoldenFile(Path.of(
+                "src/test/golden/mirroring",
+                situation.name().toLowerCase(Locale.ROOT).replace('_', '-') + extension));
+    }
+}
