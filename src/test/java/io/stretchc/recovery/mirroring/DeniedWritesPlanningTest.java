@@ -8,7 +8,6 @@ import io.stretchc.cluster.host.HostInventory;
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.compiler.mirroring.SiteView;
@@ -22,7 +21,6 @@ import io.stretchc.recovery.plan.hosts.HostSteps;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.steps.HostAction;
 import io.stretchc.recovery.steps.StreamId;
-import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -52,7 +50,7 @@ class DeniedWritesPlanningTest {
     private static final MirroredTopology TOPOLOGY =
             MirroredTopology.of(Topologies.resolve(TEXT).source()).orElseThrow();
 
-    private final SimulatedSites sites = new SimulatedSites(TOPOLOGY, Instant.EPOCH, (site, action) -> {});
+    private final SimulatedSites sites = new ModelSites(TOPOLOGY);
     private final Set<SiteName> denying = new HashSet<>();
     private final Set<SiteName> partlyFenced = new HashSet<>();
 
@@ -123,12 +121,12 @@ class DeniedWritesPlanningTest {
                 .source()
                 .streams()) {
             StreamId id = StreamId.of(declared);
-            streams.put(id, new SimulatedStream(id, StreamRequest.of(declared, List.of())));
+            streams.put(id, SimulatedStream.of(declared));
         }
         sites.running().put(site, streams);
     }
 
-    private MirroredPlanner.Input input() {
+    private MirroredPlanner.Input input() throws QueryFault {
         return new MirroredPlanner.Input(
                 TOPOLOGY,
                 Topologies.source(TEXT),
