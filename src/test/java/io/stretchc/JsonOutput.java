@@ -3,6 +3,7 @@ package io.stretchc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.Error;
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.Schema;
@@ -42,6 +43,9 @@ public final class JsonOutput {
     public static List<Error> errorsOfCommand(String command, String json) {
         String schema = NAMES.getOrDefault(command, command);
         JsonNode document = JsonText.parseOrMissing(json);
+        if (command.equals("simulate") && document.has("clusters")) {
+            return errorsOfMirroredSimulation(document);
+        }
         if (!List.of("status", "drift").contains(command) || !document.has("mirroring")) {
             return errors(schema, json);
         }
@@ -50,6 +54,17 @@ public final class JsonOutput {
                 .valueStream()
                 .filter(site -> site.has(command))
                 .forEach(site -> all.addAll(errors(schema, site.get(command).toString())));
+        return all;
+    }
+
+    /** Each cluster has the keys of an ordinary document, with its site in place of the format. */
+    private static List<Error> errorsOfMirroredSimulation(JsonNode document) {
+        var all = new ArrayList<>(errors("mirrored-simulate", document.toString()));
+        for (JsonNode cluster : document.path("clusters")) {
+            ObjectNode ordinary = cluster.deepCopy();
+            ordinary.put("format", 1).remove("site");
+            all.addAll(errors("simulate", ordinary.toString()));
+        }
         return all;
     }
 

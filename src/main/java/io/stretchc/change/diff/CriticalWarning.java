@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 
 /** A change that destroys data or loses fault tolerance. A review fails until it is acknowledged. */
-public sealed interface CriticalWarning extends Warning permits DataLoss, ReducedTolerance {
+public sealed interface CriticalWarning extends Warning permits DataLoss, MirroringChange, ReducedTolerance {
     /** Returns the harm, in one sentence. */
     String impact();
 

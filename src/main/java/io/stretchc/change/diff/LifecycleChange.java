@@ -2,12 +2,14 @@ package io.stretchc.change.diff;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.language.topology.Lifecycle;
+import io.stretchc.language.topology.Mirroring;
 import io.stretchc.language.topology.SshSettings;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +33,16 @@ public record LifecycleChange(
             }
         });
         return changes;
+    }
+
+    /** Returns the change of {@code cluster.mirroring.move_clients}, which {@code apply} runs like a lifecycle command. */
+    static Optional<LifecycleChange> ofMoveClients(Mirroring before, Mirroring after) {
+        return before.moveClients().equals(after.moveClients())
+                ? Optional.empty()
+                : Optional.of(new LifecycleChange(
+                        "move_clients",
+                        CommandRedaction.redact(before.moveClients()),
+                        CommandRedaction.redact(after.moveClients())));
     }
 
     private static Map<String, List<String>> valuesByKey(Lifecycle lifecycle) {

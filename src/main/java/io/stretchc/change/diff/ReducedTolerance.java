@@ -70,6 +70,39 @@ public sealed interface ReducedTolerance extends CriticalWarning {
         }
     }
 
+    /** A loss of fault tolerance in only one of the mirrored sites. */
+    record InSite(SiteName site, ReducedTolerance loss) implements ReducedTolerance {
+        @Override
+        public String impact() {
+            return "In site " + Messages.quote(site) + ": " + loss.impact();
+        }
+
+        @Override
+        public String detail() {
+            return loss.detail();
+        }
+
+        @Override
+        public String idPrefix() {
+            return loss.idPrefix();
+        }
+
+        @Override
+        public List<?> facts() {
+            return List.of(site, loss.facts());
+        }
+
+        @Override
+        public Set<String> causingKeys() {
+            return loss.causingKeys();
+        }
+
+        @Override
+        public List<String> streams() {
+            return loss.streams();
+        }
+    }
+
     /** There is no longer a failover plan for the loss of a site. */
     record RecoveryLost(SiteName site, String obstacle) implements ReducedTolerance {
         @Override

@@ -6,6 +6,7 @@ import io.stretchc.language.diag.Diagnostic;
 import io.stretchc.language.diag.Severity;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.release.Upgrades;
 import java.util.List;
@@ -74,6 +75,36 @@ public sealed interface SettingWarning extends Warning {
             String harm = Upgrades.describeIncompatibility(before, after).orElseThrow();
             return Messages.format("""
                     %s All servers are upgraded to %s first. %s and %s must not run in one cluster, because %s.""", upgrade, path.get(0), before, after, harm);
+        }
+    }
+
+    /** The topology names the other site as the primary. */
+    record PrimaryChanged(SiteName before, SiteName after) implements SettingWarning {
+        @Override
+        public Kind kind() {
+            return Kind.MIRRORING;
+        }
+
+        @Override
+        public String text() {
+            return Messages.format("""
+                    This is a switchover from site `%s` to site `%s`: writes pause, and clients must then connect to the new primary.
+                    No acknowledged message of a mirrored stream is lost. `plan` makes the other changes first.""", before, after);
+        }
+    }
+
+    /** The command that moves clients to a new primary changes. */
+    record MoveClientsChanged() implements SettingWarning {
+        @Override
+        public Kind kind() {
+            return Kind.LIFECYCLE;
+        }
+
+        @Override
+        public String text() {
+            return Messages.joinLines("""
+                    `apply` will move clients differently: `cluster.mirroring.move_clients` changes. This command runs with
+                    your production credentials, so review it like code.""");
         }
     }
 

@@ -1,5 +1,6 @@
 package io.stretchc.change.diff;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.language.topology.ServerName;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param settings the settings that differ, except for the number of replicas
  * @param consumers the declared consumers that change
  * @param definition what a new stream stores, and where; null for other kinds of change
+ * @param inSite null unless the topology has mirrored clusters
  */
 public record StreamChange(
         @JsonProperty("account") String account,
@@ -33,7 +35,45 @@ public record StreamChange(
         @JsonProperty("observed") boolean observed,
         @JsonProperty("settings") List<SettingChange> settings,
         @JsonProperty("consumers") List<ConsumerChange> consumers,
-        @JsonProperty("definition") @Nullable Definition definition) {
+        @JsonProperty("definition") @Nullable Definition definition,
+
+        @JsonProperty("in_site") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+        InSite inSite) {
+    /** Creates the change of a stream in a topology with one cluster. */
+    public StreamChange(
+            String account,
+            String name,
+            Kind kind,
+            Replicas replicas,
+            List<ServerName> leaving,
+            @Nullable Move move,
+            int copies,
+            long bytes,
+            boolean observed,
+            List<SettingChange> settings,
+            List<ConsumerChange> consumers,
+            @Nullable Definition definition) {
+        this(
+                account,
+                name,
+                kind,
+                replicas,
+                leaving,
+                move,
+                copies,
+                bytes,
+                observed,
+                settings,
+                consumers,
+                definition,
+                null);
+    }
+
+    /** The site of mirrored clusters in which a stream changes, and whether the stream is a mirror there. */
+    public record InSite(
+            @JsonProperty("site") SiteName site,
+            @JsonProperty("mirror") boolean isMirror) {}
+
     /** Whether a stream is added, removed or changed. */
     public enum Kind {
         @JsonProperty("new")
@@ -80,7 +120,36 @@ public record StreamChange(
         List<ConsumerChange> changes =
                 differences.stream().map(ConsumerChange::of).toList();
         return new StreamChange(
-                account, name, kind, replicas, leaving, move, copies, bytes, observed, settings, changes, definition);
+                account,
+                name,
+                kind,
+                replicas,
+                leaving,
+                move,
+                copies,
+                bytes,
+                observed,
+                settings,
+                changes,
+                definition,
+                inSite);
+    }
+
+    StreamChange in(InSite site) {
+        return new StreamChange(
+                account,
+                name,
+                kind,
+                replicas,
+                leaving,
+                move,
+                copies,
+                bytes,
+                observed,
+                settings,
+                consumers,
+                definition,
+                site);
     }
 
     boolean hasDifference() {

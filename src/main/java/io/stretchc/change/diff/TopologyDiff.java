@@ -39,7 +39,53 @@ public record TopologyDiff(
         List<LifecycleChange> lifecycle,
         SurvivalTable before,
         SurvivalTable after,
-        List<Warning> warnings) {
+        List<Warning> warnings,
+        StandbySurvival standby) {
+
+    /** Creates the difference for a topology with one cluster. */
+    public TopologyDiff(
+            String cluster,
+            @Nullable ServerVersion runningVersion,
+            List<ServerChange> servers,
+            int changedStandbys,
+            List<Accounts> accounts,
+            List<StreamChange> streams,
+            List<String> undeclaredStreams,
+            List<LifecycleChange> lifecycle,
+            SurvivalTable before,
+            SurvivalTable after,
+            List<Warning> warnings) {
+        this(
+                cluster,
+                runningVersion,
+                servers,
+                changedStandbys,
+                accounts,
+                streams,
+                undeclaredStreams,
+                lifecycle,
+                before,
+                after,
+                warnings,
+                new StandbySurvival(null, null));
+    }
+
+    /** What the standby of mirrored clusters survives; null for a topology with one cluster. */
+    public record StandbySurvival(
+            @Nullable SurvivalTable before, @Nullable SurvivalTable after) {}
+
+    /** Returns what each cluster survives before the change, the primary first. */
+    public List<SurvivalTable> tablesBefore() {
+        return Stream.concat(Stream.of(before), Stream.ofNullable(standby.before()))
+                .toList();
+    }
+
+    /** Returns what each cluster survives after the change. */
+    public List<SurvivalTable> tablesAfter() {
+        return Stream.concat(Stream.of(after), Stream.ofNullable(standby.after()))
+                .toList();
+    }
+
     /**
      * The changed settings of the accounts of one cluster.
      *
@@ -114,7 +160,12 @@ public record TopologyDiff(
                 lifecycle,
                 before,
                 after,
-                List.copyOf(remaining));
+                List.copyOf(remaining),
+                standby);
+    }
+
+    TopologyDiff withWarnings(List<Warning> additional) {
+        return with(servers, additional.stream());
     }
 
     private TopologyDiff with(List<ServerChange> others, Stream<Warning> additionalWarnings) {
@@ -130,7 +181,8 @@ public record TopologyDiff(
                 lifecycle,
                 before,
                 after,
-                all);
+                all,
+                standby);
     }
 
     /** Returns the warnings about files and variables, which matter even if nothing differs. */

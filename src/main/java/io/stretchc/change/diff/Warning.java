@@ -84,7 +84,10 @@ public sealed interface Warning extends Issue
         LIFECYCLE,
         /** Permissions, exports or imports change. */
         @JsonProperty("permissions")
-        PERMISSIONS;
+        PERMISSIONS,
+        /** The primary of mirrored clusters changes, or what they mirror. */
+        @JsonProperty("mirroring")
+        MIRRORING;
 
         /** Returns whether a warning of this kind means, by itself, that the cluster must change. */
         boolean isDifference() {

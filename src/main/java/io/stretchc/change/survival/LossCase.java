@@ -1,6 +1,7 @@
 package io.stretchc.change.survival;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
@@ -49,8 +50,8 @@ public record LossCase(
      */
     public static LossCase of(ResolvedTopology topology, List<SiteName> sites, Collection<ServerName> servers) {
         var all = new TreeSet<>(servers);
-        topology.backbone()
-                .all()
+        topology.siteClusters().stream()
+                .flatMap(ClusterModel::all)
                 .filter(s -> sites.contains(s.site()) && s.role() != Role.STAND_IN)
                 .map(ServerModel::name)
                 .forEach(all::add);

@@ -12,10 +12,10 @@ import java.util.function.Function;
 
 /** Builds the survival table for the loss of each site, with the recovery that the planner would choose. */
 public final class SiteLossTables {
-    private static final int MAX_SIMULTANEOUS_FAILURES = 2;
+    static final int MAX_SIMULTANEOUS_FAILURES = 2;
 
     /** Forecasts are never applied, so they name no real file. */
-    private static final Plan.Source SOURCE = new Plan.Source("topology.yaml", "");
+    static final Plan.Source SOURCE = new Plan.Source("topology.yaml", "");
 
     private SiteLossTables() {}
 

@@ -134,6 +134,12 @@ public final class ArbiterCommand extends AbstractCommand {
 
     /** Explains why there is nothing to write; empty if there is something. */
     private Optional<String> findRefusal(ResolvedTopology topology) {
+        if (topology.isMirrored()) {
+            return Optional.of("""
+                    no arbiter is needed: mirrored sites share no quorum
+
+                    If a site is lost, the other one has its own meta group. To continue with it alone, run `stretchc plan TOPOLOGY --lost SITE`.""");
+        }
         if (topology.backbone().servers().isEmpty()) {
             return Optional.of("no arbiter is needed: the topology has no servers");
         }

@@ -9,20 +9,29 @@ import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.FileArgument;
 import io.stretchc.application.session.GitFile;
 import io.stretchc.application.session.LiveTopology;
+import io.stretchc.application.session.MirroredFile;
+import io.stretchc.application.session.MirroredSnapshots;
 import io.stretchc.application.session.SnapshotFile;
 import io.stretchc.application.session.TopologyLoader;
 import io.stretchc.change.diff.Acknowledgements;
 import io.stretchc.change.diff.ChangeReview;
+import io.stretchc.change.diff.MirroredComparison;
+import io.stretchc.change.diff.TopologyComparison;
 import io.stretchc.change.diff.TopologyDiff;
 import io.stretchc.change.survival.SiteLossTables;
+import io.stretchc.change.survival.SiteSnapshots;
 import io.stretchc.change.survival.SurvivalTable;
 import io.stretchc.cli.common.AbstractCommand;
 import io.stretchc.cli.common.UsageException;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.check.CheckedTopology;
 import io.stretchc.compiler.conf.ConfException;
+import io.stretchc.compiler.mirroring.MirroredTopology;
+import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.importer.InputKind;
+import io.stretchc.importer.ServerConf;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.system.InputFile;
 import io.stretchc.platform.text.Messages;
@@ -34,6 +43,7 @@ import io.stretchc.render.diff.TextDiff;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -159,12 +169,41 @@ public final class DiffCommand extends AbstractCommand {
 
     private TopologyDiff compareWithConfigurations(Console console) throws ConfException {
         ResolvedTopology after = TopologyLoader.read(console, newFile, null);
-        return Comparisons.of(console).of(ConfFiles.read(List.of(oldFile), after.backbone(), console), after);
+        List<ServerConf> running = ConfFiles.read(List.of(oldFile), after.backbone(), console);
+        return Comparisons.of(console)
+                .of(
+                        running,
+                        MirroredTopology.of(after.source())
+                                .map(mirrored -> selectSite(mirrored, running))
+                                .orElse(after));
+    }
+
+    private static ResolvedTopology selectSite(MirroredTopology topology, List<ServerConf> running) {
+        List<ResolvedTopology> sites = topology.sites().stream()
+                .map(site -> topology.resolve(SiteView.ofServers(site)))
+                .filter(site -> running.stream()
+                        .anyMatch(conf -> site.backbone()
+                                .server(new ServerName(conf.name()))
+                                .isPresent()))
+                .toList();
+        if (sites.size() != 1) {
+            throw new UsageException(Messages.format("""
+                    OLD must have the servers of one mirrored site
+
+                    Each of the sites %s is a cluster of its own. Compare the configurations of one at a time.""", topology.sites()));
+        }
+        return sites.get(0);
     }
 
     private TopologyDiff compareWithSnapshot(Console console) {
         if (snapshotFile != null) {
             throw new UsageException("--snapshot needs a topology as OLD, but OLD is a snapshot");
+        }
+        Optional<MirroredFile> mirrored = TopologyLoader.findMirrored(console, newFile);
+        if (mirrored.isPresent()) {
+            MirroredTopology topology = mirrored.get().topology();
+            return new MirroredComparison(Comparisons.of(console))
+                    .of(new MirroredSnapshots(topology, console).read(oldFile), topology);
         }
         ClusterSnapshot snapshot = SnapshotFile.read(oldFile, console);
         LiveTopology after = LiveTopology.load(newFile, console);
@@ -189,10 +228,20 @@ public final class DiffCommand extends AbstractCommand {
             }
             requireValid(before, after);
         }
-        TopologyDiff diff = Comparisons.of(console)
-                .of(resolved(before), resolved(after), snapshot)
-                .with(after.diagnostics(), before.diagnostics());
+        TopologyComparison comparison = Comparisons.of(console);
+        TopologyDiff changes = resolved(before).isMirrored() || resolved(after).isMirrored()
+                ? new MirroredComparison(comparison)
+                        .of(resolved(before), resolved(after), findSiteSnapshots(console, before))
+                : comparison.of(resolved(before), resolved(after), snapshot);
+        TopologyDiff diff = changes.with(after.diagnostics(), before.diagnostics());
         return new Result(diff, ChangeReview.of(diff, before, after));
+    }
+
+    private SiteSnapshots findSiteSnapshots(Console console, CheckedTopology before) {
+        Optional<MirroredTopology> mirrored = before.mirrored();
+        return snapshotFile == null || mirrored.isEmpty()
+                ? SiteSnapshots.NONE
+                : new MirroredSnapshots(mirrored.get(), console).read(snapshotFile);
     }
 
     /** Prints the errors of a topology without ending the command, so that those of both topologies are shown. */

@@ -14,7 +14,8 @@ import picocli.CommandLine.Parameters;
 /** {@code stretchc graph}: draws a topology as a diagram. */
 @Command(
         name = "graph",
-        description = "Draw a diagram of a topology: sites, servers, placements, leaf clusters and gateways.",
+        description =
+                "Draw a diagram of a topology: sites, servers, placements, leaf clusters, gateways and mirroring.",
         footerHeading = AbstractCommand.EXAMPLES,
         footer = {
             "  stretchc graph topologies/stretch.yaml   # for a mermaid block in Markdown",

@@ -10,6 +10,7 @@ import io.stretchc.cli.common.VersionConverter;
 import io.stretchc.compiler.compile.Scaffold;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.release.KnownVersions;
 import io.stretchc.release.ServerFact;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +20,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -37,6 +39,8 @@ import picocli.CommandLine.Parameters;
         footer = "  stretchc init topology.yaml --cluster ORDERS --sites us,emea --servers 3 --server-version 2.10.27")
 public final class InitCommand extends AbstractCommand {
     private static final int MAX_SITES = 20;
+    private static final ServerVersion DEFAULT_VERSION =
+            ServerVersion.parse("2.12.15").orElseThrow();
     private static final String NAME_PATTERN = "[A-Za-z][A-Za-z0-9_-]{0,62}";
     private static final String GITIGNORE = """
             # Written by `stretchc apply`. Store backups contain message data.
@@ -78,9 +82,14 @@ public final class InitCommand extends AbstractCommand {
             names = "--server-version",
             paramLabel = "V",
             converter = VersionConverter.class,
-            defaultValue = "2.12.15",
-            description = "nats-server version (default: 2.12.15).")
-    private ServerVersion version;
+            description = "nats-server version (default: 2.12.15; with --mirrored, the newest known one).")
+    private @Nullable ServerVersion requestedVersion;
+
+    @Option(
+            names = "--mirrored",
+            description =
+                    "Make each of two sites a cluster of its own. The second site mirrors the streams of the first.")
+    private boolean isMirrored;
 
     @Option(
             names = "--lifecycle",
@@ -109,13 +118,22 @@ public final class InitCommand extends AbstractCommand {
         if (sites.size() > MAX_SITES) {
             return console.fail(ExitCode.USAGE, "--sites accepts at most " + MAX_SITES + " sites");
         }
+        ServerVersion version =
+                Objects.requireNonNullElse(requestedVersion, isMirrored ? KnownVersions.newest() : DEFAULT_VERSION);
         if (version.major() != 2 || !ServerFact.SUPPORTED.isTrueFor(version)) {
             return console.fail(ExitCode.USAGE, "--server-version must be 2.9 or a later 2.x version");
         }
+        if (isMirrored && sites.size() != 2) {
+            return console.fail(ExitCode.USAGE, "--mirrored needs exactly two sites: the primary, then the standby");
+        }
+        if (isMirrored && !ServerFact.CONSUMERS_CAN_BE_RESET.isTrueFor(version)) {
+            return console.fail(ExitCode.USAGE, "--mirrored needs --server-version 2.14 or later");
+        }
         Scaffold.Layout layout =
                 lifecycle == LifecycleChoice.ssh ? Scaffold.Layout.SSH_HOSTS : Scaffold.Layout.ONE_MACHINE;
+        var scaffold = new Scaffold(cluster, sites, serversPerSite, version.toString(), layout);
         String text =
-                new Scaffold(cluster, sites, serversPerSite, version.toString(), layout).render(Resources.templates());
+                isMirrored ? scaffold.renderMirrored(Resources.templates()) : scaffold.render(Resources.templates());
         String name = outputFile;
         if (name == null || name.equals("-")) {
             console.print(text);

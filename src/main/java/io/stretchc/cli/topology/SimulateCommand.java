@@ -4,12 +4,16 @@ import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.LiveSource;
 import io.stretchc.application.session.LiveTopology;
+import io.stretchc.application.session.MirroredSnapshots;
 import io.stretchc.application.session.SnapshotFile;
+import io.stretchc.application.session.TopologyLoader;
 import io.stretchc.change.survival.LossCase;
+import io.stretchc.change.survival.MirroredSurvival;
 import io.stretchc.change.survival.RaftGroup;
 import io.stretchc.change.survival.RaftGroups;
 import io.stretchc.change.survival.RecoveryForecast;
 import io.stretchc.change.survival.ServerFailures;
+import io.stretchc.change.survival.SiteSnapshots;
 import io.stretchc.change.survival.SurvivalTable;
 import io.stretchc.cli.common.AbstractCommand;
 import io.stretchc.cli.common.ConnectionOptions;
@@ -19,6 +23,8 @@ import io.stretchc.cli.common.UsageException;
 import io.stretchc.cli.common.VersionConverter;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.compiler.mirroring.MirroredTopology;
+import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
@@ -28,11 +34,14 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.render.Screen;
 import io.stretchc.render.survival.JsonSurvival;
 import io.stretchc.render.survival.MarkdownSurvival;
+import io.stretchc.render.survival.MirroredSurvivalReport;
 import io.stretchc.render.survival.TextSurvival;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -44,7 +53,8 @@ import picocli.CommandLine.Parameters;
         name = "simulate",
         description = {
             "Show which site and server failures the cluster tolerates, and how it recovers from the others.",
-            "Assumes the worst replica placement that the topology allows. Use --live or --snapshot for the actual placement of streams and consumers."
+            "Assumes the worst replica placement that the topology allows. Use --live or --snapshot for the actual placement of streams and consumers.",
+            "For mirrored clusters, shows each cluster, and what the loss of the primary or the standby means."
         },
         footerHeading = AbstractCommand.EXAMPLES,
         footer = {
@@ -102,6 +112,12 @@ public final class SimulateCommand extends AbstractCommand {
             throw new UsageException("--live and --snapshot cannot be used together");
         }
         LiveTopology loaded = LiveTopology.loadFor(version, topologyFile, console);
+        Optional<MirroredTopology> mirrored =
+                MirroredTopology.of(loaded.topology().source());
+        if (mirrored.isPresent()) {
+            console.print(simulateMirrored(console, mirrored.get()));
+            return ExitCode.OK;
+        }
         ClusterSnapshot snapshot = findSnapshot(console, loaded);
         if (snapshot != null && version == null) {
             loaded = LiveTopology.loadFor(snapshot.oldestVersion().orElse(null), topologyFile, console);
@@ -109,14 +125,7 @@ public final class SimulateCommand extends AbstractCommand {
         ResolvedTopology topology = snapshot == null
                 ? loaded.topology()
                 : loaded.withCurrentNames(snapshot).topology();
-        int servers = topology.backbone().servers().size();
-        if (!ServerFailures.isFeasible(servers, maxFailures)) {
-            throw new UsageException(
-                    Messages.format("""
-                    --failures %s is too large for %s servers
-
-                    It gives more than %s combinations. Use a smaller number.""", maxFailures, servers, Messages.formatNumber(ServerFailures.MAX_COMBINATIONS)));
-        }
+        checkFeasible(topology.backbone());
         List<RaftGroup> groups =
                 snapshot == null ? RaftGroups.declared(topology) : RaftGroups.observed(snapshot, topology);
         var recovery = new RecoveryForecast(topology, new Plan.Source(topologyFile, loaded.hash()), snapshot);
@@ -128,14 +137,58 @@ public final class SimulateCommand extends AbstractCommand {
                 topology, groups, snapshot != null, losses, maxFailures, recovery::summarizeRecoveryFrom);
         console.print(
                 switch (format) {
-                    case text ->
-                        explainedLosses.isEmpty()
-                                ? TextSurvival.render(table, console.screen())
-                                : TextSurvival.renderWithAffectedGroups(table, console.screen());
+                    case text -> renderText(table, console.screen());
                     case markdown -> MarkdownSurvival.render(table);
                     case json -> JsonSurvival.render(table);
                 });
         return ExitCode.OK;
+    }
+
+    private String simulateMirrored(Console console, MirroredTopology declared)
+            throws QueryFault, CredentialsException {
+        SiteSnapshots snapshots = findSnapshots(new MirroredSnapshots(declared, console));
+        MirroredTopology topology = snapshots
+                .oldestVersion()
+                .filter(observed -> version == null)
+                .flatMap(observed -> MirroredTopology.of(
+                        TopologyLoader.read(console, topologyFile, observed).source()))
+                .orElse(declared);
+        ResolvedTopology both = topology.resolveBoth();
+        both.clusters().forEach(this::checkFeasible);
+        List<LossCase> losses =
+                explainedLosses.stream().map(names -> parseLoss(both, names)).toList();
+        console.showActivity("Simulating failures");
+        var report =
+                new MirroredSurvivalReport(MirroredSurvival.of(topology, snapshots, losses, maxFailures), topologyFile);
+        return switch (format) {
+            case text -> report.toText(console.screen(), this::renderText);
+            case markdown -> report.toMarkdown();
+            case json -> report.toJson();
+        };
+    }
+
+    private SiteSnapshots findSnapshots(MirroredSnapshots source) throws QueryFault, CredentialsException {
+        if (snapshotFile != null) {
+            return source.read(snapshotFile);
+        }
+        return observesLive ? source.observe(connectionOptions.connection()) : SiteSnapshots.NONE;
+    }
+
+    private String renderText(SurvivalTable table, Screen screen) {
+        return explainedLosses.isEmpty()
+                ? TextSurvival.render(table, screen)
+                : TextSurvival.renderWithAffectedGroups(table, screen);
+    }
+
+    private void checkFeasible(ClusterModel cluster) {
+        int servers = cluster.servers().size();
+        if (!ServerFailures.isFeasible(servers, maxFailures)) {
+            throw new UsageException(
+                    Messages.format("""
+                    --failures %s is too large for %s servers
+
+                    It gives more than %s combinations. Use a smaller number.""", maxFailures, servers, Messages.formatNumber(ServerFailures.MAX_COMBINATIONS)));
+        }
     }
 
     /** Reads the snapshot or observes the cluster; null if the simulation uses only the topology. */
@@ -155,7 +208,9 @@ public final class SimulateCommand extends AbstractCommand {
     private LossCase parseLoss(ResolvedTopology topology, String names) {
         List<SiteName> allSites =
                 topology.source().sites().stream().map(Site::name).toList();
-        List<ServerName> allServers = ServerModel.names(topology.backbone().servers());
+        List<ServerName> allServers = ServerModel.names(topology.siteClusters().stream()
+                .flatMap(cluster -> cluster.servers().stream())
+                .toList());
         var sites = new ArrayList<SiteName>();
         var servers = new ArrayList<ServerName>();
         for (String name : names.split(",", -1)) {

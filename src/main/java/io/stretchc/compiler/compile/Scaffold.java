@@ -1,11 +1,14 @@
 package io.stretchc.compiler.compile;
 
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.release.Quorum;
 import io.stretchc.release.ServerFact;
 import io.stretchc.release.Technique;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -34,34 +37,49 @@ public record Scaffold(String cluster, List<String> sites, int serversPerSite, S
     private static final int FIRST_CLIENT_PORT = 4220;
     private static final int FIRST_CLUSTER_PORT = 6220;
     private static final int FIRST_MONITOR_PORT = 8220;
+    private static final int FIRST_LEAF_PORT = 7420;
     private static final int SERVERS_PER_GROUP = 3;
 
+    /** Renders one cluster that spans all sites. */
     public String render(Templates templates) {
+        Map<String, Object> values = commonValues(sites.size() * serversPerSite);
+        values.put("mirrored", false);
+        return templates.scaffold().render(values);
+    }
+
+    /** Renders two mirrored clusters, of which the first site is the primary. */
+    public String renderMirrored(Templates templates) {
+        Map<String, Object> values = commonValues(serversPerSite);
+        values.put("mirrored", true);
+        values.put(
+                "listener",
+                Collections.min(sites.stream().map(SiteName::new).toList()).text());
+        return templates.scaffold().render(values);
+    }
+
+    private Map<String, Object> commonValues(int serversPerCluster) {
         boolean hasSyncInterval = ServerVersion.parse(version)
                 .filter(v -> !ServerFact.SYNC_INTERVAL.isTrueFor(v))
                 .isEmpty();
-        int replicas = sites.size() * serversPerSite >= 3 ? 3 : 1;
-        return templates
-                .scaffold()
-                .render(Map.of(
-                        "cluster",
-                        cluster,
-                        "version",
-                        version,
-                        "sync",
-                        hasSyncInterval,
-                        "count",
-                        Messages.formatCount(sites.size(), "site"),
-                        "sites",
-                        siteValues(),
-                        "replicas",
-                        replicas,
-                        "ssh",
-                        layout == Layout.SSH_HOSTS,
-                        "context_tls",
-                        layout == Layout.SSH_HOSTS ? ", tls_ca: secrets/ca.crt" : "",
-                        "first",
-                        sites.get(0)));
+        return new HashMap<>(Map.of(
+                "cluster",
+                cluster,
+                "version",
+                version,
+                "sync",
+                hasSyncInterval,
+                "count",
+                Messages.formatCount(sites.size(), "site"),
+                "sites",
+                siteValues(),
+                "replicas",
+                serversPerCluster >= 3 ? 3 : 1,
+                "ssh",
+                layout == Layout.SSH_HOSTS,
+                "context_tls",
+                layout == Layout.SSH_HOSTS ? ", tls_ca: secrets/ca.crt" : "",
+                "first",
+                sites.get(0)));
     }
 
     /**
@@ -88,6 +106,8 @@ public record Scaffold(String cluster, List<String> sites, int serversPerSite, S
                         FIRST_CLUSTER_PORT + index,
                         "monitor",
                         FIRST_MONITOR_PORT + index,
+                        "leaf",
+                        FIRST_LEAF_PORT + index,
                         "group",
                         1 + Math.min(((i - 1) * sites.size() + siteIndex) / SERVERS_PER_GROUP, groups - 1)));
             }

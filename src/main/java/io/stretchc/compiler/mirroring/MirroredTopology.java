@@ -136,6 +136,15 @@ public final class MirroredTopology {
         return resolve(site, alone.withSites(inPlace));
     }
 
+    /** Returns the topology of a site with only the declared streams, in the form that they have there. */
+    public ResolvedTopology resolveDeclared(SiteName site, SiteName primary) {
+        SiteRoles roles = SiteRoles.initial(primary);
+        List<String> buckets = controlBuckets(site, roles).stream()
+                .map(StreamSpec::qualifiedName)
+                .toList();
+        return resolve(SiteView.of(site, roles).omitting(buckets));
+    }
+
     /** Returns the ordinary topology of one site. */
     public ResolvedTopology resolve(SiteView view) {
         return resolve(view.site(), project(view));

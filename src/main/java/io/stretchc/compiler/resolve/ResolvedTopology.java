@@ -77,4 +77,9 @@ public record ResolvedTopology(Topology source, ClusterModel backbone, List<Clus
     public List<ClusterModel> clusters() {
         return Stream.concat(Stream.of(backbone), leafClusters.stream()).toList();
     }
+
+    /** Returns the clusters whose servers are declared in sites: the backbone, or both mirrored clusters. */
+    public List<ClusterModel> siteClusters() {
+        return isMirrored() ? clusters() : List.of(backbone);
+    }
 }

@@ -261,16 +261,24 @@ final class DiffDescriptions {
                 s.observed(),
                 s.definition());
         return Grouping.byKey(diff.streams(), key).stream()
-                .map(streams ->
-                        new StreamRow(streams.stream().map(StreamChange::path).toList(), describeStreams(streams)))
+                .map(streams -> new StreamRow(
+                        streams.stream().map(DiffDescriptions::nameOf).toList(), describeStreams(streams)))
                 .toList();
+    }
+
+    private static String nameOf(StreamChange stream) {
+        StreamChange.InSite inSite = stream.inSite();
+        if (inSite == null) {
+            return stream.path();
+        }
+        return stream.path() + (inSite.isMirror() ? " (mirror in " : " (in ") + inSite.site() + ")";
     }
 
     private static List<String> describeStreams(List<StreamChange> streams) {
         StreamChange first = streams.get(0);
         List<String> ofStream = switch (first.kind()) {
             case NEW -> describeNewStream(first);
-            case GONE -> List.of("removed from the topology, but not deleted; to delete it, declare `state: absent`");
+            case GONE -> List.of(describeRemoval(first));
             case DELETED -> List.of("deleted with its messages and consumers");
             case CHANGED -> describeChangedStreams(streams);
         };
@@ -278,6 +286,13 @@ final class DiffDescriptions {
                 first.consumers().stream().map(ConsumerChange::describe).toList();
         return Stream.concat(ofStream.stream(), truncate(ofConsumers, MAX_LISTED_CONSUMERS, "consumer").stream())
                 .toList();
+    }
+
+    /** {@code state: absent} would delete the origin of a mirror too. */
+    private static String describeRemoval(StreamChange stream) {
+        return stream.inSite() != null && stream.inSite().isMirror()
+                ? "no longer managed, but not deleted"
+                : "removed from the topology, but not deleted; to delete it, declare `state: absent`";
     }
 
     /** Names the running streams that the topology does not mention; empty if there are none. */

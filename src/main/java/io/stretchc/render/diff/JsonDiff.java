@@ -11,6 +11,7 @@ import io.stretchc.change.diff.ServerChange.Effect;
 import io.stretchc.change.diff.StreamChange;
 import io.stretchc.change.diff.TopologyDiff;
 import io.stretchc.change.diff.Warning;
+import io.stretchc.change.survival.SurvivalTable;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.language.diag.Severity;
 import io.stretchc.language.topology.ServerName;
@@ -84,7 +85,8 @@ public final class JsonDiff {
             @JsonProperty("observed") boolean observed,
             @JsonProperty("settings") List<SettingJson> settings,
             @JsonProperty("consumers") List<ConsumerJson> consumers,
-            @JsonProperty("definition") Optional<StreamChange.Definition> definition) {}
+            @JsonProperty("definition") Optional<StreamChange.Definition> definition,
+            @JsonProperty("in_site") Optional<StreamChange.InSite> inSite) {}
 
     private record ConsumerJson(
             @JsonProperty("name") String name,
@@ -113,7 +115,13 @@ public final class JsonDiff {
                 diff.streams().stream().map(JsonDiff::toStream).toList(),
                 diff.undeclaredStreams(),
                 diff.lifecycle(),
-                new SurvivalJson(JsonSurvival.toLosses(diff.before()), JsonSurvival.toLosses(diff.after()))));
+                new SurvivalJson(toLosses(diff.tablesBefore()), toLosses(diff.tablesAfter()))));
+    }
+
+    private static List<LossJson> toLosses(List<SurvivalTable> tables) {
+        return tables.stream()
+                .flatMap(table -> JsonSurvival.toLosses(table).stream())
+                .toList();
     }
 
     private static WarningJson toWarning(Warning warning, ChangeReview review) {
@@ -171,7 +179,8 @@ public final class JsonDiff {
                 stream.observed(),
                 stream.settings().stream().map(JsonDiff::toSetting).toList(),
                 stream.consumers().stream().map(JsonDiff::toConsumer).toList(),
-                Optional.ofNullable(stream.definition()));
+                Optional.ofNullable(stream.definition()),
+                Optional.ofNullable(stream.inSite()));
     }
 
     private static ConsumerJson toConsumer(ConsumerChange consumer) {

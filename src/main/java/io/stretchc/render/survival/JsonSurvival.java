@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class JsonSurvival {
     private JsonSurvival() {}
 
-    private record Document(
+    record Document(
             @JsonProperty("cluster") String cluster,
             @JsonProperty("meta_group_shared_with") List<String> metaGroupSharedWith,
             @JsonProperty("observed") boolean observed,
@@ -71,7 +71,7 @@ public final class JsonSurvival {
             @JsonProperty("left_at_best") int remainingReplicasAtBest) {}
 
     /** The effects of losing any set of servers of one size. */
-    private record FailuresJson(
+    record FailuresJson(
             @JsonProperty("servers") int servers,
             @JsonProperty("cases") long cases,
             @JsonProperty("meta_stops") long metaStops,
@@ -80,13 +80,17 @@ public final class JsonSurvival {
             @JsonProperty("worst") LostServersJson worst) {}
 
     /** A Raft group and the smallest losses that cost it its quorum. */
-    private record GroupLimitsJson(
+    record GroupLimitsJson(
             @JsonUnwrapped GroupJson group,
             @JsonProperty("servers_that_stop_it") int serversThatStopIt,
             @JsonProperty("sites_that_stop_it") List<List<SiteName>> sitesThatStopIt) {}
 
     public static String render(SurvivalTable table) {
-        return JsonResult.document(new Document(
+        return JsonResult.document(toDocument(table));
+    }
+
+    static Document toDocument(SurvivalTable table) {
+        return new Document(
                 table.cluster(),
                 table.metaGroupSharedWith(),
                 table.observed(),
@@ -99,7 +103,7 @@ public final class JsonSurvival {
                 table.failures().stream().map(JsonSurvival::toFailures).toList(),
                 table.breakingPoints().stream()
                         .flatMap(JsonSurvival::toGroupLimits)
-                        .toList()));
+                        .toList());
     }
 
     public static List<LossJson> toLosses(SurvivalTable table) {

@@ -11,8 +11,17 @@ public final class MarkdownSurvival {
     private MarkdownSurvival() {}
 
     public static String render(SurvivalTable table) {
+        return render(table, "#");
+    }
+
+    /** Renders the table with headings one level deeper. */
+    static String renderAsSection(SurvivalTable table) {
+        return render(table, "##");
+    }
+
+    private static String render(SurvivalTable table, String heading) {
         var text = new TextLines();
-        text.addLine("# Fault tolerance of cluster %s", Markdown.escapeName(table.cluster()))
+        text.addLine("%s Fault tolerance of cluster %s", heading, Markdown.escapeName(table.cluster()))
                 .add("\n");
         text.addLine("%s.", Markdown.escapeName(SurvivalDescriptions.describeInput(table)));
         SurvivalDescriptions.findGatewayCaveat(table)
@@ -29,11 +38,11 @@ public final class MarkdownSurvival {
                 .map(MarkdownSurvival::escapeNames)
                 .toList();
         if (!failures.isEmpty()) {
-            text.add("\n## Simultaneous server failures\n"
+            text.add("\n" + heading + "# Simultaneous server failures\n"
                     + Markdown.table(SurvivalDescriptions.FAILURE_HEADER, failures));
         }
 
-        text.add("\n## Quorum\n");
+        text.add("\n" + heading + "# Quorum\n");
         List<List<String>> groups = SurvivalDescriptions.groupRows(table).stream()
                 .map(MarkdownSurvival::escapeNames)
                 .toList();

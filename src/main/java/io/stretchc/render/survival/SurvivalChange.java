@@ -43,8 +43,8 @@ public record SurvivalChange(Failure failure, String aspect, String before, Stri
 
     /** Returns the effects that change, in the order of the new topology. */
     public static List<SurvivalChange> findAll(TopologyDiff diff) {
-        Map<Key, String> before = describeEffects(diff.before());
-        Map<Key, String> after = describeEffects(diff.after());
+        Map<Key, String> before = describeEffects(diff.tablesBefore());
+        Map<Key, String> after = describeEffects(diff.tablesAfter());
         var keys = new LinkedHashSet<>(after.keySet());
         keys.addAll(before.keySet());
         return keys.stream()
@@ -54,7 +54,14 @@ public record SurvivalChange(Failure failure, String aspect, String before, Stri
                 .toList();
     }
 
-    private static Map<Key, String> describeEffects(SurvivalTable table) {
+    private static Map<Key, String> describeEffects(List<SurvivalTable> tables) {
+        var effects = new LinkedHashMap<Key, String>();
+        tables.forEach(
+                table -> effects.putAll(describeEffects(table, tables.size() == 1 ? "" : " of " + table.cluster())));
+        return effects;
+    }
+
+    private static Map<Key, String> describeEffects(SurvivalTable table, String ofCluster) {
         var effects = new LinkedHashMap<Key, String>();
         for (SurvivalTable.Row row : table.losses()) {
             var failure =
@@ -70,7 +77,7 @@ public record SurvivalChange(Failure failure, String aspect, String before, Stri
         }
         for (ServerFailures failures : table.failures()) {
             Scope scope = failures.count() == 1 ? Scope.SINGLE : Scope.SEVERAL_SERVERS;
-            var failure = new Failure("any " + Messages.formatCount(failures.count(), "server"), scope);
+            var failure = new Failure("any " + Messages.formatCount(failures.count(), "server") + ofCluster, scope);
             effects.put(
                     new Key(failure, "the meta group is down"),
                     SurvivalDescriptions.describeShare(failures.metaStops(), failures));

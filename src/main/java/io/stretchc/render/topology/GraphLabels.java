@@ -1,5 +1,6 @@
 package io.stretchc.render.topology;
 
+import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
@@ -8,12 +9,15 @@ import io.stretchc.language.topology.GatewaySpec;
 import io.stretchc.language.topology.Placement;
 import io.stretchc.language.topology.PlacementName;
 import io.stretchc.language.topology.Site;
+import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Tag;
+import io.stretchc.language.topology.Topology;
 import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The labels that the diagrams of a topology share. Names are not escaped; each renderer does that. */
@@ -36,10 +40,35 @@ final class GraphLabels {
         return site.name() + dataCentre + region;
     }
 
+    static List<ServerModel> serversIn(ResolvedTopology topology, Site site) {
+        return topology.siteClusters().stream()
+                .flatMap(cluster -> cluster.serversIn(site.name()).stream())
+                .toList();
+    }
+
+    /** Returns the name of a site's cluster with its declared role. */
+    static String mirroredClusterLabel(MirroredTopology topology, Site site) {
+        boolean isPrimary = site.name().equals(topology.mirroring().primary());
+        return topology.clusterName(site.name()) + (isPrimary ? " (primary)" : " (standby)");
+    }
+
+    static String mirroredStreamsLabel(MirroredTopology topology) {
+        return "mirrored: " + listStreams(topology.source(), StreamSpec::isMirrored);
+    }
+
+    /** Returns the label for the streams that opt out of mirroring, or empty if there are none. */
+    static Optional<String> unmirroredStreamsLabel(MirroredTopology topology) {
+        if (topology.source().streams().stream().allMatch(StreamSpec::isMirrored)) {
+            return Optional.empty();
+        }
+        return Optional.of("not mirrored: " + listStreams(topology.source(), stream -> !stream.isMirrored()));
+    }
+
     static List<StandbyLabel> standbyLabels(ResolvedTopology topology, Site site) {
         var labels = new ArrayList<StandbyLabel>();
         for (Role role : Role.values()) {
-            List<String> names = topology.backbone().standbys(role).stream()
+            List<String> names = topology.siteClusters().stream()
+                    .flatMap(cluster -> cluster.standbys(role).stream())
                     .filter(server -> site.name().equals(server.site()))
                     .map(server -> server.name().text())
                     .toList();
@@ -79,8 +108,12 @@ final class GraphLabels {
     }
 
     private static String listStreams(ResolvedTopology topology, @Nullable PlacementName placement) {
-        List<String> streams = topology.source().streams().stream()
-                .filter(stream -> Objects.equals(placement, stream.placement()))
+        return listStreams(topology.source(), stream -> Objects.equals(placement, stream.placement()));
+    }
+
+    private static String listStreams(Topology topology, Predicate<StreamSpec> isListed) {
+        List<String> streams = topology.streams().stream()
+                .filter(isListed)
                 .map(stream -> stream.name() + " R" + stream.replicas())
                 .toList();
         return streams.isEmpty() ? "no streams" : Messages.joinAbbreviated(streams, MAX_STREAMS, MAX_STREAMS);

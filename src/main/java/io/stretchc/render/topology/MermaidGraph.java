@@ -1,15 +1,18 @@
 package io.stretchc.render.topology;
 
+import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.GatewaySpec;
 import io.stretchc.language.topology.Placement;
 import io.stretchc.language.topology.Site;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.render.TextLines;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Draws a topology as a Mermaid flowchart, which GitHub and GitLab display in Markdown. */
@@ -17,18 +20,23 @@ public final class MermaidGraph {
     private static final String SPECIAL_CHARACTERS = "\"<>&#`";
 
     private final ResolvedTopology topology;
+    private final List<ServerModel> servers;
     private final TextLines text = new TextLines();
 
     private MermaidGraph(ResolvedTopology topology) {
         this.topology = topology;
+        this.servers = topology.siteClusters().stream()
+                .flatMap(cluster -> cluster.servers().stream())
+                .toList();
     }
 
     public static String render(ResolvedTopology topology) {
         var graph = new MermaidGraph(topology);
         graph.text.addLine("flowchart TB");
-        graph.drawCluster();
+        Optional<MirroredTopology> mirrored = MirroredTopology.of(topology.source());
+        mirrored.ifPresentOrElse(graph::drawMirroredClusters, graph::drawCluster);
         graph.drawPlacements();
-        graph.drawConnectedClusters();
+        mirrored.ifPresentOrElse(graph::drawMirroring, graph::drawConnectedClusters);
         return graph.text.addLine("  classDef ready stroke-dasharray: 4 3").toString();
     }
 
@@ -41,9 +49,37 @@ public final class MermaidGraph {
         text.addLine("  end");
     }
 
+    private void drawMirroredClusters(MirroredTopology mirrored) {
+        List<Site> sites = topology.source().sites();
+        for (int i = 0; i < sites.size(); i++) {
+            text.addLine(
+                    "  subgraph cluster%s[%s]", i, quote(GraphLabels.mirroredClusterLabel(mirrored, sites.get(i))));
+            drawSite(sites.get(i), i);
+            text.addLine("  end");
+        }
+    }
+
+    /** The link points at the site that listens, and the mirroring at the standby. */
+    private void drawMirroring(MirroredTopology mirrored) {
+        SiteName listener = mirrored.sites().get(0);
+        SiteName primary = mirrored.mirroring().primary();
+        text.addLine("  %s -->|leaf nodes| %s", clusterId(mirrored.otherSite(listener)), clusterId(listener));
+        text.add("  " + clusterId(primary) + " ==>|" + quote(GraphLabels.mirroredStreamsLabel(mirrored)) + "| "
+                + clusterId(mirrored.otherSite(primary)) + "\n");
+        GraphLabels.unmirroredStreamsLabel(mirrored).ifPresent(label -> {
+            drawNode("  ", "unmirrored", label);
+            text.addLine("  unmirrored -.- %s", clusterId(primary));
+        });
+    }
+
+    private String clusterId(SiteName site) {
+        return "cluster"
+                + topology.source().sites().stream().map(Site::name).toList().indexOf(site);
+    }
+
     private void drawSite(Site site, int index) {
         text.addLine("    subgraph site%s[%s]", index, quote(GraphLabels.siteLabel(site)));
-        for (ServerModel server : topology.backbone().serversIn(site.name())) {
+        for (ServerModel server : GraphLabels.serversIn(topology, site)) {
             String tags = String.join("\n", GraphLabels.distinguishingTags(topology, site, server));
             drawNode("      ", nodeId(server), server.name() + (tags.isEmpty() ? "" : "\n" + tags));
         }
@@ -74,13 +110,12 @@ public final class MermaidGraph {
         var nodeIds = new ArrayList<String>();
         List<Site> sites = topology.source().sites();
         for (int i = 0; i < sites.size(); i++) {
-            List<ServerModel> servers =
-                    topology.backbone().serversIn(sites.get(i).name());
-            List<String> matching = servers.stream()
+            List<ServerModel> inSite = GraphLabels.serversIn(topology, sites.get(i));
+            List<String> matching = inSite.stream()
                     .filter(server -> GraphLabels.canHost(server, placement))
                     .map(this::nodeId)
                     .toList();
-            if (!matching.isEmpty() && matching.size() == servers.size()) {
+            if (!matching.isEmpty() && matching.size() == inSite.size()) {
                 nodeIds.add("site" + i);
             } else {
                 nodeIds.addAll(matching);
@@ -103,7 +138,7 @@ public final class MermaidGraph {
     }
 
     private String nodeId(ServerModel server) {
-        return "server" + topology.backbone().servers().indexOf(server);
+        return "server" + servers.indexOf(server);
     }
 
     private void drawNode(String indent, String id, String label) {

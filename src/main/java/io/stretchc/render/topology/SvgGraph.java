@@ -1,8 +1,10 @@
 package io.stretchc.render.topology;
 
+import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.Site;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +23,8 @@ public final class SvgGraph {
     private static final int MAX_COLUMNS = 4;
     private static final int MAX_LABEL_LENGTH = 34;
     private static final int CHARACTER_WIDTH = 7;
+    private static final int FRAME_MARGIN = 4;
+    private static final int ARROW_SPREAD = 5;
 
     private static final String STYLE = """
         svg { font: 12px system-ui, sans-serif; color-scheme: light dark; max-width: 100%; height: auto; }
@@ -55,19 +59,11 @@ public final class SvgGraph {
     }
 
     public static String render(ResolvedTopology topology) {
-        List<String> gatewayLabels = GraphLabels.gatewayRemotes(topology).stream()
-                .map(remote -> "cluster " + remote.name() + " (gateway)")
-                .toList();
-        List<String> leafLabels = topology.leafClusters().stream()
-                .map(GraphLabels::leafClusterLabel)
-                .toList();
-
         var graph = new SvgGraph(topology);
-        graph.drawConnectedClusters(gatewayLabels, Position.ABOVE);
-        graph.drawCluster();
-        graph.drawConnectedClusters(leafLabels, Position.BELOW);
+        MirroredTopology.of(topology.source())
+                .ifPresentOrElse(graph::drawMirroredClusters, graph::drawClusterAndNeighbours);
         graph.drawPlacements();
-        String title = escape("Cluster " + topology.backbone().name());
+        String title = escape((topology.isMirrored() ? "Mirrored clusters " : "Cluster ") + topology.name());
         return """
                 <svg xmlns="http://www.w3.org/2000/svg" role="img" viewBox="0 0 %1$d %2$d" width="%1$d" height="%2$d">
                 <title>%3$s</title>
@@ -75,6 +71,63 @@ public final class SvgGraph {
                 %4$s</style>
                 %5$s</svg>
                 """.formatted(graph.width, graph.nextY, title, STYLE, graph.body);
+    }
+
+    private void drawClusterAndNeighbours() {
+        List<String> gatewayLabels = GraphLabels.gatewayRemotes(topology).stream()
+                .map(remote -> "cluster " + remote.name() + " (gateway)")
+                .toList();
+        drawConnectedClusters(gatewayLabels, Position.ABOVE);
+        drawCluster();
+        drawConnectedClusters(
+                topology.leafClusters().stream()
+                        .map(GraphLabels::leafClusterLabel)
+                        .toList(),
+                Position.BELOW);
+    }
+
+    /** Draws the clusters side by side, and below them an arrow for the link and one for the mirroring. */
+    private void drawMirroredClusters(MirroredTopology mirrored) {
+        List<Site> sites = topology.source().sites();
+        int top = nextY;
+        for (int i = 0; i < sites.size(); i++) {
+            drawText(
+                    "name",
+                    columnX(i),
+                    top + LINE_HEIGHT + 2,
+                    GraphLabels.mirroredClusterLabel(mirrored, sites.get(i)),
+                    MAX_LABEL_LENGTH);
+            nextY = Math.max(nextY, drawSite(sites.get(i), columnX(i), top + 2 * LINE_HEIGHT) + FRAME_MARGIN);
+        }
+        for (int i = 0; i < sites.size(); i++) {
+            body.insert(
+                    0,
+                    rectangle("cluster", columnX(i) - FRAME_MARGIN, top, COLUMN_WIDTH + 2 * FRAME_MARGIN, nextY - top));
+        }
+        List<SiteName> names = sites.stream().map(Site::name).toList();
+        SiteName standby = mirrored.otherSite(mirrored.mirroring().primary());
+        drawArrowTo(names.indexOf(mirrored.sites().get(0)), "leaf nodes");
+        drawArrowTo(names.indexOf(standby), GraphLabels.mirroredStreamsLabel(mirrored));
+        GraphLabels.unmirroredStreamsLabel(mirrored).ifPresent(this::drawCaption);
+    }
+
+    /** Draws a horizontal arrow from the middle of the other column to that of this one, with a caption above it. */
+    private void drawArrowTo(int column, String label) {
+        drawCaption(label);
+        nextY += GAP / 2;
+        int tail = columnX(1 - column) + COLUMN_WIDTH / 2;
+        int tip = columnX(column) + COLUMN_WIDTH / 2;
+        int barbX = tip + Integer.signum(tail - tip) * 2 * ARROW_SPREAD;
+        drawLine(tail, nextY, tip, nextY);
+        drawLine(barbX, nextY - ARROW_SPREAD, tip, nextY);
+        drawLine(barbX, nextY + ARROW_SPREAD, tip, nextY);
+    }
+
+    private void drawCaption(String label) {
+        nextY += LINE_HEIGHT + GAP / 2;
+        int maxLength = (width - 2 * GAP) / CHARACTER_WIDTH;
+        int x = (width - Math.min(label.length(), maxLength) * CHARACTER_WIDTH) / 2;
+        drawText("faint", x, nextY, label, maxLength);
     }
 
     /** Draws rows of boxes, each with a line towards the cluster. */
@@ -120,7 +173,7 @@ public final class SvgGraph {
         int frameOffset = body.length();
         drawText("name", x + 10, top + LINE_HEIGHT + 2, GraphLabels.siteLabel(site), MAX_LABEL_LENGTH);
         int y = top + LINE_HEIGHT + 12;
-        for (ServerModel server : topology.backbone().serversIn(site.name())) {
+        for (ServerModel server : GraphLabels.serversIn(topology, site)) {
             String placements = topology.source().placements().stream()
                     .filter(placement -> GraphLabels.canHost(server, placement))
                     .map(placement -> placement.name().text())
@@ -173,7 +226,11 @@ public final class SvgGraph {
     }
 
     private void drawVerticalLine(int x, int fromY, int toY) {
-        body.append("<line x1=\"%1$d\" y1=\"%2$d\" x2=\"%1$d\" y2=\"%3$d\"/>\n".formatted(x, fromY, toY));
+        drawLine(x, fromY, x, toY);
+    }
+
+    private void drawLine(int fromX, int fromY, int toX, int toY) {
+        body.append("<line x1=\"%d\" y1=\"%d\" x2=\"%d\" y2=\"%d\"/>\n".formatted(fromX, fromY, toX, toY));
     }
 
     /** Draws a text. One that is too long is truncated, and gets a tooltip with the full text. */
