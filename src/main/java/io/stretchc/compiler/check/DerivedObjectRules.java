@@ -35,6 +35,7 @@ record DerivedObjectRules(MirroredTopology topology, Diagnostics diagnostics) {
         checkUrlVariables(links);
         topology.source().streamsByPath().forEach(this::checkStream);
         checkStreamLimits();
+        checkStreamAccounts();
     }
 
     private List<AccountSpec> accounts() {
@@ -102,6 +103,22 @@ record DerivedObjectRules(MirroredTopology topology, Diagnostics diagnostics) {
                 return;
             }
         }
+    }
+
+    /** A stream that is declared absent counts too: its account also gets a control bucket. */
+    private void checkStreamAccounts() {
+        Set<AccountName> withoutJetStream = accounts().stream()
+                .filter(account -> account.system() || !account.jetstream().enabled())
+                .map(AccountSpec::name)
+                .collect(Collectors.toSet());
+        Path.ROOT.child("streams").forEachItem(topology.source().streamEntries(), (stream, path) -> {
+            if (withoutJetStream.contains(stream.account())) {
+                diagnostics.add(Code.MR101, path.child("account"), """
+                        Stream `%s` cannot exist in either site: account `%s` has no JetStream, and so no link.
+
+                        Move the stream to an account with JetStream.""", stream.name(), stream.account());
+            }
+        });
     }
 
     private void checkStreamLimits() {
