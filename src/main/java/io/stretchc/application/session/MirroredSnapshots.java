@@ -8,6 +8,7 @@ import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.text.Messages;
+import java.util.List;
 import java.util.TreeMap;
 
 /** Gets the snapshots of mirrored clusters for the commands that also work without them. */
@@ -26,16 +27,17 @@ public record MirroredSnapshots(MirroredTopology topology, Console console) {
         return SiteSnapshots.of(site, snapshot);
     }
 
-    /** Observes both sites. */
+    /** Observes both sites, or the one that the connection options select. */
     public SiteSnapshots observe(Connection connection) throws QueryFault, CredentialsException {
-        if (connection.options().containsKey(ConnectionOption.SERVER)) {
+        String selected = connection.options().get(ConnectionOption.SITE);
+        if (selected == null && connection.options().containsKey(ConnectionOption.SERVER)) {
             throw new CommandExitException(ExitCode.USAGE, """
                     `--server` cannot be used for both mirrored clusters
 
                     The addresses come from the topology. To work on one cluster, add `--in-site`.""");
         }
         var snapshots = new TreeMap<SiteName, ClusterSnapshot>();
-        for (SiteName site : topology.sites()) {
+        for (SiteName site : selected == null ? topology.sites() : List.of(new SiteName(selected))) {
             SiteView view = SiteView.ofServers(site);
             try (var source =
                     new LiveSource(connection.forSite(site), console.withSiteView(view), topology.resolve(view))) {

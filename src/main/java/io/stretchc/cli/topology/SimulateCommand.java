@@ -112,10 +112,13 @@ public final class SimulateCommand extends AbstractCommand {
             throw new UsageException("--live and --snapshot cannot be used together");
         }
         LiveTopology loaded = LiveTopology.loadFor(version, topologyFile, console);
-        Optional<MirroredTopology> mirrored =
-                MirroredTopology.of(loaded.topology().source());
+        // The loss of a site concerns both clusters, so `--in-site` only selects the one to observe.
+        Console bothSites = console.withSiteView(null);
+        ResolvedTopology whole =
+                console.siteView() == null ? loaded.topology() : TopologyLoader.read(bothSites, topologyFile, version);
+        Optional<MirroredTopology> mirrored = MirroredTopology.of(whole.source());
         if (mirrored.isPresent()) {
-            console.print(simulateMirrored(console, mirrored.get()));
+            console.print(simulateMirrored(bothSites, mirrored.get()));
             return ExitCode.OK;
         }
         ClusterSnapshot snapshot = findSnapshot(console, loaded);
