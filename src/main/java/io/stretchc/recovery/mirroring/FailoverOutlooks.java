@@ -36,6 +36,7 @@ record FailoverOutlooks(StageContext context, StreamHistory history, PlanDraft d
         if (context.streamsHere().anyMatch(SiteStream::isMirror)) {
             warnOfPromotion(checkpoints.values());
         }
+        warnOfUnfinishedTails();
         draft.warn(
                 "There is no standby until site `%s` rejoins. The failback then saves the messages that only it has.",
                 context.otherSite());
@@ -54,6 +55,27 @@ record FailoverOutlooks(StageContext context, StreamHistory history, PlanDraft d
         draft.warn("""
                 Streams that the topology does not declare were not mirrored. Messages that were deleted or purged in \
                 site `%s` reappear. New messages reuse the sequences of the lost ones.""", context.otherSite());
+    }
+
+    /** A failback that was interrupted may have left a tail that still follows its stream. */
+    private void warnOfUnfinishedTails() {
+        List<StreamId> tails = context.streamsHere()
+                .flatMap(stream ->
+                        context
+                                .state()
+                                .find(
+                                        context.site(),
+                                        SavedTail.idOf(
+                                                stream.id(), context.roles().epoch() - 1))
+                                .stream())
+                .filter(tail -> tail.form().mirror() != null)
+                .map(SiteStream::id)
+                .toList();
+        if (!tails.isEmpty()) {
+            draft.warn("""
+                    %s [is|are] left from an interrupted failback, and will copy every new message without a limit. The \
+                    original streams have the saved messages too, so delete these copies after the failover.""", tails);
+        }
     }
 
     private List<StreamOutlook> findUndeclaredMirrors() {

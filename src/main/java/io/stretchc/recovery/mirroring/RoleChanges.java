@@ -58,6 +58,11 @@ record RoleChanges(StageContext context) {
     StreamChanges recordRoles() {
         StreamChanges.Builder changes = context.newChanges();
         for (StreamSpec bucket : context.topology().controlBuckets(context.site(), context.roles())) {
+            if (context.here(bucket)
+                    .flatMap(existing -> SiteRoles.fromMetadata(existing.metadata()))
+                    .equals(Optional.of(context.roles()))) {
+                continue;
+            }
             List<String> keys = asSettings(bucket.config()
                     .settings()
                     .get("metadata")

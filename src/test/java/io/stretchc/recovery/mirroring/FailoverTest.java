@@ -111,6 +111,18 @@ class FailoverTest {
         operator.sites.rules().checkNoConsumerSkips("the checkpoint");
     }
 
+    @Test
+    void warnsOfATailThatAnInterruptedFailbackHasLeft() throws StretchcException {
+        ModelOperator operator = Situation.FAILBACK.arrange();
+        operator.interrupt(operator.plan(), step -> step.contains("ORDERS_TAIL_1"));
+        operator.sites.lose(WEST);
+
+        MirroredPlan plan = operator.planWithout(WEST).plan();
+
+        assertThat(plan.warnings()).anyMatch(warning -> warning.startsWith("`APP/ORDERS_TAIL_1` is left"));
+        assertThat(plan.outlooks()).extracting(StreamOutlook::outcome).containsOnly(StreamOutlook.Outcome.REOPENED);
+    }
+
     private static void forbidSteps(ModelOperator operator) {
         operator.sites.hook = step -> {
             throw new AssertionError("unexpected step " + step);

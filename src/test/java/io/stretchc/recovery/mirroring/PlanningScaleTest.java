@@ -33,7 +33,7 @@ class PlanningScaleTest {
         return count.get();
     }
 
-    static ModelOperator deploy(int streams) throws StretchcException {
+    private static ModelOperator deploy(int streams) throws StretchcException {
         var operator = new ModelOperator();
         operator.entries = IntStream.range(0, streams)
                 .mapToObj(i -> "{ name: S" + i + ", account: APP }")

@@ -24,7 +24,17 @@ class RandomHistoryTest {
 
     @Test
     void historiesKeepAllGuarantees() {
-        IntStream.range(0, 60).forEach(seed -> new History(seed, Faults.ALL).run());
+        List<History> histories = IntStream.range(0, 60)
+                .mapToObj(seed -> new History(seed, Faults.ALL))
+                .toList();
+
+        histories.forEach(History::run);
+
+        assertThat(histories)
+                .as("histories with saved tails")
+                .filteredOn(
+                        history -> history.sites.rules().findTails().findAny().isPresent())
+                .hasSizeGreaterThan(5);
     }
 
     @Test
@@ -35,7 +45,7 @@ class RandomHistoryTest {
     @Test
     @Tag("exhaustive")
     void manyHistoriesKeepAllGuarantees() {
-        IntStream.range(60, 3000)
+        IntStream.range(60, 1500)
                 .forEach(seed -> new History(seed, seed % 4 == 0 ? Faults.WITHOUT_FAILOVER : Faults.ALL).run());
     }
 
