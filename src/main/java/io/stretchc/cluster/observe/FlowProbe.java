@@ -157,6 +157,7 @@ public record FlowProbe(ClusterQuery system, Map<String, ClusterQuery> accounts,
                                     reading.first(),
                                     reading.last(),
                                     reading.messages(),
+                                    reading.firstTime().orElse(null),
                                     reading.lastTime().orElse(null))));
         }
         return ends;

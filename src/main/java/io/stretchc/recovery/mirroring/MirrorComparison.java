@@ -5,6 +5,7 @@ import io.stretchc.cluster.snapshot.StreamEnds;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.mirroring.MirrorStatus.State;
 import io.stretchc.recovery.mirroring.MirroringProblem.Kind;
@@ -176,7 +177,7 @@ record MirrorComparison(
         if (lag.hasDiverged()) {
             return diverged(id, "was recreated or has lost messages", problems);
         }
-        long deleted = mirror.countDeletedOnlyIn(origin);
+        long deleted = mirror.countDeletedOnlyIn(origin) - countExpiring(origin, mirror);
         if (deleted > 0) {
             problems.add(new MirroringProblem(
                     Kind.DELETIONS_NOT_MIRRORED,
@@ -199,6 +200,21 @@ record MirrorComparison(
                             "The mirror lacks messages that are older than %s s.", NORMAL_LAG_LIMIT.toSeconds())));
         }
         return new MirrorStatus(id, result, lag.missing(), oldest);
+    }
+
+    /** While messages reach their {@code max_age}, each site removes them at a slightly different moment. */
+    private long countExpiring(SiteStream origin, SiteStream mirror) {
+        var maxAge = Duration.ofNanos(
+                JsonText.parseOrMissing(origin.config()).path("max_age").asLong());
+        boolean isExpiring = !maxAge.isZero()
+                && findEnds(roles.primary(), origin.id())
+                        .map(StreamEnds::firstTime)
+                        .filter(oldest ->
+                                oldest.plus(maxAge).isBefore(state.time().plus(NORMAL_LAG_LIMIT)))
+                        .isPresent();
+        return isExpiring
+                ? Math.max(0, origin.stored().firstSequence() - mirror.stored().firstSequence())
+                : 0;
     }
 
     private boolean endAlike(StreamId id) {

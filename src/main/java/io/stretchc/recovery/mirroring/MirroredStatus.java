@@ -5,7 +5,6 @@ import io.stretchc.cluster.status.Health;
 import io.stretchc.cluster.status.Instruction.Stretchc;
 import io.stretchc.cluster.status.NextStep;
 import io.stretchc.compiler.mirroring.MirroredTopology;
-import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
@@ -48,12 +47,12 @@ public record MirroredStatus(String name, MirroringStatus mirroring, List<Site> 
             MirroringStatus mirroring,
             List<Site> sites,
             String arguments) {
-        var steps = new ArrayList<>(new MirroringAdvisor(topology, state, mirroring, arguments).findSteps());
+        var advisor = new MirroringAdvisor(topology, state, mirroring, arguments);
+        var steps = new ArrayList<>(advisor.findSteps());
         for (Site site : sites) {
             Stream.ofNullable(site.status())
                     .flatMap(status -> status.nextSteps().stream())
-                    .filter(step -> step.kind() != NextStep.Kind.VERIFY)
-                    .map(step -> ofSite(site.name(), step, state, arguments))
+                    .flatMap(step -> advisor.adapt(site.name(), step).stream())
                     .forEach(steps::add);
         }
         if (steps.isEmpty()) {
@@ -64,22 +63,6 @@ public record MirroredStatus(String name, MirroringStatus mirroring, List<Site> 
                     arguments));
         }
         return new MirroredStatus(topology.name(), mirroring, sites, steps);
-    }
-
-    /** A plan with {@code --in-site} changes no stream, so the plan for both sites takes its place if that can run. */
-    private static NextStep ofSite(SiteName site, NextStep step, MirroredState state, String arguments) {
-        boolean canPlanBoth = state.unreachable().isEmpty()
-                || state.roles().filter(SiteRoles::isStandbyLost).isPresent();
-        String command = step.kind() == NextStep.Kind.PLAN && canPlanBoth
-                ? Stretchc.plan().withOutputFile("plan.yaml").render(arguments)
-                : step.command();
-        return new NextStep(
-                step.kind(),
-                Messages.format("Site `%s`: %s", site, step.text()),
-                command,
-                step.servers(),
-                step.remedy(),
-                null);
     }
 
     /** Returns the worst of the health of the mirroring and that of the sites. */

@@ -14,6 +14,7 @@ import io.stretchc.recovery.steps.StreamId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * Finds the next steps for the problems between mirrored clusters. Each command works in the observed state.
@@ -41,6 +42,36 @@ public record MirroringAdvisor(
                 state.site(standby).isEmpty() ? forUnreachableStandby(roles, standby) : forBothSites(roles, standby));
         SavedTail.findAll(state).stream().findFirst().map(this::forSavedTail).ifPresent(steps::add);
         return steps;
+    }
+
+    /** Returns a step from the status of one site, as a step for both; empty if it does not apply to them. */
+    Optional<NextStep> adapt(SiteName site, NextStep step) {
+        boolean isPlan = step.kind() == NextStep.Kind.PLAN;
+        if (step.kind() == NextStep.Kind.VERIFY || (isPlan && status.has(Kind.DIVERGED))) {
+            return Optional.empty();
+        }
+        return Optional.of(new NextStep(
+                step.kind(),
+                Messages.format("Site `%s`: %s", site, step.text()),
+                isPlan
+                        ? findPlanWithStreams(site)
+                                .map(plan -> plan.render(arguments))
+                                .orElse(step.command())
+                        : step.command(),
+                step.servers(),
+                step.remedy(),
+                null));
+    }
+
+    /** A plan with {@code --in-site} changes no declared stream. Only a standby without its primary has no other. */
+    private Optional<Stretchc> findPlanWithStreams(SiteName site) {
+        if (state.unreachable().isEmpty() || status.has(Kind.NO_STANDBY)) {
+            return Optional.of(PLAN);
+        }
+        String other = DisplayedArgument.quote(topology.otherSite(site).text());
+        return status.isPrimary(site)
+                ? Optional.of(Stretchc.plan("--lost", other).withOutputFile("plan.yaml"))
+                : Optional.empty();
     }
 
     private List<NextStep> forUnreachablePrimary(SiteRoles roles, SiteName standby) {

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.status.Finding;
 import io.stretchc.cluster.status.Health;
+import io.stretchc.cluster.status.Instruction;
 import io.stretchc.cluster.status.Invariant;
 import io.stretchc.cluster.status.NextStep;
 import io.stretchc.cluster.status.Verdict;
@@ -20,6 +21,7 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.mirroring.MirrorStatus.State;
 import io.stretchc.recovery.mirroring.MirroringProblem.Kind;
 import io.stretchc.recovery.steps.StreamId;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -293,5 +295,36 @@ final class MirroringAssessmentTest {
                         tuple(Kind.UNDECLARED, 0L),
                         tuple(Kind.LEFT_IN_STANDBY, 2L),
                         tuple(Kind.SAVED_TAIL, 3L));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"201, 0", "3600, 1"})
+    void messageThatHasJustExpiredInTheOriginIsNoDeletion(long maxAge, int problems) throws QueryFault {
+        sites.origin().config.put("max_age", Duration.ofSeconds(maxAge).toNanos());
+        sites.origin().messages.remove(1L);
+
+        assertThat(sites.assess().problemsOf(Kind.DELETIONS_NOT_MIRRORED)).hasSize(problems);
+    }
+
+    @Test
+    void planOfOneSiteBecomesThePlanThatCanChangeItsStreams() throws QueryFault {
+        assertThat(adaptPlanOf(EAST, sites)).contains(PLAN);
+        assertThat(adaptPlanOf(EAST, StatusFixture.healthy().without(WEST)))
+                .contains("stretchc plan --lost west t.yaml -o plan.yaml");
+        assertThat(adaptPlanOf(WEST, StatusFixture.healthy().without(EAST)))
+                .contains("stretchc plan t.yaml --in-site west");
+
+        sites.streamsOf(EAST).remove(ORDERS);
+        assertThat(adaptPlanOf(EAST, sites))
+                .as("`plan` refuses to bury the last copy")
+                .isEmpty();
+    }
+
+    private static Optional<String> adaptPlanOf(SiteName site, StatusFixture fixture) throws QueryFault {
+        NextStep step =
+                NextStep.run(NextStep.Kind.PLAN, "Run:", Instruction.Stretchc.plan(), "t.yaml --in-site " + site);
+        return new MirroringAdvisor(fixture.topology(), fixture.state(), fixture.assess(), "t.yaml")
+                .adapt(site, step)
+                .map(NextStep::command);
     }
 }

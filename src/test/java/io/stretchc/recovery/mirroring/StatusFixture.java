@@ -88,12 +88,16 @@ public final class StatusFixture implements StreamHistory {
             consumers.add(new SiteConsumer(name, config, OptionalLong.of(0)));
         }
 
+        long firstSequence() {
+            return messages.isEmpty() ? 0 : messages.firstKey();
+        }
+
         long lastSequence() {
             return messages.isEmpty() ? 0 : messages.lastKey();
         }
 
         SiteStream observe(StreamId id) {
-            var contents = new SiteStream.Contents(1, lastSequence(), messages.size(), 0);
+            var contents = new SiteStream.Contents(firstSequence(), lastSequence(), messages.size(), 0);
             return new SiteStream(id, config.toString(), hasLeader ? contents : null, hasContact, consumers);
         }
     }
@@ -195,9 +199,10 @@ public final class StatusFixture implements StreamHistory {
                         .put(
                                 id,
                                 new StreamEnds(
-                                        1,
+                                        stream.firstSequence(),
                                         stream.lastSequence(),
                                         stream.messages.size(),
+                                        stream.messages.get(stream.firstSequence()),
                                         stream.messages.get(stream.lastSequence())));
             }
         }));
