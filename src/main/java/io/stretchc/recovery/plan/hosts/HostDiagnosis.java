@@ -138,6 +138,7 @@ public record HostDiagnosis(ResolvedTopology topology, HostInventory inventory) 
     public Optional<Refusal> findObstacle(Scenario.Start scenario) {
         return checkHostsAreInspected(scenario)
                 .or(() -> checkNoneIsLost(scenario))
+                .or(() -> checkWritesAreDenied(scenario))
                 .or(() -> scenario.isFirstDeployment()
                         ? checkFirstDeployment(scenario)
                         : checkSomeServerCanStart(scenario));
@@ -183,6 +184,15 @@ public record HostDiagnosis(ResolvedTopology topology, HostInventory inventory) 
                         %s must not start: [it was|they were] declared lost.
 
                         Create a new plan: `stretchc plan TOPOLOGY`.""", ServerLocation.names(lost)));
+    }
+
+    private Optional<Refusal> checkWritesAreDenied(Scenario.Start scenario) {
+        return scenario.isFirstDeployment() || scenario.deniesWrites() || !mustStartWithWritesDenied()
+                ? Optional.empty()
+                : Optional.of(Refusal.ofLiteral(Reason.UNFINISHED, """
+                        The servers must not accept writes: this site has stopped, and the other one may have become the primary.
+
+                        Run `plan` without `--in-site`."""));
     }
 
     /** A first deployment prepares all hosts before it starts a server, so any other mix is an existing cluster. */

@@ -11,6 +11,7 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.driver.Witnesses;
 import io.stretchc.language.topology.SiteName;
@@ -114,6 +115,32 @@ class MirroredSiteStartTest {
         Inventories hosts = site().install(US, State.FENCED, 0).withData(US).cutOff(List.of("us_3"));
 
         assertThat(diagnose(hosts).decideStart(null)).isInstanceOf(StartDecision.Impossible.class);
+    }
+
+    @Test
+    void theOtherServersStartWithWritesDeniedWhenTheOperatorNamesOneThatIsDown() {
+        Inventories hosts = site().install(US, State.FENCED, 0).withData(US).cutOff(List.of("us_3"));
+        SiteName absent = FailureScope.encode(List.of("us_3"));
+
+        Scenario.Start start = ((StartDecision.Possible) diagnose(hosts).decideStart(absent)).scenario();
+        Plan plan = new HostSteps(input(), hosts.build(), version -> List.of())
+                .addTo(LostSite.planned(Planner.plan(input().withFailureScope(absent), start)));
+
+        assertThat(start.deniesWrites()).isTrue();
+        assertThat(plan.needsRunningCluster()).isFalse();
+        assertThat(plan.steps())
+                .flatMap(step -> step.action().preparedServers())
+                .isEqualTo(locationsOf(US.subList(0, 2)));
+    }
+
+    @Test
+    void aSavedStartWithoutTheDenialIsRefusedOnceTheWholeSiteHasStopped() {
+        var saved = new Scenario.Start(locationsOf(List.of("us_3")), /* isFirstDeployment= */ false, null);
+
+        assertThat(diagnose(site().install(US, State.INTERRUPTED, 0).withData(US))
+                        .findObstacle(saved))
+                .map(Refusal::reason)
+                .contains(Refusal.Reason.UNFINISHED);
     }
 
     @Test
