@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -40,7 +41,7 @@ class InterruptedStagesTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"SWITCHOVER", "FAILOVER", "FAILBACK"})
     void newPlanForTheOtherPrimaryKeepsAllMessages(Situation situation) throws StretchcException {
         afterEachStep(situation, ModelSites::runClients, (operator, interrupted) -> {
             operator.changePrimary();
@@ -53,15 +54,26 @@ class InterruptedStagesTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"SWITCHOVER", "FAILOVER", "FAILBACK"})
     void lossOfEastKeepsAllMessages(Situation situation) throws StretchcException {
         afterEachStep(situation, ModelSites::runClients, (operator, interrupted) -> loseAndRegain(EAST, operator));
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"SWITCHOVER", "FAILOVER", "FAILBACK"})
     void lossOfWestKeepsAllMessages(Situation situation) throws StretchcException {
         afterEachStep(situation, ModelSites::runClients, (operator, interrupted) -> loseAndRegain(WEST, operator));
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"SWITCHOVER", "FAILOVER", "FAILBACK"})
+    @Tag("exhaustive")
+    void otherPlansKeepAllMessagesToo(Situation situation) throws StretchcException {
+        newPlanForTheOtherPrimaryKeepsAllMessages(situation);
+        lossOfEastKeepsAllMessages(situation);
+        lossOfWestKeepsAllMessages(situation);
     }
 
     private static void loseAndRegain(SiteName lost, ModelOperator operator) throws StretchcException {
