@@ -117,9 +117,17 @@ final class KubernetesOperator extends Operator {
 
     /** Compiles the values, and installs or upgrades the releases of these sites. */
     void syncReleases(List<String> sites) {
+        syncReleases(sites, "out/PROD/helm/SITE.yaml");
+    }
+
+    void syncMirroredReleases(List<String> sites) {
+        syncReleases(sites, "out/PROD/SITE/helm/SITE.yaml");
+    }
+
+    private void syncReleases(List<String> sites, String valuesFile) {
         CommandRun compile = run("compile", TOPOLOGY, "--format", "helm");
         assertThat(compile.code()).as("%s", compile).isZero();
-        sites.forEach(site -> cluster.installRelease(site, namespaceOf(site), file("out/PROD/helm/" + site + ".yaml")));
+        sites.forEach(site -> cluster.installRelease(site, namespaceOf(site), file(valuesFile.replace("SITE", site))));
     }
 
     private void configure(String... arguments) {

@@ -388,7 +388,7 @@ final class ServerRuntimesIT {
             ResolvedTopology resolved = Topologies.resolve(topology);
             Path values = Files.writeString(
                     home.resolve("values.yaml"),
-                    DriverHelmValues.of(resolved).get(0).text());
+                    DriverHelmValues.of(resolved, resolved.backbone()).get(0).text());
             cluster.installRelease("us", NAMESPACE, values);
             var environment = new TreeMap<>(System.getenv());
             environment.merge("PATH", home + ":", (path, first) -> first + path);

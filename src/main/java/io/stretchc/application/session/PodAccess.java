@@ -10,6 +10,8 @@ import io.stretchc.nats.Greetings;
 import io.stretchc.nats.Tunnels;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,39 +20,54 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PodAccess implements AutoCloseable {
     private final Map<String, String> environment;
-    private boolean isDirect;
-    private @Nullable PortForwards forwards;
+    private final Map<String, ClusterAccess> clusters = new ConcurrentHashMap<>();
+    private final Set<Integer> localPorts = ConcurrentHashMap.newKeySet();
 
     PodAccess(Map<String, String> environment) {
         this.environment = environment;
     }
 
-    synchronized Tunnels findTunnels(ResolvedTopology topology, ConnectionSettings settings)
-            throws CredentialsException {
-        if (isDirect
-                || topology.source().lifecycle().kind() != Lifecycle.Kind.KUBERNETES
+    Tunnels findTunnels(ResolvedTopology topology, ConnectionSettings settings) throws CredentialsException {
+        if (topology.source().lifecycle().kind() != Lifecycle.Kind.KUBERNETES
                 || settings.urls().stream().noneMatch(topology.backbone().clientUrls()::contains)) {
             return Tunnels.NONE;
         }
-        if (forwards == null) {
-            isDirect = Greetings.collect(settings).awaitPrompt().stream().anyMatch(Greeting::hasReachedHost);
-            if (isDirect) {
-                return Tunnels.NONE;
-            }
-            try {
-                forwards = PortForwards.open(topology, environment);
-            } catch (IOException e) {
-                throw new CredentialsException(
-                        "cannot forward ports to the pods: this machine has no free loopback port");
-            }
-        }
-        return new Tunnels(forwards.localPorts());
+        return clusters.computeIfAbsent(topology.backbone().name(), name -> new ClusterAccess())
+                .findTunnels(topology, settings);
     }
 
     @Override
-    public synchronized void close() {
-        if (forwards != null) {
-            forwards.close();
+    public void close() {
+        clusters.values().forEach(ClusterAccess::close);
+    }
+
+    /** Each of two mirrored clusters is reached in its own way, and does not wait for the other. */
+    private final class ClusterAccess {
+        private boolean isDirect;
+        private @Nullable PortForwards forwards;
+
+        synchronized Tunnels findTunnels(ResolvedTopology topology, ConnectionSettings settings)
+                throws CredentialsException {
+            if (forwards == null) {
+                isDirect = isDirect
+                        || Greetings.collect(settings).awaitPrompt().stream().anyMatch(Greeting::hasReachedHost);
+                if (isDirect) {
+                    return Tunnels.NONE;
+                }
+                try {
+                    forwards = PortForwards.open(topology, environment, localPorts);
+                } catch (IOException e) {
+                    throw new CredentialsException(
+                            "cannot forward ports to the pods: this machine has no free loopback port");
+                }
+            }
+            return new Tunnels(forwards.localPorts());
+        }
+
+        synchronized void close() {
+            if (forwards != null) {
+                forwards.close();
+            }
         }
     }
 }

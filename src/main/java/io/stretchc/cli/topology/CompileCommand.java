@@ -11,7 +11,6 @@ import io.stretchc.compiler.compile.DriverHelmValues;
 import io.stretchc.compiler.compile.HelmValues;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.platform.system.Directories;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -104,10 +103,8 @@ public final class CompileCommand extends AbstractCommand {
             ResolvedTopology topology, ConfigCompiler compiler, List<String> impossible) {
         var files = new ArrayList<ConfigFile>();
         for (ClusterModel cluster : topology.clusters()) {
-            boolean usesDriver = cluster.equals(topology.backbone())
-                    && topology.source().lifecycle().kind() == Lifecycle.Kind.KUBERNETES;
-            HelmValues.Values values = usesDriver
-                    ? new HelmValues.Values(DriverHelmValues.of(topology), List.of())
+            HelmValues.Values values = DriverHelmValues.areUsedBy(topology, cluster)
+                    ? new HelmValues.Values(DriverHelmValues.of(topology, cluster), List.of())
                     : HelmValues.of(cluster, compiler);
             files.addAll(values.files());
             impossible.addAll(values.obstacles());

@@ -1,6 +1,7 @@
 package io.stretchc.compiler.check;
 
 import io.stretchc.compiler.compile.AccountsArchive;
+import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -12,7 +13,9 @@ import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.Topology;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeSet;
@@ -41,6 +44,21 @@ final class KubernetesRules implements Rule {
         checkSecretSize(topology, servers, diagnostics);
     }
 
+    /** Checks what the topology of one mirrored site does not show. */
+    static void checkMirroredSites(ResolvedTopology both, Diagnostics diagnostics) {
+        checkSites(both.source(), diagnostics);
+        var firstOfEachRelease = new ArrayList<ServerModel>();
+        for (ClusterModel cluster : both.clusters()) {
+            var releases = new HashSet<String>();
+            for (ServerModel server : cluster.servers()) {
+                if (Workload.canRun(server) && releases.add(Workload.of(server).statefulSet())) {
+                    firstOfEachRelease.add(server);
+                }
+            }
+        }
+        checkReleases(firstOfEachRelease, diagnostics);
+    }
+
     /** Compiling the accounts takes time, and needs a valid topology. */
     private static void checkSecretSize(ResolvedTopology topology, List<ServerModel> servers, Diagnostics diagnostics) {
         long pods = servers.stream()
@@ -66,7 +84,7 @@ final class KubernetesRules implements Rule {
         }
     }
 
-    static void checkSites(Topology topology, Diagnostics diagnostics) {
+    private static void checkSites(Topology topology, Diagnostics diagnostics) {
         for (SiteName site :
                 new TreeSet<>(topology.lifecycle().kubernetes().sites().keySet())) {
             if (topology.site(site).isEmpty()) {

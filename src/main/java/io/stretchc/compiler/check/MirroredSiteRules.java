@@ -31,7 +31,7 @@ record MirroredSiteRules(MirroredTopology topology, List<Rule> clusterRules, Dia
     void check(ResolvedTopology both) {
         clusterRules.stream().filter(Rule::spansSites).forEach(rule -> rule.check(both, diagnostics));
         if (topology.source().lifecycle().kind() == Lifecycle.Kind.KUBERNETES) {
-            KubernetesRules.checkSites(topology.source(), diagnostics);
+            KubernetesRules.checkMirroredSites(both, diagnostics);
         }
         SiteName primary = topology.mirroring().primary();
         SiteName standby = topology.otherSite(primary);

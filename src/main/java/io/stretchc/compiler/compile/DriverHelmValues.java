@@ -9,6 +9,7 @@ import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.compiler.resolve.Workload;
 import io.stretchc.language.topology.AccountSpec;
 import io.stretchc.language.topology.KubernetesSettings;
+import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.language.topology.Password;
 import io.stretchc.language.topology.UserSpec;
 import java.util.LinkedHashMap;
@@ -44,25 +45,31 @@ public final class DriverHelmValues {
     private final ServerModel first;
     private final PodLayout layout;
 
-    private DriverHelmValues(ResolvedTopology topology, String release, List<ServerModel> servers) {
-        this.cluster = topology.backbone();
+    private DriverHelmValues(
+            ResolvedTopology topology, ClusterModel cluster, String release, List<ServerModel> servers) {
+        this.cluster = cluster;
         this.kubernetes = topology.source().lifecycle().kubernetes();
         this.release = release;
         this.servers = servers;
         this.first = servers.get(0);
-        this.layout = new PodLayout(cluster.name(), Objects.requireNonNull(first.declaredSite()));
+        this.layout = new PodLayout(topology.name(), Objects.requireNonNull(first.declaredSite()));
+    }
+
+    /** Returns whether the driver operates a cluster: the backbone, or either of two mirrored clusters. */
+    public static boolean areUsedBy(ResolvedTopology topology, ClusterModel cluster) {
+        return topology.source().lifecycle().kind() == Lifecycle.Kind.KUBERNETES
+                && (topology.isMirrored() || cluster.equals(topology.backbone()));
     }
 
     /** Returns one file for each release. Validation has ensured that its servers have the same ports and store. */
-    public static List<ConfigFile> of(ResolvedTopology topology) {
-        ClusterModel cluster = topology.backbone();
+    public static List<ConfigFile> of(ResolvedTopology topology, ClusterModel cluster) {
         Map<String, List<ServerModel>> releases = cluster.servers().stream()
                 .collect(Collectors.groupingBy(
                         server -> Workload.of(server).statefulSet(), LinkedHashMap::new, Collectors.toList()));
         return releases.entrySet().stream()
                 .map(release -> new ConfigFile(
                         cluster.directory() + "/helm/" + release.getKey() + ".yaml",
-                        new DriverHelmValues(topology, release.getKey(), release.getValue()).toYaml()))
+                        new DriverHelmValues(topology, cluster, release.getKey(), release.getValue()).toYaml()))
                 .toList();
     }
 

@@ -15,6 +15,8 @@ import java.util.regex.Pattern;
  * exists. So removing the file fences a server, whatever Helm does, and the driver can reach the store of a pod before
  * its server starts. A file can come with a boot check, which the container must pass first. Every pod also serves its
  * site's record of lost servers, for the boot checks of the other sites.
+ *
+ * @param cluster the declared name, which two mirrored clusters share
  */
 public record PodLayout(String cluster, SiteName site) {
     public static final String CONTAINER = "nats";

@@ -26,6 +26,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.language.topology.KubernetesSettings;
+import io.stretchc.language.topology.Lifecycle;
 
 /**
  * A topology with two mirrored clusters. Each site resolves to an ordinary topology with one cluster, so that everything
@@ -175,6 +178,23 @@ public final class MirroredTopology {
     }
 
     private Topology project(SiteView view) {
+        Lifecycle lifecycle = source.lifecycle().forSite(view.site());
+        return project(
+                view,
+                lifecycle.kind() == Lifecycle.Kind.KUBERNETES
+                        ? lifecycle.withMirroredSites(describePods(otherSite(view.site())))
+                        : lifecycle);
+    }
+
+    private KubernetesSettings.MirroredSites describePods(SiteName other) {
+        Topology projected = project(SiteView.ofServers(other), source.lifecycle().forSite(other));
+        List<String> hosts = Resolver.resolve(projected, List.of()).backbone().servers().stream()
+                .map(ServerModel::host)
+                .toList();
+        return new KubernetesSettings.MirroredSites(name(), other, source.lifecycle().kubernetes().targetOf(other), hosts);
+    }
+
+    private Topology project(SiteView view, Lifecycle lifecycle) {
         SiteName site = view.site();
         ClusterSpec declared = source.cluster();
         var cluster = new ClusterSpec(
@@ -200,8 +220,7 @@ public final class MirroredTopology {
                 streamsOf(view),
                 List.of(),
                 null,
-                siteTls(),
-                source.lifecycle().forSite(site),
+                siteTls(), lifecycle,
                 source.accepted());
     }
 

@@ -7,6 +7,7 @@ import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.driver.Witnesses;
 import io.stretchc.driver.kubernetes.ServersSecret.Entry;
+import io.stretchc.language.topology.KubernetesSettings.MirroredSites;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.template.PackagedText;
 import io.stretchc.recovery.steps.ShellWord;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Generates the scripts that keep the pods of a lost site from serving, even if no plan could reach that site. A server
@@ -27,8 +29,13 @@ import java.util.stream.Collectors;
  * </ul>
  *
  * <p>The same script extracts the {@link AccountsArchive} first.
+ *
+ * @param mirrored null unless the cluster is a mirrored site. The record of the other one then counts
  */
-record BootChecks(ClusterModel cluster, boolean isFencingEnabled) {
+record BootChecks(
+        ClusterModel cluster,
+        boolean isFencingEnabled,
+        @Nullable MirroredSites mirrored) {
     /** In memory, so that it does not outlast a power failure. */
     static final String PERMIT = "/dev/shm/stretchc-permit";
 
@@ -63,7 +70,8 @@ record BootChecks(ClusterModel cluster, boolean isFencingEnabled) {
     }
 
     private String recordHeader() {
-        return "(lost servers of " + ServerLocation.toIdentifier(cluster.name()) + ")";
+        return "(lost servers of " + ServerLocation.toIdentifier(mirrored == null ? cluster.name() : mirrored.name())
+                + ")";
     }
 
     private boolean needsNoWitness(Entry entry) {
@@ -85,10 +93,12 @@ record BootChecks(ClusterModel cluster, boolean isFencingEnabled) {
     }
 
     private String toScript(ServerModel server, Entry entry, Witnesses witnesses) {
+        // Mirrored sites count their epochs apart, so any record of the other one counts until a start removes it.
+        long epoch = mirrored == null ? entry.epoch() : 0;
         String call = ShellWord.joinQuoted(
                 "check_evidence",
                 entry.location().instance(),
-                String.valueOf(entry.epoch()),
+                String.valueOf(epoch),
                 witnesses.toLines(),
                 listOtherSites(server));
         return FUNCTIONS
@@ -100,6 +110,9 @@ record BootChecks(ClusterModel cluster, boolean isFencingEnabled) {
     }
 
     private String listOtherSites(ServerModel self) {
+        if (mirrored != null) {
+            return String.join(" ", mirrored.otherHosts());
+        }
         var hostsBySite = new TreeMap<SiteName, StringJoiner>();
         cluster.servers().stream()
                 .filter(other -> !Objects.equals(other.declaredSite(), self.declaredSite()))

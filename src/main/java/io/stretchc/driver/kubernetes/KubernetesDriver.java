@@ -17,6 +17,8 @@ import io.stretchc.driver.kubernetes.ServersSecret.Status;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.simulate.Outcome;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ConfigureServer;
 import io.stretchc.recovery.steps.HostAction.FenceServers;
@@ -70,16 +72,30 @@ final class KubernetesDriver implements ServerRuntime {
 
     @Override
     public Outcome prepare(PrepareServers action) {
-        for (ServerLocation location : action.preparedServers()) {
-            Outcome outcome = attempt(
-                    () -> ServerPod.of(location.server(), location.role(), hosts),
-                    (server, objects) -> prepare(server, objects, action));
-            if (!(outcome instanceof Outcome.Acted)) {
-                return outcome;
+        var start = new MirroredStart(hosts, action.preparedServers());
+        try {
+            if (plan.scenario().deniesWrites()) {
+                start.installFiles();
+            } else {
+                addToSecrets(action);
             }
+        } catch (HostException e) {
+            return new Outcome.Failed(e.getMessage());
         }
+        Optional<String> warning = hosts.otherSite()
+                .filter(site -> plan.scenario() instanceof Scenario.Start)
+                .flatMap(start::forgetLoss);
         return new Outcome.Acted(
-                Messages.format("Prepared the pods of %s.", ServerLocation.names(action.preparedServers())));
+                Messages.format("Prepared the pods of %s.", ServerLocation.names(action.preparedServers()))
+                        + warning.map(text -> "\n" + text).orElse(""));
+    }
+
+    private void addToSecrets(PrepareServers action) throws HostException {
+        for (ServerLocation location : action.preparedServers()) {
+            var unused = perform(
+                    ServerPod.of(location.server(), location.role(), hosts),
+                    (server, objects) -> prepare(server, objects, action));
+        }
     }
 
     /** The pod of a running release does not read its file, but the next one does. */
@@ -399,14 +415,17 @@ final class KubernetesDriver implements ServerRuntime {
 
     private Outcome attempt(Locator locator, Operation operation) {
         try {
-            ServerPod server = locator.locate();
-            try {
-                return new Outcome.Acted(operation.run(server, server.site().read()));
-            } finally {
-                hosts.refresh(server.site()); // Later steps must find the server as it is now.
-            }
+            return new Outcome.Acted(perform(locator.locate(), operation));
         } catch (HostException e) {
             return new Outcome.Failed(e.getMessage());
+        }
+    }
+
+    private String perform(ServerPod server, Operation operation) throws HostException {
+        try {
+            return operation.run(server, server.site().read());
+        } finally {
+            hosts.refresh(server.site()); // Later steps must find the server as it is now.
         }
     }
 }

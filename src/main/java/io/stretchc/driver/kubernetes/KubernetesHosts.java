@@ -32,35 +32,54 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
+import java.util.concurrent.locks.Lock;
+import org.jspecify.annotations.Nullable;
 
 /** The pods of a cluster that uses the Kubernetes driver. Each site is inspected by itself, so none delays another. */
 public final class KubernetesHosts implements Hosts {
     private final ClusterModel cluster;
     private final Clock clock;
     private final List<KubernetesSite> sites = new ArrayList<>();
+
+    /** The other mirrored site; null for a stretched cluster. It is contacted only for the record of this one's loss. */
+    private final @Nullable KubernetesSite otherSite;
+
     private final Map<SiteName, Future<SiteInspection>> inspections = new ConcurrentHashMap<>();
     private final ExecutorService threads = Threads.growingPool("kubernetes");
 
     public KubernetesHosts(
             ResolvedTopology topology, ConfigCompiler compiler, Map<String, String> environment, Clock clock) {
-        this(topology, compiler, KubectlProcess.in(environment), clock);
+        this(topology, compiler, environment, KubectlProcess.in(environment), clock);
     }
 
-    KubernetesHosts(ResolvedTopology topology, ConfigCompiler compiler, KubectlProcess kubectl, Clock clock) {
+    KubernetesHosts(
+            ResolvedTopology topology,
+            ConfigCompiler compiler,
+            Map<String, String> environment,
+            KubectlProcess kubectl,
+            Clock clock) {
         this.cluster = topology.backbone();
         this.clock = clock;
         KubernetesSettings settings = topology.source().lifecycle().kubernetes();
-        var bootChecks = new BootChecks(cluster, topology.source().cluster().isFencingEnabled());
+        KubernetesSettings.MirroredSites mirrored = settings.mirrored();
+        String name = mirrored == null ? cluster.name() : mirrored.name();
+        var bootChecks = new BootChecks(cluster, topology.source().cluster().isFencingEnabled(), mirrored);
+        var link = new LinkUrls(cluster, environment);
         var servers = new TreeMap<SiteName, List<CompiledServer>>();
         for (CompiledServer server : CompiledServer.compileAll(cluster, compiler)) {
             servers.computeIfAbsent(Objects.requireNonNull(server.model().declaredSite()), site -> new ArrayList<>())
                     .add(server);
         }
         servers.forEach((site, ofSite) -> sites.add(new KubernetesSite(
-                new Kubectl(kubectl, settings.targetOf(site)),
-                new PodLayout(cluster.name(), site),
-                ofSite,
-                bootChecks)));
+                new Kubectl(kubectl, settings.targetOf(site)), new PodLayout(name, site), ofSite, bootChecks, link)));
+        this.otherSite = mirrored == null
+                ? null
+                : new KubernetesSite(
+                        new Kubectl(kubectl, mirrored.otherTarget()),
+                        new PodLayout(name, mirrored.otherSite()),
+                        List.of(),
+                        bootChecks,
+                        link);
         refreshAll();
     }
 
@@ -74,6 +93,10 @@ public final class KubernetesHosts implements Hosts {
 
     List<KubernetesSite> sites() {
         return sites;
+    }
+
+    Optional<KubernetesSite> otherSite() {
+        return Optional.ofNullable(otherSite);
     }
 
     @Override
@@ -155,6 +178,7 @@ public final class KubernetesHosts implements Hosts {
     public Optional<Lock> lock() throws HostException {
         List<KubernetesSite> reachable =
                 reachableSites().stream().map(SiteInspection::site).toList();
+
         if (reachable.isEmpty()) {
             throw new HostException("The Kubernetes API of no site is reachable.");
         }
@@ -173,6 +197,7 @@ public final class KubernetesHosts implements Hosts {
                         .secret()
                         .file(pod.name())
                         .filter(text -> pod.template().isManaged())
+                        .map(LinkUrls::removeFrom)
                         .ifPresent(text -> sources.add(new ConfigurationSource(
                                 server.server(), path, file -> file.equals(path) ? text : null)));
             }
@@ -180,7 +205,7 @@ public final class KubernetesHosts implements Hosts {
         return sources;
     }
 
-    /** Finds the servers whose claims have grown beyond their storage limits. */
+    /** Finds the servers whose claims have grown beyond their storage limits, or whose links have other URLs. */
     @Override
     public List<InstalledChange> findChanges() throws HostException {
         var changes = new ArrayList<InstalledChange>();
@@ -195,6 +220,12 @@ public final class KubernetesHosts implements Hosts {
                             ClaimLimit.SETTING,
                             installed.get().toString(),
                             wanted.get().toString());
+                    changes.add(new InstalledChange(location.server(), change, /* needsRestart= */ true));
+                }
+                String file = site.objects().secret().file(server.pod()).orElse("");
+                for (String variable : site.objects().link().findOutdated(file)) {
+                    SettingChange change =
+                            SettingChange.changed(SettingChange.nameOfVariable(variable), "(in the pod)", "(derived)");
                     changes.add(new InstalledChange(location.server(), change, /* needsRestart= */ true));
                 }
             }

@@ -1,6 +1,7 @@
 package io.stretchc.driver.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.stretchc.compiler.compile.PodLayout;
 import io.stretchc.compiler.resolve.Workload;
 import io.stretchc.driver.CompiledServer;
@@ -20,12 +21,14 @@ import java.util.function.Consumer;
  * Reads and changes the Kubernetes objects of one site.
  *
  * @param servers the regular and standby servers that the topology puts into the site
+ * @param link with the operator's password, for pods that do not get theirs from the Secret of variables
  */
-record KubernetesSite(Kubectl kubectl, PodLayout layout, List<CompiledServer> servers, BootChecks bootChecks) {
+record KubernetesSite(
+        Kubectl kubectl, PodLayout layout, List<CompiledServer> servers, BootChecks bootChecks, LinkUrls link) {
     private static final int SAVE_ATTEMPTS = 3;
 
     /** The objects of a site at one moment, by name. */
-    record Objects(ServersSecret secret, Map<String, StatefulSet> statefulSets, Map<String, Pod> pods) {
+    record Objects(ServersSecret secret, Map<String, StatefulSet> statefulSets, Map<String, Pod> pods, LinkUrls link) {
         Optional<Pod> pod(Workload workload) {
             return Optional.ofNullable(pods.get(workload.pod()));
         }
@@ -39,6 +42,10 @@ record KubernetesSite(Kubectl kubectl, PodLayout layout, List<CompiledServer> se
         return layout.site();
     }
 
+    boolean isMirrored() {
+        return bootChecks.cluster().isMirroredSite();
+    }
+
     PodShell shell(String pod) {
         return new PodShell(kubectl, pod);
     }
@@ -49,10 +56,14 @@ record KubernetesSite(Kubectl kubectl, PodLayout layout, List<CompiledServer> se
                 servers.stream().map(server -> Workload.of(server.model())).toList();
         var names = new TreeSet<>(objectNames(declared));
         names.add("secret/" + layout.serversSecret());
+        if (link.areNeeded()) {
+            names.add("secret/" + layout.variablesSecret());
+        }
         var found = new ArrayList<>(kubectl.get(names));
-        ServersSecret secret = ServersSecret.read(
-                layout.serversSecret(),
-                ofKind(found, "Secret").values().stream().findFirst());
+        Map<String, JsonNode> secrets = ofKind(found, "Secret");
+        ServersSecret secret =
+                ServersSecret.read(layout.serversSecret(), Optional.ofNullable(secrets.get(layout.serversSecret())));
+        JsonNode variables = secrets.getOrDefault(layout.variablesSecret(), MissingNode.getInstance());
 
         List<Workload> undeclared = secret.entries().values().stream()
                 .map(entry -> Workload.of(entry.location().server(), entry.role()))
@@ -65,7 +76,7 @@ record KubernetesSite(Kubectl kubectl, PodLayout layout, List<CompiledServer> se
         ofKind(found, "StatefulSet").forEach((name, json) -> statefulSets.put(name, new StatefulSet(json)));
         var pods = new TreeMap<String, Pod>();
         ofKind(found, "Pod").forEach((name, json) -> pods.put(name, new Pod(json)));
-        return new Objects(secret, statefulSets, pods);
+        return new Objects(secret, statefulSets, pods, link.preferring(ServersSecret.decode(variables)));
     }
 
     private static Collection<String> objectNames(List<Workload> workloads) {
@@ -113,7 +124,7 @@ record KubernetesSite(Kubectl kubectl, PodLayout layout, List<CompiledServer> se
 
     /** Hides the values of the servers' variables, which nats-server quotes in some errors. */
     String redact(String output) throws HostException {
-        String redacted = output;
+        String redacted = LinkUrls.redact(output);
         for (String value : readSecret(layout.variablesSecret()).values()) {
             redacted = value.isBlank() ? redacted : redacted.replace(value.strip(), "***");
         }

@@ -180,6 +180,7 @@ final class PodChecks {
         var variables = new TreeMap<>(site.readSecret(site.layout().variablesSecret()));
         variables.keySet().retainAll(compiled.variables());
         List<String> missing = compiled.variables().stream()
+                .filter(name -> !site.link().hasVariable(name))
                 .filter(name -> !variables.containsKey(name)
                         && !release.statefulSet().template().variables().contains(name))
                 .toList();

@@ -48,15 +48,20 @@ public final class PortForwards implements AutoCloseable {
         this.firstAttempts = new CountDownLatch(servers);
     }
 
-    /** Starts the forwards, and waits until those that can work do. */
-    public static PortForwards open(ResolvedTopology topology, Map<String, String> environment) throws IOException {
+    /**
+     * Starts the forwards, and waits until those that can work do.
+     *
+     * @param takenPorts the ports of all forwards of the command, which are free while their pods are down. This adds to it
+     */
+    public static PortForwards open(ResolvedTopology topology, Map<String, String> environment, Set<Integer> takenPorts)
+            throws IOException {
         KubernetesSettings settings = topology.source().lifecycle().kubernetes();
         List<ServerModel> servers = topology.backbone().servers().stream()
                 .filter(ServerModel::isDeclared)
                 .toList();
         var forwards = new PortForwards(environment, servers.size());
         for (ServerModel server : servers) {
-            int localPort = findFreePort(Set.copyOf(forwards.localPorts.values()));
+            int localPort = takeFreePort(takenPorts);
             forwards.localPorts.put(server.clientAddress(), localPort);
             List<String> command = KubectlProcess.locate(
                     settings.targetOf(server.declaredSite())
@@ -72,10 +77,10 @@ public final class PortForwards implements AutoCloseable {
         return forwards;
     }
 
-    private static int findFreePort(Set<Integer> taken) throws IOException {
+    private static int takeFreePort(Set<Integer> taken) throws IOException {
         while (true) {
             try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-                if (!taken.contains(socket.getLocalPort())) {
+                if (taken.add(socket.getLocalPort())) {
                     return socket.getLocalPort();
                 }
             }

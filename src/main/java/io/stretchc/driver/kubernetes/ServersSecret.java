@@ -236,6 +236,10 @@ final class ServersSecret {
         }
     }
 
+    void forgetLoss(ServerLocation server) {
+        state.losses().remove(server.instance());
+    }
+
     void recordLoss(ServerLocation server, long epoch) {
         state.losses().put(server.instance(), epoch);
     }

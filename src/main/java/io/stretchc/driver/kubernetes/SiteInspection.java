@@ -12,6 +12,7 @@ import io.stretchc.driver.HostException;
 import io.stretchc.driver.kubernetes.ServersSecret.Entry;
 import io.stretchc.platform.system.Threads;
 import io.stretchc.platform.text.Messages;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -101,7 +102,7 @@ record SiteInspection(KubernetesSite site, KubernetesSite.Objects objects, Map<S
         boolean isLost = losses.getOrDefault(server.instance(), 0L)
                 > entry.map(Entry::epoch).orElse(0L);
         boolean needsPod = hasFile || (entry.isEmpty() && !workload.isStandby());
-        if (!needsPod || isLost) {
+        if ((!needsPod || isLost) && !isFencedMirroredSite()) {
             return Optional.empty();
         }
         Pod pod = objects.pod(workload).orElse(null);
@@ -117,6 +118,14 @@ record SiteInspection(KubernetesSite site, KubernetesSite.Objects objects, Map<S
         return Optional.of(
                 Messages.format("Pod `%s` %s.", pod.name(), pod.isRunning() ? "cannot be entered" : pod.describeState())
                         + " " + site.kubectl().describeDiagnosis(pod.name()));
+    }
+
+    /** Such a site returns with its stores, so it has not returned until its pods can be entered. */
+    private boolean isFencedMirroredSite() {
+        Collection<Entry> entries = objects.secret().entries().values();
+        return site.isMirrored()
+                && !entries.isEmpty()
+                && entries.stream().allMatch(entry -> entry.status() == ServersSecret.Status.FENCED);
     }
 
     /** @param epoch the epoch of the cluster, which names the directory of a store that is set aside */

@@ -9,9 +9,23 @@ import org.jspecify.annotations.Nullable;
  * The keys of {@code lifecycle} for the kind {@code kubernetes}.
  *
  * @param sites where the pods of each site run
+ * @param mirrored set only in the topology of one mirrored site
  */
-public record KubernetesSettings(Map<SiteName, Target> sites) {
+public record KubernetesSettings(
+        Map<SiteName, Target> sites, @Nullable MirroredSites mirrored) {
     public static final KubernetesSettings DEFAULT = new KubernetesSettings(Map.of());
+
+    public KubernetesSettings(Map<SiteName, Target> sites) {
+        this(sites, null);
+    }
+
+    /**
+     * What the driver of one mirrored site needs of the whole topology. The other site keeps the record of its loss.
+     *
+     * @param name the declared name, after which the Secrets of both sites are named
+     * @param otherHosts the hosts of the servers in the other site
+     */
+    public record MirroredSites(String name, SiteName otherSite, Target otherTarget, List<String> otherHosts) {}
 
     /**
      * A namespace of a Kubernetes cluster.

@@ -74,6 +74,12 @@ public record Lifecycle(
                 new KubernetesSettings(targets));
     }
 
+    /** Returns a copy whose Kubernetes driver knows the other mirrored site. */
+    public Lifecycle withMirroredSites(KubernetesSettings.MirroredSites sites) {
+        var settings = new KubernetesSettings(kubernetes.sites(), sites);
+        return new Lifecycle(kind, start, stop, copy, reload, deploy, install, revert, setAside, ssh, settings);
+    }
+
     /** Returns whether {@code stop} or {@code start} cannot tell the servers of one host apart. */
     public boolean assumesOneServerPerHost() {
         return kind == Kind.COMMAND && (lacksServerPlaceholder(stop) || lacksServerPlaceholder(start));

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.stretchc.Topologies;
+import io.stretchc.compiler.mirroring.MirroredTopology;
+import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.platform.json.JsonText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,7 +21,13 @@ class DriverHelmValuesTest {
     }
 
     private static List<ConfigFile> valuesOf(String topology) {
-        return DriverHelmValues.of(Topologies.resolve(topology));
+        ResolvedTopology resolved = MirroredTopology.of(Topologies.read(topology))
+                .map(MirroredTopology::resolveBoth)
+                .orElseGet(() -> Topologies.resolve(topology));
+        return resolved.clusters().stream()
+                .filter(cluster -> DriverHelmValues.areUsedBy(resolved, cluster))
+                .flatMap(cluster -> DriverHelmValues.of(resolved, cluster).stream())
+                .toList();
     }
 
     @Test
@@ -30,6 +38,34 @@ class DriverHelmValuesTest {
         assertThat(values.get(0).text())
                 .contains("type: OnDelete, rollingUpdate: null", "replicas: 3", "prod-east-servers")
                 .doesNotContain("pvc");
+    }
+
+    @Test
+    void bothMirroredSitesShareTheUsersSecretsAndOnlyTheListenerHasALeafPort() throws IOException {
+        List<ConfigFile> values = valuesOf(mirroredExample());
+
+        assertThat(values)
+                .extracting(ConfigFile::path)
+                .containsExactly("PROD/east/helm/east.yaml", "PROD/west/helm/west.yaml");
+        assertThat(values).allSatisfy(file -> assertThat(file.text()).contains("`prod-variables`", "`prod-files`"));
+        assertThat(values.get(1).text()).contains("`prod-west-servers`");
+        assertThat(parse(values.get(0)).at("/config/leafnodes/port").asInt()).isEqualTo(7422);
+        assertThat(parse(values.get(1)).at("/config").has("leafnodes")).isFalse();
+    }
+
+    @Test
+    void mirroredSitesInOneNamespaceHaveADisruptionBudgetEach() throws IOException {
+        List<ConfigFile> values = valuesOf(mirroredExample()
+                .replace("context: west, namespace: nats-west", "context: east, namespace: nats-east"));
+
+        assertThat(podsOfBudget(values.get(0))).containsExactly("east-0", "east-1", "east-2");
+        assertThat(podsOfBudget(values.get(1))).containsExactly("west-0", "west-1", "west-2");
+        assertThat(parse(values.get(1)).at("/podDisruptionBudget").has("enabled"))
+                .isFalse();
+    }
+
+    private static String mirroredExample() throws IOException {
+        return Files.readString(Path.of("src/docs/examples/kubernetes-mirrored.yaml"));
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stretchc.compiler.compile.PodLayout;
 import io.stretchc.platform.process.ProcessResult;
 import io.stretchc.platform.process.ProcessRunner;
+import io.stretchc.recovery.run.Driver.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ class BootChecksTest {
 
     private final ExampleCluster cluster = new ExampleCluster();
     private final Path directory;
+    private SimulatedKubernetes kubernetes = cluster.kubernetes;
 
     BootChecksTest(@TempDir Path directory) throws IOException {
         this.directory = directory;
@@ -78,7 +80,7 @@ class BootChecksTest {
 
     @Test
     void aSiteThatNoPlanCouldFenceLearnsOfItsLoss() throws IOException {
-        cluster.kubernetes.cutOff("east");
+        kubernetes.cutOff("east");
         var unused = cluster.apply(
                 "failover", ExampleCluster.FIRST_LIMIT, driver -> driver.fence(ExampleCluster.failoverFromEast()));
         serve(WEST_RECORD, recordOfWest());
@@ -94,8 +96,29 @@ class BootChecksTest {
         assertThat(runCheck().isSuccess()).isFalse();
     }
 
+    @Test
+    void aMirroredSiteRestartsOnlyWhileTheOtherConfirmsThatItIsNotLost() throws IOException {
+        var sites = new MirroredExample();
+        kubernetes = sites.kubernetes;
+        assertWaits("another site does not answer");
+        serve(WEST_RECORD, recordOfWest());
+        assertThat(runCheck().isSuccess()).isTrue();
+
+        for (int failover = 1; failover <= 2; failover++) {
+            kubernetes.cutOff("east");
+            assertThat(sites.fenceEast()).isInstanceOf(Outcome.Acted.class);
+            serve(WEST_RECORD, recordOfWest());
+            assertWaits("This server was declared lost");
+
+            kubernetes.reconnect("east");
+            assertThat(sites.prepareFailback()).isInstanceOf(Outcome.Acted.class);
+            serve(WEST_RECORD, recordOfWest());
+            assertThat(runCheck().isSuccess()).isTrue();
+        }
+    }
+
     private String recordOfWest() {
-        return Objects.requireNonNull(cluster.kubernetes.secretOf("west").get(PodLayout.LOSS_RECORD));
+        return Objects.requireNonNull(kubernetes.secretOf("west").get(PodLayout.LOSS_RECORD));
     }
 
     private void serve(String address, String text) throws IOException {
@@ -109,8 +132,7 @@ class BootChecksTest {
     }
 
     private ProcessResult runCheck() throws IOException {
-        String script =
-                Objects.requireNonNull(cluster.kubernetes.secretOf("east").get("east-0.conf.check"));
+        String script = Objects.requireNonNull(kubernetes.secretOf("east").get("east-0.conf.check"));
         Files.writeString(directory.resolve("check"), script.replace(BootChecks.PERMIT, "permit"));
         return new ProcessRunner(Map.of("PATH", directory + ":/usr/bin:/bin"))
                 .run(List.of("sh", "check"), directory, Duration.ofMinutes(1));

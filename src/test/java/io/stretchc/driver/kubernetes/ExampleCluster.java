@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 final class ExampleCluster implements SimulatedServers {
     private static final Map<String, ResolvedTopology> TOPOLOGIES = new ConcurrentHashMap<>();
     /** No operation that is tested here depends on the steps. */
-    private static final Plan PLAN = LostSite.recover("2.12.15");
+    static final Plan PLAN = LostSite.recover("2.12.15");
 
     private static final ConfigCompiler COMPILER = new ConfigCompiler(Topologies.templates());
 
@@ -84,7 +84,7 @@ final class ExampleCluster implements SimulatedServers {
     }
 
     KubernetesHosts inspect(int limit) {
-        var hosts = new KubernetesHosts(topology(limit), COMPILER, kubernetes, kubernetes);
+        var hosts = new KubernetesHosts(topology(limit), COMPILER, Map.of(), kubernetes, kubernetes);
         var unused = hosts.inventory();
         return hosts;
     }

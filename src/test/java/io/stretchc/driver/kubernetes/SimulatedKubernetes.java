@@ -14,8 +14,10 @@ import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.process.ProcessResult;
 import io.stretchc.platform.process.ProcessResult.Ending;
 import io.stretchc.recovery.run.Clock;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -25,7 +27,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** The API and the kubelets of the manual's example, behind a {@code kubectl} that can fail at a chosen call. */
+/** The API and the kubelets of the manual's examples, behind a {@code kubectl} that can fail at a chosen call. */
 final class SimulatedKubernetes implements KubectlProcess, Clock {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -36,6 +38,8 @@ final class SimulatedKubernetes implements KubectlProcess, Clock {
     private final Map<String, Container> containers = new HashMap<>();
     private final Set<String> unreachableSites = new HashSet<>();
     private final Set<String> podsWithOutdatedFiles = new HashSet<>();
+    private final Set<String> podsWithoutPermit = new HashSet<>();
+    private final Set<String> podsStoppedAtOnce = new HashSet<>();
     private final Thread testThread = Thread.currentThread();
     private int version;
     private long nanos;
@@ -74,6 +78,33 @@ final class SimulatedKubernetes implements KubectlProcess, Clock {
     synchronized Map<String, String> secretOf(String site) {
         JsonNode secret = objects.get("secret/prod-" + site + "-servers");
         return secret == null ? Map.of() : ServersSecret.decode(secret);
+    }
+
+    /** Ends one server, or those of a site. Their pods wait until a script gives them a permit, as their boot checks make them. */
+    synchronized void crash(String podOrSite) {
+        containers.replaceAll(
+                (pod, container) -> pod.startsWith(podOrSite) ? new Container(container.uid(), 0) : container);
+        containers.keySet().stream().filter(pod -> pod.startsWith(podOrSite)).forEach(podsWithoutPermit::add);
+    }
+
+    synchronized void removePod(String pod) {
+        containers.remove(pod);
+    }
+
+    synchronized void reconnect(String site) {
+        unreachableSites.remove(site);
+    }
+
+    synchronized void setVariable(String name, String value) {
+        ObjectNode secret = JSON.createObjectNode().put("kind", "Secret");
+        secret.putObject("metadata").put("name", "prod-variables");
+        secret.putObject("data").put(name, Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8)));
+        objects.put("secret/prod-variables", secret);
+    }
+
+    /** Returns the pods whose servers were told to stop without lame duck mode. */
+    synchronized Set<String> podsStoppedAtOnce() {
+        return Set.copyOf(podsStoppedAtOnce);
     }
 
     synchronized void delete(String object) {
@@ -142,8 +173,9 @@ final class SimulatedKubernetes implements KubectlProcess, Clock {
         }
         object.withObjectProperty("metadata").put("resourceVersion", String.valueOf(++version));
         objects.put(name, object);
-        containers.replaceAll((pod, container) ->
-                container.limit() == 0 ? new Container(container.uid(), installedLimit(pod)) : container);
+        containers.replaceAll((pod, container) -> container.limit() == 0 && !podsWithoutPermit.contains(pod)
+                ? new Container(container.uid(), installedLimit(pod))
+                : container);
         return success("");
     }
 
@@ -163,6 +195,12 @@ final class SimulatedKubernetes implements KubectlProcess, Clock {
         }
         if (podsWithOutdatedFiles.contains(pod) && script.contains("until ")) {
             return new ProcessResult(Ending.TIMED_OUT, 1, PodShell.OUTPUT_MARKER, "");
+        }
+        if (script.contains("touch " + BootChecks.PERMIT) && podsWithoutPermit.remove(pod)) {
+            containers.put(pod, new Container(container(pod).uid(), installedLimit(pod)));
+        }
+        if (script.contains(PodLayout.PLANNED_STOP_FILE)) {
+            podsStoppedAtOnce.add(pod);
         }
         boolean listsRunningServer = limit != 0 && script.contains("/comm");
         return success(PodShell.OUTPUT_MARKER + (listsRunningServer ? "nats-server\n" : ""));
