@@ -4,14 +4,19 @@ import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.HostPort;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Resolver;
+import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.AccountName;
 import io.stretchc.language.topology.AccountSpec;
 import io.stretchc.language.topology.ClusterSpec;
+import io.stretchc.language.topology.KubernetesSettings;
+import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.language.topology.Mirroring;
 import io.stretchc.language.topology.Placement;
 import io.stretchc.language.topology.Ports;
 import io.stretchc.language.topology.Presence;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.ServerSettings;
+import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.Setting;
 import io.stretchc.language.topology.Site;
 import io.stretchc.language.topology.SiteName;
@@ -19,6 +24,7 @@ import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Tls;
 import io.stretchc.language.topology.TlsBlock;
 import io.stretchc.language.topology.Topology;
+import io.stretchc.release.KnownSettings;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,9 +32,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.topology.KubernetesSettings;
-import io.stretchc.language.topology.Lifecycle;
 
 /**
  * A topology with two mirrored clusters. Each site resolves to an ordinary topology with one cluster, so that everything
@@ -39,6 +42,16 @@ import io.stretchc.language.topology.Lifecycle;
  */
 public final class MirroredTopology {
     private static final Ports LISTENER_PORTS = new Ports(Map.of("leaf", 7422));
+
+    /**
+     * With these, a server replaces a link whose other end has vanished within 40 s. By default it takes up to six minutes
+     * (2.15.4), in which the mirrors stand still even if the other site is back.
+     */
+    private static final Setting.Block LINK_PINGS = Setting.Block.of(
+            "leafnodes",
+            new Setting.Block(List.of(
+                    new Setting.Entry("ping_interval", new Setting.Text("10s")),
+                    new Setting.Entry("ping_max", new Setting.Literal("3")))));
 
     private final Topology source;
     private final Mirroring mirroring;
@@ -187,11 +200,13 @@ public final class MirroredTopology {
     }
 
     private KubernetesSettings.MirroredSites describePods(SiteName other) {
-        Topology projected = project(SiteView.ofServers(other), source.lifecycle().forSite(other));
+        Topology projected =
+                project(SiteView.ofServers(other), source.lifecycle().forSite(other));
         List<String> hosts = Resolver.resolve(projected, List.of()).backbone().servers().stream()
                 .map(ServerModel::host)
                 .toList();
-        return new KubernetesSettings.MirroredSites(name(), other, source.lifecycle().kubernetes().targetOf(other), hosts);
+        return new KubernetesSettings.MirroredSites(
+                name(), other, source.lifecycle().kubernetes().targetOf(other), hosts);
     }
 
     private Topology project(SiteView view, Lifecycle lifecycle) {
@@ -209,7 +224,7 @@ public final class MirroredTopology {
                 null);
         return new Topology(
                 cluster,
-                isListener(site) ? source.defaults().withDefaultPorts(LISTENER_PORTS) : source.defaults(),
+                defaultsOf(site),
                 List.of(source.site(site).orElseThrow()),
                 source.placements().stream()
                         .map(placement ->
@@ -220,8 +235,18 @@ public final class MirroredTopology {
                 streamsOf(view),
                 List.of(),
                 null,
-                siteTls(), lifecycle,
+                siteTls(),
+                lifecycle,
                 source.accepted());
+    }
+
+    private ServerSettings defaultsOf(SiteName site) {
+        ServerVersion version = source.cluster().version();
+        ServerSettings defaults = version != null
+                        && KnownSettings.findUnsupported(LINK_PINGS, version).isEmpty()
+                ? source.defaults().withDefaultExtra(LINK_PINGS)
+                : source.defaults();
+        return isListener(site) ? defaults.withDefaultPorts(LISTENER_PORTS) : defaults;
     }
 
     /** Without {@code tls.leaf}, the link uses the certificates of the routes, which servers also present to each other. */

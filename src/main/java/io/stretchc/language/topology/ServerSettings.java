@@ -51,6 +51,22 @@ public record ServerSettings(
                 extra);
     }
 
+    /** Returns a copy that has these extra settings where it has none of its own. */
+    public ServerSettings withDefaultExtra(Setting.Block defaults) {
+        return new ServerSettings(
+                host,
+                listen,
+                advertise,
+                ports,
+                storeDir,
+                monitoring,
+                limits,
+                jetstream,
+                syncInterval,
+                tags,
+                extra.mergeOver(defaults));
+    }
+
     public ServerSettings withExtra(Setting.Block newExtra) {
         return new ServerSettings(
                 host, listen, advertise, ports, storeDir, monitoring, limits, jetstream, syncInterval, tags, newExtra);
