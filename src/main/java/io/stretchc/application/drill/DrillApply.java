@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class DrillApply {
     private static final int MAX_KILLS = 400;
-    private static final int MAX_PLAN_BYTES = 64 * 1024 * 1024;
-    private static final Duration EXIT_TIMEOUT = Duration.ofMinutes(20);
+    static final int MAX_PLAN_BYTES = 64 * 1024 * 1024;
+    static final Duration EXIT_TIMEOUT = Duration.ofMinutes(20);
     private static final Duration JOURNAL_POLL_INTERVAL = Duration.ofMillis(5);
 
     static final Supervisor NEVER_KILL = (process, apply) -> false;
@@ -105,10 +105,10 @@ final class DrillApply {
         long startNanos = System.nanoTime();
         while (true) {
             Process process = shell.startProcess(log, List.of(), arguments);
-            shell.progress().showActivity(() -> DrillShell.findCurrentWait(readLog()));
+            shell.progress().showActivity(() -> DrillShell.findCurrentWait(readLog(log)));
             if (kills == MAX_KILLS || !supervisor.killIfDue(process, this)) {
                 int exitCode = DrillShell.awaitExit(process, "apply", EXIT_TIMEOUT);
-                var result = new CommandResult(arguments, exitCode, readLog(), "");
+                var result = new CommandResult(arguments, exitCode, readLog(log), "");
                 boolean asExpected = result.isSuccess() || isExpected.test(result);
                 shell.recordStage("apply " + plan.scenario().word(), result, asExpected, startNanos);
                 return result;
@@ -120,6 +120,10 @@ final class DrillApply {
 
     /** Reads the entries that {@code apply} has written to its journal so far. */
     List<Entry> journal() {
+        return readJournal(planFile);
+    }
+
+    static List<Entry> readJournal(Path planFile) {
         Path journalFile = planFile.resolveSibling(planFile.getFileName() + ".journal.jsonl");
         try (InputStream in = Files.newInputStream(journalFile)) {
             return new JournalCodec().read(in) instanceof JournalCodec.Reading.Good good ? good.entries() : List.of();
@@ -191,7 +195,7 @@ final class DrillApply {
         DrillShell.awaitExit(process, "apply", EXIT_TIMEOUT);
     }
 
-    private String readLog() {
+    static String readLog(Path log) {
         try {
             return Files.readString(log, StandardCharsets.UTF_8);
         } catch (IOException e) {

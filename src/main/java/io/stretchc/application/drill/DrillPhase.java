@@ -10,6 +10,8 @@ enum DrillPhase {
     MOVE_LEADERS("Moving leaders to %s"),
     BACK_UP("Backing up streams"),
     KILL("Killing %s"),
+    SWITCH_OVER("Switching over to %s"),
+    CUT_LINK("Cutting the link between the sites"),
     FAIL_OVER("Failing over from %s"),
     REBUILD("Rebuilding %s and failing back"),
     REJOIN("Rejoining %s and failing back"),

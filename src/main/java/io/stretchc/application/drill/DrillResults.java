@@ -10,12 +10,16 @@ import io.stretchc.drill.report.AuditOutput;
 import io.stretchc.drill.report.DrillReport;
 import io.stretchc.drill.report.DrillReport.Outcome;
 import io.stretchc.drill.report.Milestone;
+import io.stretchc.drill.report.MirroredOperation;
+import io.stretchc.drill.report.MirroredVerdict;
 import io.stretchc.drill.report.Rpo;
 import io.stretchc.drill.report.Rto;
 import io.stretchc.drill.report.TenantReport;
 import io.stretchc.lab.ledger.ClientView;
+import io.stretchc.lab.ledger.MirroredAudit;
 import io.stretchc.lab.ledger.StreamTimeline;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.Plan;
@@ -46,6 +50,8 @@ final class DrillResults {
     private List<ApplicationResult> applications = List.of();
     private @Nullable AuditOutput audit;
     private @Nullable TenantReport tenants;
+    private final List<Operation> operations = new ArrayList<>();
+    private @Nullable MirroredAudit mirroredAudit;
     private String technique = "";
     private int readingMinutes;
     private int planCount;
@@ -60,6 +66,16 @@ final class DrillResults {
     }
 
     private record Event(Milestone.Kind kind, Instant at) {}
+
+    private record Operation(MirroredOperation.Kind kind, SiteName primary, Instant from, Instant to) {
+        MirroredOperation.Period since(Instant loadStart) {
+            return new MirroredOperation.Period(
+                    kind,
+                    primary,
+                    Duration.between(loadStart, from).toNanos(),
+                    Duration.between(loadStart, to).toNanos());
+        }
+    }
 
     /**
      * An event that may legitimately lose acknowledged messages.
@@ -202,6 +218,14 @@ final class DrillResults {
         audit = output;
     }
 
+    void recordAudit(MirroredAudit output) {
+        mirroredAudit = output;
+    }
+
+    void recordOperation(MirroredOperation.Kind kind, SiteName primary, Instant from, Instant to) {
+        operations.add(new Operation(kind, primary, from, to));
+    }
+
     /** Records why the drill ended early. */
     void recordFailure(DrillException failure) {
         failures.add(failure.getMessage());
@@ -242,9 +266,15 @@ final class DrillResults {
             rpo = computeRpo(audit, load.get());
             recordViolationsOf(rpo);
         }
+        List<MirroredOperation> measured = load.map(this::measureOperations).orElse(List.of());
+        if (mirroredAudit != null) {
+            var verdict = new MirroredVerdict(measured, mirroredAudit);
+            rpo = verdict.rpo();
+            verdict.violations().forEach(this::recordViolation);
+        }
         return new DrillReport(
                 scenario,
-                session.topology().backbone().name(),
+                session.topology().name(),
                 load.map(view -> view.ledger().header().account()).orElse(""),
                 session.version().toString(),
                 technique,
@@ -255,14 +285,24 @@ final class DrillResults {
                 readingMinutes,
                 outcome(),
                 failures,
-                Rto.of(milestones, streams).orElse(null),
+                measured.isEmpty() ? Rto.of(milestones, streams).orElse(null) : null,
                 rpo,
                 milestones,
                 appliedPlans,
                 session.shell().stages(),
                 streams,
                 applications,
-                tenants);
+                tenants,
+                measured);
+    }
+
+    private List<MirroredOperation> measureOperations(ClientView load) {
+        return MirroredOperation.measure(
+                operations.stream()
+                        .map(operation -> operation.since(load.started()))
+                        .toList(),
+                load,
+                mirroredAudit);
     }
 
     private List<Milestone> milestonesSince(Instant loadStart) {

@@ -6,6 +6,7 @@ import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.Resources;
 import io.stretchc.application.session.TopologyLoader;
 import io.stretchc.cluster.status.DisplayedArgument;
+import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.drill.random.RandomDrill;
 import io.stretchc.drill.render.DrillJunit;
@@ -47,12 +48,25 @@ public record DrillRun(
      * @param directory the output directory; null for one that is named after the drill
      */
     public DrillReport run(DrillScenario scenario, @Nullable Path directory) {
+        if (scenario == DrillScenario.mirrored
+                && !TopologyLoader.read(console, topologyFile, requestedVersion).isMirrored()) {
+            throw new CommandExitException(ExitCode.USAGE, """
+                    the scenario `mirrored` needs a topology with `cluster.mirroring`
+
+                    For the loss of a site in one cluster, pass `--scenario recover`.""");
+        }
         return run(scenario.toString(), scenario.script, directory);
     }
 
     /** Runs the random drills of consecutive seeds, each in a subdirectory of the given directory. */
     public List<DrillReport> runRandom(long firstSeed, int count, Path directory) {
         ResolvedTopology topology = TopologyLoader.read(console, topologyFile, requestedVersion);
+        if (topology.isMirrored()) {
+            throw new CommandExitException(ExitCode.USAGE, """
+                    random drills are for one cluster, but the topology has mirrored clusters
+
+                    To rehearse their switchover, failover and failback, run: stretchc drill\s""" + DisplayedArgument.quote(topologyFile));
+        }
         var reports = new ArrayList<DrillReport>();
         for (long seed = firstSeed; seed < firstSeed + count; seed++) {
             RandomDrill drill = RandomDrill.of(topology, seed);
@@ -75,14 +89,13 @@ public record DrillRun(
         if (options.targetTopology() != null) {
             warnIfVersionDiffers(options.targetTopology(), version);
         }
-        DrillTarget target = DrillTarget.of(topology, options.lostSite())
-                .orElseThrow(() -> new CommandExitException(ExitCode.INVALID, describeMissingTarget(topology)));
+        DrillTarget target = chooseTarget(topology);
         Path outputDirectory = directory == null ? Path.of("drill-" + version + "-" + scenario) : directory;
         try {
             Files.createDirectories(outputDirectory);
             deleteEarlierResults(outputDirectory);
             Path absoluteDirectory = outputDirectory.toAbsolutePath().normalize();
-            String lab = "drill-" + topology.backbone().name() + "-" + version;
+            String lab = "drill-" + topology.name() + "-" + version;
             var editableTopology = new DrillTopology(console, topologyFile, absoluteDirectory);
             var session = new DrillSession(
                     console,
@@ -98,6 +111,22 @@ public record DrillRun(
         } catch (IOException e) {
             throw CommandExitException.cannotWrite(outputDirectory, e);
         }
+    }
+
+    private DrillTarget chooseTarget(ResolvedTopology topology) {
+        if (!topology.isMirrored()) {
+            return DrillTarget.of(topology, options.lostSite())
+                    .orElseThrow(() -> new CommandExitException(ExitCode.INVALID, describeMissingTarget(topology)));
+        }
+        DrillTarget target =
+                DrillTarget.ofPrimary(MirroredTopology.of(topology.source()).orElseThrow());
+        if (target.account().isEmpty()) {
+            throw new CommandExitException(ExitCode.INVALID, """
+                    the drill has no stream to publish to
+
+                    Declare a stream or a key-value bucket that is mirrored, and that has no sources.""");
+        }
+        return target;
     }
 
     /** Deletes the files of an earlier drill, which would be mistaken for results of this one. */

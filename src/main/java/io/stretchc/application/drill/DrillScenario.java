@@ -54,7 +54,9 @@ public enum DrillScenario {
     /** The routes get certificates of another CA. */
     rotate_ca(new RotateCaScript()),
     /** The site is drained, stopped and started, and its streams move back. */
-    evacuate(new SimpleScript("drain and restart of %s", SimpleScript::evacuate));
+    evacuate(new SimpleScript("drain and restart of %s", SimpleScript::evacuate)),
+    /** Mirrored clusters switch over and back, lose the primary, fail over, and fail back. */
+    mirrored(new MirroredScript());
 
     @SuppressWarnings("ImmutableEnumChecker") // scripts are stateless
     final DrillScript script;

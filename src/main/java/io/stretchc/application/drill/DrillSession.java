@@ -96,9 +96,7 @@ record DrillSession(
         recordViolations(violations);
 
         hold();
-        load.destroy(); // On SIGTERM the load waits for outstanding acks and completes its ledger.
-        DrillShell.awaitExit(load, "lab load", LOAD_EXIT_TIMEOUT);
-        mark(Milestone.Kind.LOAD_ENDED);
+        stopLoad(load);
         if (replicasLagged) {
             recordViolations(findLastingViolations());
         }
@@ -242,7 +240,7 @@ record DrillSession(
     }
 
     /** Starts {@code lab load} in the background, and waits until every stream has acknowledged a message. */
-    private Process startLoad(List<String> existingStreams, String streamKinds) throws DrillException {
+    Process startLoad(List<String> existingStreams, String streamKinds) throws DrillException {
         progress().begin(DrillPhase.START_LOAD, options.rate());
         var arguments = new ArrayList<>(commandLine(List.of("lab", "load"), "--for", "6h", "--streams", streamKinds));
         arguments.addAll(List.of(
@@ -269,6 +267,12 @@ record DrillSession(
             return allAcknowledged ? "" : "a stream has not acknowledged any message (see load.log)";
         });
         return load;
+    }
+
+    void stopLoad(Process load) throws DrillException {
+        load.destroy(); // On SIGTERM the load waits for outstanding acks and completes its ledger.
+        DrillShell.awaitExit(load, "lab load", LOAD_EXIT_TIMEOUT);
+        mark(Milestone.Kind.LOAD_ENDED);
     }
 
     private Path ledgerFile() {

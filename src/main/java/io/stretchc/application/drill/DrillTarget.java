@@ -1,5 +1,8 @@
 package io.stretchc.application.drill;
 
+import io.stretchc.application.lab.MirroredLoadStreams;
+import io.stretchc.compiler.mirroring.MirroredTopology;
+import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -44,6 +47,21 @@ record DrillTarget(
         }
         return chooseSite(sites, requestedSite)
                 .map(site -> forSite(topology, site.name(), labelOf(declared, site.name())));
+    }
+
+    /** Returns the declared primary of mirrored clusters, with the account of the first stream that a load can use. */
+    static DrillTarget ofPrimary(MirroredTopology topology) {
+        SiteName site = topology.mirroring().primary();
+        return new DrillTarget(
+                site,
+                "site " + site,
+                ServerModel.names(
+                        topology.resolve(SiteView.ofServers(site)).backbone().voters()),
+                List.of(),
+                List.of(),
+                MirroredLoadStreams.of(topology.source()).stream()
+                        .findFirst()
+                        .map(stream -> stream.account().text()));
     }
 
     /** The default is the preferred site of leaders, or else the last site. */

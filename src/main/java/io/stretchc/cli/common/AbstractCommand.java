@@ -74,6 +74,11 @@ public abstract class AbstractCommand implements Callable<Integer> {
         return (RootCommand) rootSpec().userObject();
     }
 
+    /** Returns whether the command line has an option, as opposed to its default. */
+    protected final boolean isGiven(String option) {
+        return spec.commandLine().getParseResult().hasMatchedOption(option);
+    }
+
     protected final CommandSpec rootSpec() {
         return spec.root();
     }

@@ -15,6 +15,7 @@ import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.language.topology.ServerVersion;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,6 +31,7 @@ import picocli.CommandLine.Parameters;
                     + " scenario with `plan` and `apply`. For example, `recover` kills a site (SIGKILL), fails"
                     + " over, and fails back. The drill then verifies the cluster, audits every acknowledged"
                     + " message, and removes the lab.",
+            "Mirrored clusters need no --scenario: the drill measures a switchover, a failover and a failback.",
             "Writes report.html, junit.xml, drill.json, and the plans and logs to a directory. Add"
                     + " --verbose to see each command. Exits with code 3 if a guarantee was violated, and with code"
                     + " 5 if a command failed or timed out."
@@ -40,6 +42,7 @@ import picocli.CommandLine.Parameters;
             "  stretchc drill topologies/stretch.yaml --scenario bridge --server-version 2.15.1",
             "  stretchc drill topologies/stretch.yaml --scenario tenants --tenants 10 --streams 500",
             "  stretchc drill git:HEAD:topologies/stretch.yaml --to topologies/stretch.yaml",
+            "  stretchc drill topologies/mirrored.yaml",
             "  stretchc drill matrix topologies/stretch.yaml"
         },
         subcommands = {DrillMatrixCommand.class, DrillRandomCommand.class})
@@ -74,7 +77,13 @@ public final class DrillCommand extends AbstractCommand {
         if (topologyFile == null) {
             throw new UsageException("missing argument TOPOLOGY");
         }
-        DrillScenario chosen = chooseScenario();
+        DrillScenario chosen;
+        if (DrillOptions.isMirrored(console, topologyFile)) {
+            chosen = Objects.requireNonNullElse(scenario, DrillScenario.mirrored);
+            options.checkMirroredUsage(List.of(chosen));
+        } else {
+            chosen = chooseScenario();
+        }
         options.checkUsage(List.of(chosen), version == null ? List.of() : List.of(version));
         DrillReport report = new DrillRun(console, root().program(), options.toRequest(root()), topologyFile, version)
                 .run(chosen, reportDirectory);

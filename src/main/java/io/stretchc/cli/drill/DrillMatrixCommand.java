@@ -6,6 +6,7 @@ import io.stretchc.application.session.CommandExitException;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.cli.common.AbstractCommand;
+import io.stretchc.cli.common.UsageException;
 import io.stretchc.cli.common.VersionConverter;
 import io.stretchc.drill.render.DrillJunit;
 import io.stretchc.drill.render.DrillView;
@@ -69,6 +70,9 @@ final class DrillMatrixCommand extends AbstractCommand {
 
     @Override
     protected ExitCode run(Console console) throws LocalServerException {
+        if (DrillOptions.isMirrored(console, topologyFile)) {
+            adaptToMirroredClusters();
+        }
         options.checkUsage(scenarios, versions);
         var reports = new ArrayList<DrillReport>();
         try {
@@ -85,5 +89,18 @@ final class DrillMatrixCommand extends AbstractCommand {
             throw CommandExitException.cannotWrite(reportDirectory, e);
         }
         return options.labOptions.printReports(console, reports);
+    }
+
+    private void adaptToMirroredClusters() {
+        if (!isGiven("--scenario")) {
+            scenarios = List.of(DrillScenario.mirrored);
+        }
+        options.checkMirroredUsage(scenarios);
+        if (!isGiven("--versions")) {
+            throw new UsageException("""
+                    most of the default versions are too old for mirrored clusters
+
+                    Pass the versions to test, as in `--versions 2.14.11,2.15.4`.""");
+        }
     }
 }

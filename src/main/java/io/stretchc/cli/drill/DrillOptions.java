@@ -2,6 +2,8 @@ package io.stretchc.cli.drill;
 
 import io.stretchc.application.drill.DrillRequest;
 import io.stretchc.application.drill.DrillScenario;
+import io.stretchc.application.session.Console;
+import io.stretchc.application.session.TopologyLoader;
 import io.stretchc.cli.common.RootCommand;
 import io.stretchc.cli.common.UsageException;
 import io.stretchc.driver.process.LocalServerException;
@@ -46,6 +48,32 @@ final class DrillOptions {
 
     DrillRequest toRequest(RootCommand root) throws LocalServerException {
         return labOptions.toRequest(root, newTopologyFile, lostSite, killApply, rate, tenantOptions.toSettings());
+    }
+
+    /** Returns whether a topology has mirrored clusters. An invalid one is reported when the drill reads it. */
+    static boolean isMirrored(Console console, String topologyFile) {
+        return TopologyLoader.findMirrored(console, topologyFile).isPresent();
+    }
+
+    /** Rejects the scenarios and options that are for one cluster. */
+    void checkMirroredUsage(List<DrillScenario> scenarios) {
+        if (newTopologyFile != null) {
+            throw new UsageException("""
+                    --to cannot be used with mirrored clusters
+
+                    To rehearse a change, start a lab with `stretchc lab up`, and run `plan` and `apply` there.""");
+        }
+        if (scenarios.stream().anyMatch(scenario -> scenario != DrillScenario.mirrored)) {
+            throw new UsageException("mirrored clusters have only the scenario `mirrored`\n\nOmit `--scenario`.");
+        }
+        if (lostSite != null) {
+            throw new UsageException(
+                    "--lost cannot be used with mirrored clusters: the drill loses the site that `primary` names");
+        }
+        if (killApply) {
+            throw new UsageException(
+                    "--kill-apply cannot be used with mirrored clusters: the drill measures the pause of writes in uninterrupted operations");
+        }
     }
 
     /**

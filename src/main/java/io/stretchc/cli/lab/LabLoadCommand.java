@@ -1,6 +1,7 @@
 package io.stretchc.cli.lab;
 
 import io.stretchc.application.lab.LoadSites;
+import io.stretchc.application.lab.MirroredLoadStreams;
 import io.stretchc.application.session.CommandExitException;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
@@ -8,6 +9,7 @@ import io.stretchc.cli.common.AbstractCommand;
 import io.stretchc.cli.common.DurationConverter;
 import io.stretchc.cli.common.OptionChecks;
 import io.stretchc.cli.common.UsageException;
+import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.lab.ledger.LoadCounts;
 import io.stretchc.lab.ledger.StreamKind;
@@ -15,10 +17,15 @@ import io.stretchc.lab.load.LedgerFile;
 import io.stretchc.lab.load.Load;
 import io.stretchc.lab.load.LoadProgress;
 import io.stretchc.lab.load.LoadSettings;
+import io.stretchc.lab.load.LoadSite;
+import io.stretchc.lab.load.LoadTransport;
 import io.stretchc.lab.load.StreamSetup;
 import io.stretchc.lab.nats.JnatsLoadTransport;
+import io.stretchc.lab.nats.PrimaryLoadTransport;
 import io.stretchc.lab.process.LabState;
 import io.stretchc.language.diag.StretchcException;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.nats.ConnectionSettings;
 import io.stretchc.platform.system.ShutdownHook;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.platform.text.StreamPath;
@@ -35,6 +42,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -49,7 +57,8 @@ import picocli.CommandLine.Option;
             "Each site has its own publishers, which prefer that site's servers. Creates these streams if"
                     + " they are missing: LOAD_R1, LOAD_R3, KV_LOAD (a key-value bucket) and LOAD_WQ (a work queue)."
                     + " Ctrl-C stops the load and completes the ledger. Then run `lab audit` to check for lost"
-                    + " messages."
+                    + " messages.",
+            "With mirrored clusters, the clients follow the primary, and use the declared streams that are mirrored."
         },
         footerHeading = AbstractCommand.EXAMPLES,
         footer = {
@@ -129,7 +138,11 @@ final class LabLoadCommand extends AbstractCommand {
         String runId = Long.toString(InstantSource.system().millis(), 36);
         Path file = Objects.requireNonNullElse(ledgerFile, Path.of("load-" + runId + ".jsonl"));
         try {
-            return runLoad(console, target.readTopology(console), runId, file);
+            ResolvedTopology topology = target.readTopology(console);
+            return topology != null && topology.isMirrored()
+                    ? loadPrimary(
+                            console, MirroredTopology.of(topology.source()).orElseThrow(), runId, file)
+                    : loadCluster(console, topology, runId, file);
         } catch (FileAlreadyExistsException e) {
             return console.fail(
                     ExitCode.INVALID,
@@ -155,25 +168,55 @@ final class LabLoadCommand extends AbstractCommand {
         }
     }
 
-    private ExitCode runLoad(Console console, @Nullable ResolvedTopology topology, String runId, Path file)
+    private ExitCode loadCluster(Console console, @Nullable ResolvedTopology topology, String runId, Path file)
             throws StretchcException, IOException {
         LoadTargetOptions.Account account = target.chooseAccount(console, topology, null);
         Optional<LabState> lab = target.findLab(console, topology);
         int servers =
                 topology == null ? MAX_REPLICAS : topology.backbone().voters().size();
-        var plan = new LoadSettings(
+        LoadSettings plan = settings(
                 runId,
                 account.name(),
                 LoadSites.of(lab, topology, account.settings()),
-                chooseStreams(Math.max(1, Math.min(MAX_REPLICAS, servers))),
-                writers,
-                rate,
-                duration,
-                ackTimeout,
-                RETRY_TIMEOUT,
-                drainTimeout);
+                chooseStreams(Math.max(1, Math.min(MAX_REPLICAS, servers))));
+        return runLoad(console, plan, JnatsLoadTransport.connect(account.settings(), runId), file);
+    }
+
+    private ExitCode loadPrimary(Console console, MirroredTopology topology, String runId, Path file)
+            throws StretchcException, IOException {
+        if ((isGiven("--streams") && !builtInStreams.equals(List.of("none"))) || !tags.isEmpty()) {
+            throw new UsageException("""
+                    the built-in streams cannot be used with mirrored clusters: only declared streams have mirrors
+
+                    Omit `--streams` and `--tag`. To publish to one cluster, add `--in-site`.""");
+        }
+        SortedMap<SiteName, LoadTargetOptions.Account> accounts = target.chooseAccountInSites(console, topology);
+        String account = accounts.values().iterator().next().name();
+        List<String> streams =
+                existingStreams.isEmpty() ? MirroredLoadStreams.namesIn(topology.source(), account) : existingStreams;
+        if (streams.isEmpty()) {
+            throw new UsageException("no stream to publish to: the account has no mirrored stream or key-value bucket");
+        }
+        var credentials = new TreeMap<SiteName, ConnectionSettings>();
+        accounts.forEach((site, inSite) -> credentials.put(site, inSite.settings()));
+        LoadSettings plan = settings(
+                runId,
+                account,
+                List.of(new LoadSite("primary", List.of())),
+                streams.stream().distinct().map(LabLoadCommand::existingStream).toList());
+        return runLoad(console, plan, PrimaryLoadTransport.connect(credentials, runId), file);
+    }
+
+    private LoadSettings settings(String runId, String account, List<LoadSite> sites, List<StreamSetup> streams) {
+        return new LoadSettings(
+                runId, account, sites, streams, writers, rate, duration, ackTimeout, RETRY_TIMEOUT, drainTimeout);
+    }
+
+    /** Runs the load, and closes its transport. */
+    private ExitCode runLoad(Console console, LoadSettings plan, LoadTransport transport, Path file)
+            throws StretchcException, IOException {
         SortedMap<String, LoadCounts> counted;
-        try (var transport = JnatsLoadTransport.connect(account.settings(), runId);
+        try (transport;
                 var ledger = LedgerFile.create(file)) {
             var load = new Load(plan, transport, ledger, System::nanoTime, InstantSource.system());
             Thread commandThread = Thread.currentThread();
@@ -191,7 +234,7 @@ final class LabLoadCommand extends AbstractCommand {
             }
         }
         console.say("Wrote ledger " + Messages.quote(file) + ".");
-        console.print(renderCounts(account.name(), counted, console.screen()));
+        console.print(renderCounts(plan.account(), counted, console.screen()));
         return ExitCode.OK;
     }
 
@@ -250,17 +293,13 @@ final class LabLoadCommand extends AbstractCommand {
         builtIn.keySet().retainAll(builtInStreams);
         return Stream.concat(
                         builtIn.values().stream(),
-                        existingStreams.stream()
-                                .distinct()
-                                .map(n -> new StreamSetup(
-                                        n,
-                                        StreamKind.LOG,
-                                        List.of(),
-                                        0,
-                                        List.of(),
-                                        /* createIfMissing= */ false,
-                                        /* hasConsumer= */ true)))
+                        existingStreams.stream().distinct().map(LabLoadCommand::existingStream))
                 .toList();
+    }
+
+    private static StreamSetup existingStream(String name) {
+        return new StreamSetup(
+                name, StreamKind.LOG, List.of(), 0, List.of(), /* createIfMissing= */ false, /* hasConsumer= */ true);
     }
 
     private StreamSetup builtInStream(String name, StreamKind kind, String subject, int replicas) {

@@ -1,17 +1,25 @@
 package io.stretchc.cli.lab;
 
 import io.stretchc.application.lab.LabAccess;
+import io.stretchc.application.session.Connection;
 import io.stretchc.application.session.Console;
 import io.stretchc.cli.common.AbstractCommand;
 import io.stretchc.cli.common.ConnectionOptions;
+import io.stretchc.compiler.mirroring.MirroredTopology;
+import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.lab.process.LabOperator;
 import io.stretchc.lab.process.LabState;
+import io.stretchc.language.topology.AccountName;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.nats.ClusterConnectionSettings;
 import io.stretchc.nats.ConnectionSettings;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.text.Messages;
+import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -64,8 +72,35 @@ final class LoadTargetOptions {
      */
     Account chooseAccount(Console console, @Nullable ResolvedTopology topology, @Nullable String defaultAccount)
             throws CredentialsException {
-        ClusterConnectionSettings clusterSettings =
-                connectionOptions.connection().findCredentials(console, topology);
+        return chooseAccount(console, connectionOptions.connection(), topology, defaultAccount);
+    }
+
+    /** Chooses the account in each site of mirrored clusters. */
+    SortedMap<SiteName, Account> chooseAccountInSites(Console console, MirroredTopology topology)
+            throws CredentialsException {
+        List<AccountName> withStreams = topology.streamAccounts();
+        String defaultAccount = withStreams.size() == 1 ? withStreams.get(0).text() : null;
+        var accounts = new TreeMap<SiteName, Account>();
+        for (SiteName site : topology.sites()) {
+            SiteView view = SiteView.ofServers(site);
+            accounts.put(
+                    site,
+                    chooseAccount(
+                            console.withSiteView(view),
+                            connectionOptions.connection().forSite(site),
+                            topology.resolve(view),
+                            defaultAccount));
+        }
+        return accounts;
+    }
+
+    private Account chooseAccount(
+            Console console,
+            Connection connection,
+            @Nullable ResolvedTopology topology,
+            @Nullable String defaultAccount)
+            throws CredentialsException {
+        ClusterConnectionSettings clusterSettings = connection.findCredentials(console, topology);
         String name = accountName == null ? defaultAccount : accountName;
         Optional<LabOperator.Account> tenant = findTenant(console, topology, name);
         if (tenant.isPresent()) {

@@ -83,6 +83,11 @@ public final class TopologyDraft {
         }
     }
 
+    /** Names the site that is to be the primary of mirrored clusters. */
+    public void setPrimary(String site) {
+        root.withObject("/cluster/mirroring").put("primary", site);
+    }
+
     /** Enables TLS for routes with the given files. */
     public void secureRoutes(String certificate, String key, String authorities) {
         root.withObject("/tls/cluster")

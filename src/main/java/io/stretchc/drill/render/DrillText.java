@@ -40,6 +40,9 @@ public final class DrillText {
         if (report.tenants() != null) {
             return TenantTables.text(report.tenants(), screen);
         }
+        if (!report.operations().isEmpty()) {
+            return OperationTable.text(report.operations(), screen);
+        }
         TextTable table = screen.newTable();
         Rto rto = report.rto();
         if (rto != null) {
@@ -130,7 +133,9 @@ public final class DrillText {
                     report.version(),
                     report.scenario(),
                     report.outcome().title(),
-                    rto == null ? NOT_APPLICABLE : formatRto(rto),
+                    rto == null
+                            ? OperationTable.longestRto(report.operations()).orElse(NOT_APPLICABLE)
+                            : formatRto(rto),
                     report.tenants() == null ? formatRpo(report) : NOT_APPLICABLE,
                     rpo == null ? NOT_APPLICABLE : Messages.formatNumber(rpo.lost()),
                     rto == null || !report.outcome().isSuccess()

@@ -8,10 +8,12 @@ import io.stretchc.drill.report.AppliedPlan;
 import io.stretchc.drill.report.DrillReport;
 import io.stretchc.drill.report.DrillStage;
 import io.stretchc.drill.report.Milestone;
+import io.stretchc.drill.report.MirroredOperation;
 import io.stretchc.drill.report.Rpo;
 import io.stretchc.drill.report.Rto;
 import io.stretchc.drill.report.TenantReport;
 import io.stretchc.lab.ledger.StreamTimeline;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.json.JsonResult;
 import io.stretchc.recovery.journal.Entry;
 import java.util.List;
@@ -45,7 +47,18 @@ public final class DrillView {
             @JsonProperty("stages") List<StageJson> stages,
             @JsonProperty("streams") List<StreamJson> streams,
             @JsonProperty("applications") List<ApplicationResult> applications,
-            @JsonProperty("tenants") Optional<TenantReport> tenants) {}
+            @JsonProperty("tenants") Optional<TenantReport> tenants,
+            @JsonProperty("operations") Optional<List<OperationJson>> operations) {}
+
+    private record OperationJson(
+            @JsonProperty("operation") MirroredOperation.Kind kind,
+            @JsonProperty("primary") SiteName primary,
+            @JsonProperty("rto_seconds") double rtoSeconds,
+            @JsonProperty("writes_resumed") boolean writesResumed,
+            @JsonProperty("rpo_seconds") Optional<Double> rpoSeconds,
+            @JsonProperty("missing") Optional<Long> missing,
+            @JsonProperty("saved") Optional<Long> saved,
+            @JsonProperty("redelivered") Optional<Long> redelivered) {}
 
     private record RtoJson(
             @JsonProperty("total") double total,
@@ -121,7 +134,22 @@ public final class DrillView {
                 report.stages().stream().map(DrillView::toJson).toList(),
                 report.streams().stream().map(DrillView::toJson).toList(),
                 report.applications(),
-                Optional.ofNullable(report.tenants()));
+                Optional.ofNullable(report.tenants()),
+                Optional.of(report.operations().stream().map(DrillView::toJson).toList())
+                        .filter(list -> !list.isEmpty()));
+    }
+
+    private static OperationJson toJson(MirroredOperation operation) {
+        Optional<MirroredOperation.Effects> effects = Optional.ofNullable(operation.effects());
+        return new OperationJson(
+                operation.period().kind(),
+                operation.period().primary(),
+                seconds(operation.rto().nanos()),
+                operation.rto().ended(),
+                effects.map(known -> seconds(known.rpo())),
+                effects.map(MirroredOperation.Effects::missing),
+                effects.map(MirroredOperation.Effects::saved),
+                effects.map(MirroredOperation.Effects::redelivered));
     }
 
     private static RtoJson toJson(Rto rto) {

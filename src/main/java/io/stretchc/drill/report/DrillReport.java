@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param rpo null if the drill ended before the audit
  * @param applications empty if the drill ran without them
  * @param tenants null unless the drill has tenants, whose applications take the place of the load, the RTO and the RPO
+ * @param operations empty unless the drill has mirrored clusters; their figures take the place of the RTO
  */
 public record DrillReport(
         String scenario,
@@ -44,7 +45,8 @@ public record DrillReport(
         List<DrillStage> stages,
         List<StreamTimeline> streams,
         List<ApplicationResult> applications,
-        @Nullable TenantReport tenants) {
+        @Nullable TenantReport tenants,
+        List<MirroredOperation> operations) {
     /** Counts the messages that all streams have acknowledged. */
     public long acknowledgedMessages() {
         return streams.stream().mapToLong(StreamTimeline::acked).sum();

@@ -20,6 +20,9 @@ public record Milestone(Kind kind, long at) {
 
     /** The kinds of milestones, in the order in which they usually occur. */
     public enum Kind {
+        /** The link between mirrored sites was cut. */
+        @JsonProperty("link_cut")
+        LINK_CUT("Link cut"),
         /** The site or server was killed. */
         @JsonProperty("killed")
         KILLED("Servers killed"),

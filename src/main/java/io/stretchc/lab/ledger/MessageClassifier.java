@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.LongPredicate;
+import java.util.stream.IntStream;
 
 /**
  * Assigns each message that the ledger records for one stream to one of the classes of {@link StreamAudit.Counts}, or
@@ -155,6 +156,11 @@ final class MessageClassifier {
             return LossPosition.PREFIX;
         }
         return ackedAt > lastKeptAckedAt ? LossPosition.POSTFIX : LossPosition.MIDDLE;
+    }
+
+    /** Returns the counters of a writer's acknowledged messages that are lost. */
+    IntStream lostCounters(int writer) {
+        return lostByWriter.get(writer).stream();
     }
 
     /** Returns the acknowledged messages that are lost. Every position has an entry. */

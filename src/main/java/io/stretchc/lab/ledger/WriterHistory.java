@@ -10,6 +10,7 @@ final class WriterHistory {
     private final int streamIndex;
     private final List<Message> messages = new ArrayList<>();
     private final List<Long> failureTimes = new ArrayList<>();
+    private final List<Long> redeliveryTimes = new ArrayList<>();
     private long lastAttemptAt;
 
     WriterHistory(String writer, int streamIndex) {
@@ -84,6 +85,11 @@ final class WriterHistory {
         return failureTimes.stream();
     }
 
+    /** Returns the times at which a message was delivered again. */
+    Stream<Long> redeliveryTimes() {
+        return redeliveryTimes.stream();
+    }
+
     /** Returns the time of the first ack of each acknowledged message. */
     Stream<Long> ackTimes() {
         return messages.stream().filter(Message::isAcked).map(Message::ackedAt);
@@ -136,8 +142,9 @@ final class WriterHistory {
         Message message = message(delivery.counter());
         if (message.deliveredSequence == 0) {
             message.deliveredSequence = delivery.sequence();
-        } else if (message.deliveredSequence != delivery.sequence()) {
-            message.deliveredAtTwoSequences = true;
+        } else {
+            redeliveryTimes.add(delivery.at());
+            message.deliveredAtTwoSequences |= message.deliveredSequence != delivery.sequence();
         }
     }
 

@@ -1,6 +1,7 @@
 package io.stretchc.lab.nats;
 
 import io.nats.client.Connection;
+import io.nats.client.Subscription;
 import io.nats.client.api.AckPolicy;
 import io.nats.client.api.ConsumerConfiguration;
 import io.nats.client.api.DiscardPolicy;
@@ -128,6 +129,14 @@ public record JnatsLoadTransport(
                     account.management().addOrUpdateConsumer(stream, durable);
                     return new JnatsSubscription(account, stream, consumer, account.subscribe(stream, consumer));
                 });
+    }
+
+    /** Subscribes to a consumer without creating or changing it. It need not exist yet. */
+    Subscription bind(String stream, String consumer) throws QueryFault {
+        return account.retry(
+                "Consumer " + Messages.quote(consumer) + " of stream " + Messages.quote(stream),
+                SETUP_TIMEOUT,
+                () -> new JnatsSubscription(account, stream, consumer, account.subscribe(stream, consumer)));
     }
 
     @Override

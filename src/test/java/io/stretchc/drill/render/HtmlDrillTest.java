@@ -97,4 +97,17 @@ class HtmlDrillTest {
 
         golden("drill-failed.txt").assertMatches(DrillText.of(report, new Screen(80, /* colour= */ false)));
     }
+
+    @Test
+    void mirroredClustersHaveFiguresForEachOperation() {
+        DrillReport report = Drills.reportWithMirroredClusters();
+
+        golden("drill-mirrored.txt")
+                .assertMatches(String.join(
+                        "\n",
+                        DrillText.of(report, Screen.FILE),
+                        DrillText.table(List.of(report), Screen.FILE),
+                        visibleText(HtmlDrill.render(report, HtmlPlanTest.template("drill"))),
+                        DrillView.json(report)));
+    }
 }

@@ -6,14 +6,18 @@ import io.stretchc.lab.ledger.LedgerEntry;
 import io.stretchc.lab.ledger.LedgerException;
 import io.stretchc.lab.ledger.LedgerHeader;
 import io.stretchc.lab.ledger.LedgerIndex;
+import io.stretchc.lab.ledger.MirroredAudit;
 import io.stretchc.lab.ledger.StreamKind;
 import io.stretchc.lab.ledger.StreamTimeline;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.journal.Entry;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Builds ledgers, audits and reports of fictitious drills. */
 public final class Drills {
@@ -149,7 +153,8 @@ public final class Drills {
                                 List.of(text))),
                 streams,
                 List.of(new ApplicationResult("readers", 1200, 9), new ApplicationResult("jobs", 5, 2)),
-                null);
+                null,
+                List.of());
     }
 
     /** Returns the report of a drill with tenants, one of whose streams has the given name. */
@@ -187,6 +192,69 @@ public final class Drills {
                 List.of(),
                 List.of(),
                 List.of(),
-                new TenantReport(3, 1, 30, 30, 1, steps));
+                new TenantReport(3, 1, 30, 30, 1, steps),
+                List.of());
+    }
+
+    /** Measures a switchover, a failover and a failback, in which writes pause for 2, 6 and 3 seconds. */
+    static List<MirroredOperation> mirroredOperations(@Nullable MirroredAudit audit) {
+        ClientView view = load();
+        acked(
+                view,
+                "a",
+                IntStream.rangeClosed(1, 32)
+                        .filter(s -> s != 4 && (s < 13 || s > 17))
+                        .asDoubleStream()
+                        .toArray());
+        acked(
+                view,
+                "b",
+                IntStream.rangeClosed(1, 32)
+                        .filter(s -> s != 25 && s != 26)
+                        .asDoubleStream()
+                        .toArray());
+        var east = new SiteName("east");
+        var west = new SiteName("west");
+        return MirroredOperation.measure(
+                List.of(
+                        new MirroredOperation.Period(MirroredOperation.Kind.SWITCHOVER, west, at(2), at(8)),
+                        new MirroredOperation.Period(MirroredOperation.Kind.FAILOVER, east, at(10), at(20)),
+                        new MirroredOperation.Period(MirroredOperation.Kind.FAILBACK, west, at(22), at(30))),
+                view,
+                audit);
+    }
+
+    /** Returns the report of a drill with mirrored clusters, whose failover has lost two messages that were saved. */
+    public static DrillReport reportWithMirroredClusters() {
+        var audit = new MirroredAudit(
+                List.of(
+                        new MirroredAudit.MissingMessage(at(11), at(11), /* isSaved= */ true),
+                        new MirroredAudit.MissingMessage(at(12), at(12), /* isSaved= */ true)),
+                List.of(at(19)),
+                0,
+                0);
+        List<MirroredOperation> operations = mirroredOperations(audit);
+        return new DrillReport(
+                "mirrored",
+                "SHOP",
+                "APP",
+                "2.15.4",
+                "",
+                "switchover, failover and failback of mirrored clusters",
+                "",
+                /* killApply= */ false,
+                2,
+                0,
+                DrillReport.Outcome.PASSED,
+                List.of(),
+                null,
+                new MirroredVerdict(operations, audit).rpo(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                null,
+                operations);
     }
 }
