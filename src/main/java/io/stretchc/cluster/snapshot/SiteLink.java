@@ -28,6 +28,12 @@ public final class SiteLink {
                         .isPresent();
     }
 
+    /** Returns whether a stream is the {@link ControlBucket} of the snapshot's site. */
+    public static boolean isControlBucket(ClusterSnapshot snapshot, StreamState stream) {
+        String domain = snapshot.domain();
+        return domain != null && stream.name().equals(ControlBucket.streamName(new SiteName(domain)));
+    }
+
     /** Returns the snapshot without what these mirrors report about their origins, so that no check judges that. */
     public static ClusterSnapshot withoutOrigins(ClusterSnapshot snapshot) {
         List<StreamState> streams = snapshot.streams().stream()

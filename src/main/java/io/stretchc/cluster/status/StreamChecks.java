@@ -35,6 +35,7 @@ import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.ParsedStreamConfig;
 import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.cluster.snapshot.SiteLink;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
@@ -338,7 +339,9 @@ final class StreamChecks {
                     total,
                     tolerance);
             // Members that restarted empty never heard from the unreachable ones; those of a new stream have.
-            if (stream.live().replicas().stream().allMatch(c -> c.lastSequence() == 0)
+            // A control bucket has the roles in its metadata, and is empty in a primary.
+            if (!SiteLink.isControlBucket(context.snapshot(), stream)
+                    && stream.live().replicas().stream().allMatch(c -> c.lastSequence() == 0)
                     && unreachable.stream()
                             .allMatch(m -> m.live().sinceLastContact().isZero())) {
                 findings.addStreamProblem(IV203, ONLY_EMPTY_REPLICAS_REACHABLE, stream, unreachable, """

@@ -217,6 +217,19 @@ final class StatusReaderTest {
         assertFirstStepIsManual(status, "`emea_1`", "APP/foo");
     }
 
+    @Test
+    void emptyControlBucketOfAMirroredSiteIsNotReportedAsEmptied() {
+        ClusterFixture world = ClusterFixture.healthy().killed("emea_1").claimedBy("emea_2");
+        ClusterFixture.Stream bucket = world.stream("foo");
+        bucket.leader = "us_1";
+        bucket.messages.putAll(Map.of("us_1", 0L, "us_2", 0L));
+        world.without("foo").with("KV_stretchc_hub", bucket);
+
+        assertThat(streamProblemKinds(world.status()))
+                .contains(ProblemKind.REPLICA_UNREACHABLE)
+                .doesNotContain(ProblemKind.ONLY_EMPTY_REPLICAS_REACHABLE);
+    }
+
     /** Members that restarted empty never heard from the unreachable one; those of a new stream have. */
     @Test
     void newStreamWithAnUnreachableMemberIsNotReportedAsEmptied() {
