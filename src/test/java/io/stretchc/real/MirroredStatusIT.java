@@ -12,11 +12,9 @@ import io.nats.client.api.StreamInfo;
 import io.stretchc.JsonOutput;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.recovery.plan.context.Lists;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,12 +40,16 @@ final class MirroredStatusIT {
                     TestClient west = connect(sites, WEST)) {
                 publish(east, 5);
                 await().until(() -> readInfo(west).getStreamState().getLastSequence() == 5);
-                JsonNode healthy = runForJson(sites, "status", ExitCode.OK, "--exit-code");
+                JsonNode healthy = runForJson(sites, "status", ExitCode.OK);
                 assertThat(ordersIn(healthy).path("lag_messages").asLong(-1)).isZero();
                 assertThat(healthy.at("/mirroring/problems")).isEmpty();
                 assertThat(healthy.findValues("mirrors_and_sources")).hasSize(2).allMatch(JsonNode::isEmpty);
-                assertThat(runForJson(sites, "verify", ExitCode.OK).findValuesAsText("site"))
-                        .contains(EAST, WEST);
+                assertThat(runForJson(sites, "verify", ExitCode.DIFFERENT).path("findings"))
+                        .filteredOn(finding -> finding.path("verdict").asText().equals("broken"))
+                        .as("only the short-lived certificates fail a check")
+                        .extracting(finding -> finding.path("site").asText() + " "
+                                + finding.path("code").asText())
+                        .containsOnly("east IV403", "west IV403");
                 assertThat(runForJson(sites, "drift", ExitCode.OK).path("sites"))
                         .hasSize(2);
 
@@ -55,7 +57,7 @@ final class MirroredStatusIT {
             }
 
             sites.loseEast();
-            JsonNode status = runForJson(sites, "status", ExitCode.DIFFERENT, "--exit-code");
+            JsonNode status = runForJson(sites, "status", ExitCode.OK);
             assertThat(ordersIn(status).path("lag_messages").isNull()).isTrue();
             assertThat(status.path("next").findValuesAsText("command"))
                     .contains("stretchc plan --lost east prod.yaml -o failover.yaml");
@@ -87,7 +89,7 @@ final class MirroredStatusIT {
                 .toInstant();
         long minAge = Duration.between(oldest, Instant.now()).toMillis();
 
-        JsonNode orders = ordersIn(runForJson(sites, "status", ExitCode.DIFFERENT, "--exit-code"));
+        JsonNode orders = ordersIn(runForJson(sites, "status", ExitCode.OK));
 
         assertThat(mirror.getMirrorInfo().getLag())
                 .as("the lag that nats-server reports")
@@ -98,9 +100,8 @@ final class MirroredStatusIT {
                 .isBetween(minAge, Duration.between(oldest, Instant.now()).toMillis());
     }
 
-    private static JsonNode runForJson(Operator operator, String command, ExitCode expected, String... options) {
-        String[] words = Lists.concat(List.of(command, TOPOLOGY, "--format", "json"), List.of(options))
-                .toArray(String[]::new);
+    private static JsonNode runForJson(Operator operator, String command, ExitCode expected) {
+        String[] words = {command, TOPOLOGY, "--format", "json"};
         CommandRun run = operator.run(words);
         assertThat(run.code()).as("%s", run).isEqualTo(expected.number());
         JsonOutput.check(run.out(), words);

@@ -77,8 +77,11 @@ public record TextMirroredStatus(Screen screen, TextStatus.Layout layout) {
         List<MirrorStatus> mirrored = mirroring.mirrors().stream()
                 .filter(mirror -> mirror.state() != MirrorStatus.State.OPTED_OUT)
                 .toList();
+        long absent = mirrored.stream()
+                .filter(mirror -> mirror.state() == MirrorStatus.State.MISSING)
+                .count();
         long unknown =
-                mirrored.stream().filter(mirror -> mirror.missing() == null).count();
+                mirrored.stream().filter(mirror -> mirror.missing() == null).count() - absent;
         long missing = mirrored.stream()
                 .flatMap(mirror -> Stream.ofNullable(mirror.missing()))
                 .mapToLong(Long::longValue)
@@ -87,6 +90,9 @@ public record TextMirroredStatus(Screen screen, TextStatus.Layout layout) {
                 - mirrored.size()
                 + mirroring.problemsOf(MirroringProblem.Kind.UNDECLARED).size();
         var sentences = new ArrayList<String>();
+        if (absent > 0) {
+            sentences.add(Messages.format("%s [mirror is|mirrors are] missing.", absent));
+        }
         if (unknown > 0) {
             sentences.add(Messages.format("It is unknown what a failover would lose of %s [stream|streams].", unknown));
         }
@@ -98,7 +104,7 @@ public record TextMirroredStatus(Screen screen, TextStatus.Layout layout) {
             sentences.add(Messages.format(
                     "The mirrors lack up to %s [message|messages], the oldest from %s ago.",
                     missing, formatAge(oldest)));
-        } else if (unknown == 0 && !mirrored.isEmpty()) {
+        } else if (absent + unknown == 0 && !mirrored.isEmpty()) {
             sentences.add("The mirrors have every message.");
         }
         if (withoutMirror > 0 || mirrored.isEmpty()) {

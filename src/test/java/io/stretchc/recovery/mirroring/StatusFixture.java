@@ -147,6 +147,11 @@ public final class StatusFixture implements StreamHistory {
         return this;
     }
 
+    public StatusFixture withoutMirror() {
+        streamsOf(WEST).remove(ORDERS);
+        return this;
+    }
+
     void recordRoles(SiteName site, SiteRoles roles) {
         StreamSpec bucket = topology().controlBuckets(site, roles).get(0);
         stream(site, StreamId.of(bucket))

@@ -30,6 +30,7 @@ final class MirroredStatusOutputTest {
         return List.of(
                 StatusFixture.healthy(),
                 StatusFixture.healthy().without(EAST),
+                StatusFixture.healthy().withoutMirror(),
                 StatusFixture.healthy().declaringPrimary(WEST).without(WEST));
     }
 
