@@ -35,6 +35,8 @@ public final class Main {
     public static void main(String[] args) {
         // Otherwise Bouncy Castle, which signs with nkeys, unpacks native code to a temporary directory and leaves it.
         System.setProperty("org.bouncycastle.native.cpu_variant", "java");
+        // A restarted pod has a new address, and by default Java keeps the old one for 30 s.
+        System.setProperty("sun.net.inetaddr.ttl", "2");
         var standardOutput = new ResultStream(new FileOutputStream(FileDescriptor.out));
         var out = new PrintWriter(new OutputStreamWriter(standardOutput, StandardCharsets.UTF_8));
         var err = new PrintWriter(

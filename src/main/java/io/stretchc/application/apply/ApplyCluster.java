@@ -167,10 +167,9 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
     }
 
     private ClusterSnapshot observe(UnaryOperator<Observer> scope) throws QueryFault {
-        ServerPingMonitor monitor = systemConnection();
         try {
-            Observer observer =
-                    scope.apply(new Observer(monitor, new TreeMap<>(), POLLING_TIMEOUTS, console.clock()::now));
+            Observer observer = scope.apply(
+                    new Observer(systemConnection(), new TreeMap<>(), POLLING_TIMEOUTS, console.clock()::now));
             ClusterSnapshot snapshot = observer.observe(LiveCluster.expected(topology));
             lastMembers = snapshot.ownClusterServers();
             return snapshot;
