@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
-import java.util.function.ToDoubleFunction;
 
 /**
  * Compares the time from the loss of a site until every stream accepts writes: stretchc against a script of {@code
@@ -132,9 +131,9 @@ public final class FailoverBench {
                 streams,
                 pairs.size(),
                 pairs.stream().filter(pair -> !pair.hasRecovered()).count(),
-                median(pairs, pair -> pair.stretchc().seconds()),
-                median(pairs, pair -> pair.script().seconds()),
-                median(pairs, Pair::ratio));
+                Medians.of(pairs, pair -> pair.stretchc().seconds()),
+                Medians.of(pairs, pair -> pair.script().seconds()),
+                Medians.of(pairs, Pair::ratio));
     }
 
     private static Run measure(String script, int streams)
@@ -180,11 +179,6 @@ public final class FailoverBench {
         List<ProcessHandle> children = process.children().toList();
         process.destroyForcibly();
         children.forEach(FailoverBench::killWithDescendants);
-    }
-
-    private static double median(List<Pair> pairs, ToDoubleFunction<Pair> figure) {
-        double[] sorted = pairs.stream().mapToDouble(figure).sorted().toArray();
-        return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
     }
 
     @SuppressWarnings("SystemOut") // a report for the person who runs it

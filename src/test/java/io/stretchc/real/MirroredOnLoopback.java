@@ -3,6 +3,7 @@ package io.stretchc.real;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -160,10 +161,17 @@ final class MirroredOnLoopback extends Operator implements MirroredSequence.Envi
                     file(""),
                     environment);
         }
-        await().pollInSameThread()
-                .until(() -> run("status", TOPOLOGY, "--in-site", MirroredSequence.EAST, "--exit-code")
-                                .code()
-                        == 0);
+        await().pollInSameThread().atMost(Duration.ofMinutes(1)).until(this::hasEastElectedLeaders);
+    }
+
+    private boolean hasEastElectedLeaders() throws IOException {
+        CommandRun run = run("observe", TOPOLOGY, "--in-site", MirroredSequence.EAST, "-o", "snapshot.json");
+        if (run.code() != 0) {
+            return false;
+        }
+        ClusterSnapshot east = new CommandRun(0, Files.readString(file("snapshot.json")), "").snapshot();
+        return east.meta().live().leader() != null
+                && east.streams().stream().allMatch(stream -> stream.live().leader() != null);
     }
 
     @Override
