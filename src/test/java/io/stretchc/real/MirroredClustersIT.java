@@ -1,9 +1,22 @@
 package io.stretchc.real;
 
+import static io.stretchc.real.MirroredSequence.EAST;
+import static io.stretchc.real.MirroredSequence.WEST;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.nats.client.Connection;
+import io.nats.client.api.StreamConfiguration;
+import io.stretchc.cli.Main;
+import io.stretchc.recovery.mirroring.MirroredPlan;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +30,9 @@ final class MirroredClustersIT {
     private static final int FIRST_PORT = 27_300;
     private static final Duration ROUND_TRIP = Duration.ofMillis(80);
 
+    /** Several chunks of an object store. */
+    private static final byte[] INVOICE = "0123456789".repeat(50_000).getBytes(StandardCharsets.UTF_8);
+
     @TempDir
     private Path home = Path.of("");
 
@@ -29,5 +45,65 @@ final class MirroredClustersIT {
             sites.assertFilesHaveNoSecrets();
             LOG.log(System.Logger.Level.INFO, "Pauses of writes on " + version + ": " + sequence.readPauses());
         }
+    }
+
+    @Test
+    void aChangeReachesTheMirrorAndAKilledSwitchoverIsCompleted() throws Exception {
+        try (var sites = new MirroredOnLoopback(home.resolve("operator"), "2.15.4", FIRST_PORT, ROUND_TRIP);
+                var sequence = new MirroredSequence(sites)) {
+            sequence.deploy();
+            Connection east = sites.connect(EAST);
+            Connection west = sites.connect(WEST);
+            try {
+                east.objectStore("INVOICES").put("invoice", INVOICE);
+                sequence.startApplications();
+
+                sites.edit("max_age: 24h", "max_age: 48h");
+                sequence.planAndApply(MirroredPlan.Operation.CHANGE);
+                StreamConfiguration mirror =
+                        west.jetStreamManagement().getStreamInfo("ORDERS").getConfiguration();
+                assertThat(mirror.getMirror()).isNotNull();
+                assertThat(mirror.getMaxAge()).hasHours(48);
+
+                sites.edit("primary: east", "primary: west");
+                sequence.plan(MirroredPlan.Operation.SWITCHOVER);
+                killApplyAfter("Park the streams", sites);
+                sites.apply();
+                sequence.awaitWritesIn(WEST);
+                assertThat(readInvoice(west)).isEqualTo(INVOICE);
+
+                sites.edit("primary: west", "primary: east");
+                sequence.plan(MirroredPlan.Operation.SWITCHOVER);
+                killApplyAfter("Promote the mirrors", sites);
+                Files.delete(sites.file(Operator.PLAN));
+                Files.delete(sites.file(Operator.PLAN + ".journal.jsonl"));
+                sequence.planAndApply(MirroredPlan.Operation.SWITCHOVER);
+                sequence.awaitWritesIn(EAST);
+                assertThat(readInvoice(east)).isEqualTo(INVOICE);
+                sequence.assertEastHasEveryAcknowledgedMessage();
+                assertThat(sequence.plan(MirroredPlan.Operation.CHANGE).stages())
+                        .isEmpty();
+            } finally {
+                east.close();
+                west.close();
+            }
+        }
+    }
+
+    private static void killApplyAfter(String stage, Operator operator) throws Exception {
+        Process apply = operator.start(Main.class, operator.applyArguments(), "killed.log");
+        await().pollInterval(Duration.ofMillis(20))
+                .until(() -> !apply.isAlive()
+                        || Files.readString(operator.file("killed.log")).contains(stage));
+        apply.destroyForcibly().waitFor();
+        assertThat(Files.readString(operator.file("killed.log")))
+                .contains(stage)
+                .doesNotContain("Apply complete");
+    }
+
+    private static byte[] readInvoice(Connection site) throws Exception {
+        var content = new ByteArrayOutputStream();
+        site.objectStore("INVOICES").get("invoice", content);
+        return content.toByteArray();
     }
 }

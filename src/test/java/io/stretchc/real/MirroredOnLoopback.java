@@ -3,6 +3,9 @@ package io.stretchc.real;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.nats.client.Connection;
+import io.nats.client.Nats;
+import io.nats.client.Options;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -131,6 +134,15 @@ final class MirroredOnLoopback extends Operator implements MirroredSequence.Envi
         return NUMBERS.stream()
                 .map(number -> "tls://127.0.0.1:" + port(kind, number))
                 .toList();
+    }
+
+    Connection connect(String site) throws Exception {
+        return Nats.connect(new Options.Builder()
+                .servers(clientUrls(site).toArray(String[]::new))
+                .userInfo("app", APP_PASSWORD)
+                .sslContext(new Certificates(file("authority")).trustingContext())
+                .ignoreDiscoveredServers()
+                .build());
     }
 
     @Override

@@ -107,6 +107,10 @@ final class MirroredSequence implements AutoCloseable {
                 .as("deduplication after a switchover")
                 .isTrue();
         switchOver(WEST, EAST);
+        assertEastHasEveryAcknowledgedMessage();
+    }
+
+    void assertEastHasEveryAcknowledgedMessage() throws IOException {
         List<String> acknowledged = readAcks().stream().map(Ack::id).toList();
         assertThat(readStored().of(EAST)).as("a switchover loses nothing").containsAll(acknowledged);
     }
