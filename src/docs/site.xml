@@ -40,6 +40,7 @@
       <item name="Monitoring" href="monitoring.html"/>
       <item name="Backup and restore" href="backup.html"/>
       <item name="Disaster recovery" href="disaster-recovery.html"/>
+      <item name="Mirrored clusters" href="mirrored-clusters.html"/>
       <item name="Application and tenant streams" href="tenants.html"/>
       <item name="Labs and drills" href="labs.html"/>
       <item name="Troubleshooting" href="troubleshooting.html"/>
@@ -55,6 +56,7 @@
       <item name="Plans" href="reference/plans.html"/>
       <item name="Safety checks" href="reference/safety-checks.html"/>
       <item name="Failover rules" href="reference/failover.html"/>
+      <item name="Mirroring" href="reference/mirroring.html"/>
       <item name="Plans without account credentials" href="reference/system-account.html"/>
       <item name="SSH driver" href="reference/ssh-driver.html"/>
       <item name="Kubernetes driver" href="reference/kubernetes-driver.html"/>

@@ -1,5 +1,7 @@
 package io.stretchc.real;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -124,6 +126,14 @@ final class ManualGuidesIT {
         try (var reader = open("src/docs/labs.md")) {
             reader.runUntil("--netns");
             NetworkAssumptions.assumeDistance();
+            reader.runRemaining();
+        }
+    }
+
+    @Test
+    void mirroredClustersSwitchOverFailOverAndFailBack() throws Exception {
+        assumeTrue(NatsCli.find().isPresent(), "the page needs the nats CLI");
+        try (var reader = open("src/docs/mirrored-clusters.md")) {
             reader.runRemaining();
         }
     }
