@@ -127,6 +127,7 @@ final class MirroredClients {
             every(Duration.ofMillis(200), () -> consume(site, UNDECLARED_CONSUMER));
         }
         every(Duration.ofSeconds(2), this::readWithEphemeralConsumer);
+        every(Duration.ofMillis(20), this::overwriteKey);
         every(Duration.ofSeconds(5), this::watchBucket);
         every(Duration.ofSeconds(5), this::openSession);
         every(Duration.ofSeconds(10), this::runJob);
@@ -222,6 +223,11 @@ final class MirroredClients {
                                 .numReplicas(1)
                                 .memStorage(true)
                                 .build());
+    }
+
+    /** The oldest message of the bucket is removed several times in each round trip between the sites. */
+    private void overwriteKey() {
+        connection(primary).publish("$KV.SETTINGS.key", "value".getBytes(UTF_8));
     }
 
     private void watchBucket() throws IOException, JetStreamApiException, InterruptedException {

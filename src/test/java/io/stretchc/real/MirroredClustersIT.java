@@ -5,7 +5,6 @@ import static io.stretchc.real.MirroredSequence.WEST;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.nats.client.Connection;
 import io.nats.client.api.StreamConfiguration;
 import io.stretchc.cli.Main;
 import io.stretchc.recovery.mirroring.MirroredPlan;
@@ -52,16 +51,17 @@ final class MirroredClustersIT {
         try (var sites = new MirroredOnLoopback(home.resolve("operator"), "2.15.4", FIRST_PORT, ROUND_TRIP);
                 var sequence = new MirroredSequence(sites)) {
             sequence.deploy();
-            Connection east = sites.connect(EAST);
-            Connection west = sites.connect(WEST);
-            try {
-                east.objectStore("INVOICES").put("invoice", INVOICE);
+            try (TestClient east = sites.connect(EAST);
+                    TestClient west = sites.connect(WEST)) {
+                east.connection().objectStore("INVOICES").put("invoice", INVOICE);
                 sequence.startApplications();
 
                 sites.edit("max_age: 24h", "max_age: 48h");
                 sequence.planAndApply(MirroredPlan.Operation.CHANGE);
-                StreamConfiguration mirror =
-                        west.jetStreamManagement().getStreamInfo("ORDERS").getConfiguration();
+                StreamConfiguration mirror = west.connection()
+                        .jetStreamManagement()
+                        .getStreamInfo("ORDERS")
+                        .getConfiguration();
                 assertThat(mirror.getMirror()).isNotNull();
                 assertThat(mirror.getMaxAge()).hasHours(48);
 
@@ -83,9 +83,6 @@ final class MirroredClustersIT {
                 sequence.assertEastHasEveryAcknowledgedMessage();
                 assertThat(sequence.plan(MirroredPlan.Operation.CHANGE).stages())
                         .isEmpty();
-            } finally {
-                east.close();
-                west.close();
             }
         }
     }
@@ -101,9 +98,9 @@ final class MirroredClustersIT {
                 .doesNotContain("Apply complete");
     }
 
-    private static byte[] readInvoice(Connection site) throws Exception {
+    private static byte[] readInvoice(TestClient site) throws Exception {
         var content = new ByteArrayOutputStream();
-        site.objectStore("INVOICES").get("invoice", content);
+        site.connection().objectStore("INVOICES").get("invoice", content);
         return content.toByteArray();
     }
 }

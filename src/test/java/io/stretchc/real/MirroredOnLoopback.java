@@ -3,8 +3,6 @@ package io.stretchc.real;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.nats.client.Connection;
-import io.nats.client.Nats;
 import io.nats.client.Options;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import java.io.IOException;
@@ -136,8 +134,8 @@ final class MirroredOnLoopback extends Operator implements MirroredSequence.Envi
                 .toList();
     }
 
-    Connection connect(String site) throws Exception {
-        return Nats.connect(new Options.Builder()
+    TestClient connect(String site) throws Exception {
+        return TestClient.connect(new Options.Builder()
                 .servers(clientUrls(site).toArray(String[]::new))
                 .userInfo("app", APP_PASSWORD)
                 .sslContext(new Certificates(file("authority")).trustingContext())

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.nats.client.Options;
 import io.nats.client.api.StreamInfo;
 import io.stretchc.JsonOutput;
 import io.stretchc.application.session.ExitCode;
@@ -36,8 +35,8 @@ final class MirroredStatusIT {
         try (var sites = new MirroredOnLoopback(home.resolve("operator"), "2.15.4", FIRST_PORT, Duration.ofMillis(80));
                 var sequence = new MirroredSequence(sites)) {
             sequence.deploy();
-            try (TestClient east = connect(sites, EAST);
-                    TestClient west = connect(sites, WEST)) {
+            try (TestClient east = sites.connect(EAST);
+                    TestClient west = sites.connect(WEST)) {
                 publish(east, 5);
                 await().until(() -> readInfo(west).getStreamState().getLastSequence() == 5);
                 JsonNode healthy = runForJson(sites, "status", ExitCode.OK);
@@ -124,14 +123,5 @@ final class MirroredStatusIT {
 
     private static StreamInfo readInfo(TestClient client) throws Exception {
         return client.connection().jetStreamManagement().getStreamInfo(STREAM);
-    }
-
-    private static TestClient connect(MirroredOnLoopback sites, String site) throws Exception {
-        return TestClient.connect(new Options.Builder()
-                .servers(sites.clientUrls(site).toArray(String[]::new))
-                .userInfo("app", Operator.APP_PASSWORD)
-                .sslContext(new Certificates(sites.file("authority")).trustingContext())
-                .ignoreDiscoveredServers()
-                .build());
     }
 }

@@ -53,6 +53,13 @@ public final class MirroredTopology {
                     new Setting.Entry("ping_interval", new Setting.Text("10s")),
                     new Setting.Entry("ping_max", new Setting.Literal("3")))));
 
+    /**
+     * Only the leader of an empty mirror skips to the first sequence of its origin. If the origin then expires a message
+     * before the first one arrives, the followers reject that gap as a range, and stop (2.15.4). They accept single skips.
+     */
+    private static final Setting.Block SINGLE_SKIPS =
+            Setting.Block.of("feature_flags", Setting.Block.of("js_raft_delete_range", new Setting.Literal("false")));
+
     private final Topology source;
     private final Mirroring mirroring;
     private final List<SiteName> sites;
@@ -242,10 +249,13 @@ public final class MirroredTopology {
 
     private ServerSettings defaultsOf(SiteName site) {
         ServerVersion version = source.cluster().version();
-        ServerSettings defaults = version != null
-                        && KnownSettings.findUnsupported(LINK_PINGS, version).isEmpty()
-                ? source.defaults().withDefaultExtra(LINK_PINGS)
-                : source.defaults();
+        ServerSettings defaults = source.defaults();
+        for (Setting.Block settings : List.of(LINK_PINGS, SINGLE_SKIPS)) {
+            if (version != null
+                    && KnownSettings.findUnsupported(settings, version).isEmpty()) {
+                defaults = defaults.withDefaultExtra(settings);
+            }
+        }
         return isListener(site) ? defaults.withDefaultPorts(LISTENER_PORTS) : defaults;
     }
 
