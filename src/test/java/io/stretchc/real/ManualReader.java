@@ -25,12 +25,14 @@ final class ManualReader implements AutoCloseable {
     private static final Pattern LAB_UP = Pattern.compile("stretchc lab up \\S++(?!.*--netns)");
     private static final Pattern DRILL = Pattern.compile("stretchc drill \\S+");
     private static final Pattern INTERACTIVE_APPLY = Pattern.compile("(?m)stretchc apply (\\S+)$");
+    private static final Pattern KILL = Pattern.compile("stretchc lab kill (\\w+)");
     private static final Pattern PUBLISH = Pattern.compile("nats pub (\\S+) \"(\\w+)\"");
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     private final Path home;
     private final int firstPort;
     private final Deque<Walkthrough.Block> remaining;
+    private String killedSite = "us";
 
     ManualReader(Path page, Path home, int firstPort) throws IOException {
         this.home = home;
@@ -72,6 +74,7 @@ final class ManualReader implements AutoCloseable {
 
     /** Returns the output of a block. */
     private String run(Walkthrough.Block block) throws IOException, InterruptedException {
+        KILL.matcher(block.script()).results().forEach(kill -> killedSite = kill.group(1));
         Path log = home.resolve("block.log");
         var builder = new ProcessBuilder("sh", "-eu", "-c", adapt(block.script()))
                 .directory(home.toFile())
@@ -107,9 +110,9 @@ final class ManualReader implements AutoCloseable {
     }
 
     /** The shell reads the plan ID, because the same block may create the plan. Only a failover uses the site. */
-    private static String approvalOptions(String planFile) {
+    private String approvalOptions(String planFile) {
         String planId = "$(sed -n 's/^id: \"sha256:\\(.*\\)\"$/\\1/p' " + planFile + ")";
-        return " --approve " + planId + " --attest-lost us --reason 'killed by the test'";
+        return " --approve " + planId + " --attest-lost " + killedSite + " --reason 'killed by the test'";
     }
 
     private void publishWithoutCli(String script) throws Exception {
