@@ -96,6 +96,15 @@ public final class CliCommands {
                 + ShellWord.joinQuoted(contextOption(stream.account()), "--", stream.name(), directory);
     }
 
+    /** Gives a stream a source, in two commands. The CLI edits sources only from a file (0.5.1). */
+    public List<String> addSource(StreamId stream, String source) {
+        String file = "./" + source + ".json";
+        String filter = ShellWord.joinQuoted("--arg", "name", source, ".config | .sources += [{name: $name}]");
+        return List.of(
+                forStream(stream, "info", List.of("--json")) + " | jq " + filter + " > " + ShellWord.quote(file),
+                forStream(stream, "edit -f", List.of("--config=" + file)));
+    }
+
     /** Creates a stream by a raw request, because the CLI has no options for some settings. */
     public String createStream(StreamId stream, String config) {
         return request(stream.account(), "$JS.API.STREAM.CREATE." + stream.name(), config);

@@ -61,11 +61,15 @@ public record ApplyOutcome(MirroredPlan plan, MirroredTopology topology, Mirrore
             lines.add("    " + here.backUpStream(tail.tail(), name));
             lines.add("    " + there.inAccount(tail.tail().account(), "restore", List.of(), name));
         }
-        lines.add("    " + there.forStream(tail.stream(), "edit -f", List.of("--source=" + name)));
+        there.addSource(tail.stream(), name).forEach(command -> lines.add("    " + command));
         lines.add("  When they have arrived, remove that source again:");
         lines.add("    stretchc apply " + commandArguments);
         lines.add("  To delete the saved stream:");
         lines.add("    " + here.forStream(tail.tail(), "rm"));
+        if (!tail.site().equals(primary)) {
+            lines.add("  To delete its copy, if you have restored it:");
+            lines.add("    " + there.forStream(tail.tail(), "rm"));
+        }
         return String.join("\n", lines);
     }
 
