@@ -357,6 +357,8 @@ final class ReloadTableIT {
                 "no_advertise: true|false",
                 "compression: \"s2_fast\"|\"s2_best\"",
                 "min_version: \"2.9.0\"|\"2.9.1\"",
+                "ping_interval: \"10s\"|\"20s\"",
+                "ping_max: 3|4",
                 "isolate_leafnode_interest: true|false");
         addBlockSettings(all, "gateway", "  advertise: \"127.0.0.1:21105\"\n", "connect_retries: 5|6");
         addBlockSettings(
