@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -61,12 +62,14 @@ class TopologyImporterTest {
     private static void assertEachSiteRoundTrips(String topology) throws ConfException {
         Map<String, List<ServerConf>> clusters = servers(Topologies.compile(topology));
         assertThat(clusters).hasSize(2);
+        ServerVersion version = Objects.requireNonNull(
+                Topologies.resolve(topology).source().cluster().version());
         for (List<ServerConf> servers : clusters.values()) {
             String text =
-                    TopologyImporter.importCluster(servers, VERSION, List.of()).text();
+                    TopologyImporter.importCluster(servers, version, List.of()).text();
 
             assertThat(Topologies.check(text)).as(text).noneMatch(d -> d.severity() == Severity.ERROR);
-            assertCompilesTo(servers, text);
+            assertCompilesTo(servers, text, version);
         }
     }
 
@@ -496,11 +499,12 @@ class TopologyImporterTest {
                     .forEach((name, value) -> assertThat(content.get(name))
                             .as(name + " of " + topology + text)
                             .isEqualTo(value));
-            assertCompilesTo(servers, text);
+            assertCompilesTo(servers, text, VERSION);
         }
     }
 
-    private static void assertCompilesTo(List<ServerConf> servers, String text) throws ConfException {
+    private static void assertCompilesTo(List<ServerConf> servers, String text, ServerVersion version)
+            throws ConfException {
         List<ServerConf> recompiled =
                 servers(Topologies.compile(text)).values().iterator().next();
         for (ServerConf server : servers) {
@@ -513,7 +517,7 @@ class TopologyImporterTest {
                     .as(text)
                     .isEmpty();
         }
-        assertThat(TopologyImporter.importCluster(recompiled, VERSION, List.of())
+        assertThat(TopologyImporter.importCluster(recompiled, version, List.of())
                         .text())
                 .isEqualTo(text);
     }

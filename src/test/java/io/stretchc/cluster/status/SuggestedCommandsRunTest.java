@@ -31,10 +31,15 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class SuggestedCommandsRunTest {
     private static final String[] US = {"us_1", "us_2", "us_3"};
 
-    /** IV204 has a test of its own. The others need files, another topology, hosts or a baseline. */
+    /** IV204 has a test of its own. The others need files, another topology, two clusters, hosts or a baseline. */
     private static final EnumSet<Invariant> EXCLUDED = EnumSet.of(
             Invariant.IV204,
             Invariant.IV108,
+            Invariant.IV501,
+            Invariant.IV502,
+            Invariant.IV503,
+            Invariant.IV504,
+            Invariant.IV505,
             Invariant.IV301,
             Invariant.IV302,
             Invariant.IV303,
