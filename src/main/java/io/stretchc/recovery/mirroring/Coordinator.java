@@ -75,8 +75,11 @@ public final class Coordinator {
         return List.copyOf(warnings);
     }
 
-    /** Refuses a plan whose roles are neither those that the sites have, nor on the way from them. */
+    /** Refuses a plan that was created for other roles. One that has begun may also meet those that its stages record. */
     public void checkRoles() throws ApplyFailure, QueryFault {
+        if (position.progress().runs() == 0) {
+            position.checkFirstRun(observations.current());
+        }
         position.checkRoles(observations.current());
     }
 

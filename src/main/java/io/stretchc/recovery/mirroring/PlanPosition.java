@@ -29,7 +29,19 @@ record PlanPosition(MirroredPlan plan, MirroredTopology topology, Progress progr
         if (live == null || expected.isEmpty() || expected.contains(live) || mayMissNewestRecord(state)) {
             return;
         }
-        throw ApplyFailure.refused(
+        throw stale(live);
+    }
+
+    /** Refuses to begin unless the sites have the very roles that the plan was created for: another plan has run since. */
+    void checkFirstRun(MirroredState state) throws ApplyFailure {
+        SiteRoles live = state.roles().orElse(null);
+        if (live != null && plan.roles() != null && !live.equals(plan.roles()) && !mayMissNewestRecord(state)) {
+            throw stale(live);
+        }
+    }
+
+    private static ApplyFailure stale(SiteRoles live) {
+        return ApplyFailure.refused(
                 ApplyFailure.Reason.ROLES_CHANGED,
                 """
                 the plan is stale: the sites have changed their roles since it was created

@@ -12,6 +12,7 @@ import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.mirroring.StreamForms;
 import io.stretchc.language.diag.StretchcException;
 import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 import java.util.TreeMap;
@@ -35,6 +36,22 @@ class FailbackTest {
 
         assertThat(operator.sites.get(EAST, ORDERS_TAIL).messages).hasSize(2).isEqualTo(unmirrored);
         assertThat(operator.sites.get(WEST, ORDERS).messages).isEqualTo(primary);
+    }
+
+    @Test
+    void aPlanThatAnotherFailbackHasSupersededDoesNotBegin() throws StretchcException {
+        ModelOperator operator = Situation.FAILBACK.arrange();
+        ModelOperator.Saved superseded = operator.plan();
+        var setup = new Coordinator.Setup(
+                superseded.plan(), superseded.topology(), operator.sites, entry -> {}, operator.sites, line -> {});
+        new Coordinator(setup, superseded.journal()).checkRoles();
+
+        operator.apply(operator.plan());
+
+        assertThatThrownBy(new Coordinator(setup, superseded.journal())::checkRoles)
+                .isInstanceOfSatisfying(
+                        ApplyFailure.class,
+                        failure -> assertThat(failure.failureReason()).contains(ApplyFailure.Reason.ROLES_CHANGED));
     }
 
     /** The former primary loses sequences that were mirrored, publishes again, and deletes its last messages. */
