@@ -6,6 +6,7 @@ import io.stretchc.cluster.status.SiteOverview;
 import io.stretchc.cluster.status.StreamStatus;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.language.diag.Severity;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.json.JsonResult;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.mirroring.MirrorStatus;
@@ -38,9 +39,11 @@ public record TextMirroredStatus(Screen screen, TextStatus.Layout layout) {
                 + text.renderField("Exposure:", describeExposure(mirroring))
                 + text.renderField("Checkpoint:", describeCheckpoint(mirroring));
         String siteDetails = status.sites().stream()
-                .flatMap(site -> Stream.ofNullable(site.status()))
-                .filter(this::hasDetails)
-                .map(text::renderFindings)
+                .flatMap(site -> Stream.ofNullable(site.status())
+                        .filter(this::hasDetails)
+                        .map(cluster -> isStandby(site.name(), mirroring)
+                                ? text.renderFindings(cluster, "This site is the standby; clients use the primary.")
+                                : text.renderFindings(cluster)))
                 .collect(Collectors.joining("\n"));
         return TextStatus.joinSections(
                 summary,
@@ -50,6 +53,10 @@ public record TextMirroredStatus(Screen screen, TextStatus.Layout layout) {
                 text.renderList("Warnings:", describe(mirroring, Severity.WARNING)),
                 siteDetails,
                 text.renderNextSteps(status.nextSteps()));
+    }
+
+    private static boolean isStandby(SiteName site, MirroringStatus mirroring) {
+        return mirroring.roles() != null && !mirroring.isPrimary(site);
     }
 
     private boolean hasDetails(ClusterStatus site) {

@@ -48,6 +48,10 @@ public record TextStatus(Screen screen, Layout layout) {
 
     /** Renders everything but the next steps. */
     String renderFindings(ClusterStatus status) {
+        return renderFindings(status, status.overview().impact());
+    }
+
+    String renderFindings(ClusterStatus status, String impact) {
         Overview overview = status.overview();
         var tables = new TextStatusTables(screen);
         int streamLimit = layout == Layout.WIDE ? Integer.MAX_VALUE : MAX_STREAMS;
@@ -56,7 +60,7 @@ public record TextStatus(Screen screen, Layout layout) {
                 .toList();
         List<StreamStatus> listed = streams.stream().limit(streamLimit).toList();
         return joinSections(
-                renderSummary(status),
+                renderSummary(status, impact),
                 status.splitBrain() == null ? "" : tables.renderSides(status.splitBrain()),
                 tables.renderSites(overview.sites()),
                 layout == Layout.WIDE ? tables.renderServers(status.servers()) : "",
@@ -66,13 +70,13 @@ public record TextStatus(Screen screen, Layout layout) {
                 renderList("Warnings:", status.warnings()));
     }
 
-    private String renderSummary(ClusterStatus status) {
+    private String renderSummary(ClusterStatus status, String impact) {
         Overview overview = status.overview();
         String health =
                 screen.highlight(colourOf(overview.health()), overview.health().title());
         return renderField("Cluster:", Messages.sanitize(status.cluster()) + describeVersions(status.servers()))
                 + renderField("Health:", health + ": " + overview.cause())
-                + renderField("Impact:", overview.impact())
+                + renderField("Impact:", impact)
                 + renderField("Meta group:", describeMetaGroup(status));
     }
 
