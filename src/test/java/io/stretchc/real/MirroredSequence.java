@@ -143,7 +143,7 @@ final class MirroredSequence implements AutoCloseable {
         long failedOverAt = System.currentTimeMillis();
         environment.bringBackEast();
         CommandRun failback = planAndApply(MirroredPlan.Operation.FAILBACK);
-        assertThat(failback.err()).contains("ORDERS_TAIL_", "nats stream edit");
+        assertThat(failback.err()).contains("ORDERS_TAIL_", "$JS.API.STREAM.UPDATE.ORDERS");
         awaitWritesIn(EAST);
         assertThat(plan(MirroredPlan.Operation.CHANGE).stages()).isEmpty();
 

@@ -96,13 +96,12 @@ public final class CliCommands {
                 + ShellWord.joinQuoted(contextOption(stream.account()), "--", stream.name(), directory);
     }
 
-    /** Gives a stream a source, in two commands. The CLI edits sources only from a file (0.5.1). */
-    public List<String> addSource(StreamId stream, String source) {
-        String file = "./" + source + ".json";
-        String filter = ShellWord.joinQuoted("--arg", "name", source, ".config | .sources += [{name: $name}]");
-        return List.of(
-                forStream(stream, "info", List.of("--json")) + " | jq " + filter + " > " + ShellWord.quote(file),
-                forStream(stream, "edit -f", List.of("--config=" + file)));
+    /** Gives a stream a source by a raw request. The CLI has no option for that, and edits a bucket only in a terminal. */
+    public String addSource(StreamId stream, String source) {
+        String filter = ShellWord.joinQuoted("-c", "--arg", "name", source, ".config | .sources += [{name: $name}]");
+        return "nats request --no-templates "
+                + ShellWord.joinQuoted(contextOption(stream.account()), "$JS.API.STREAM.UPDATE." + stream.name())
+                + " \"$(" + forStream(stream, "info", List.of("--json")) + " | jq " + filter + ")\"";
     }
 
     /** Creates a stream by a raw request, because the CLI has no options for some settings. */

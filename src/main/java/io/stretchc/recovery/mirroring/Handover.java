@@ -95,7 +95,7 @@ final class Handover {
                 && standby.here(declared).filter(stream -> !stream.isMirror()).isPresent();
     }
 
-    /** Nothing records that the clients were moved, and some may have found their way back to a former primary. */
+    /** Nothing records that the clients were moved, and some may have reconnected to a former primary. */
     private void addRestOfTakeover() {
         draft.add(Stage.Kind.RECORD_ROLES, primary.view());
         if (primary.isTakeoverUnfinished()) {

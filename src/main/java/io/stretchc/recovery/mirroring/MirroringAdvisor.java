@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Finds the next steps for the problems between mirrored clusters. Each command works in the observed state.
@@ -40,7 +41,10 @@ public record MirroringAdvisor(
         }
         var steps = new ArrayList<>(
                 state.site(standby).isEmpty() ? forUnreachableStandby(roles, standby) : forBothSites(roles, standby));
-        SavedTail.findAll(state).stream().findFirst().map(this::forSavedTail).ifPresent(steps::add);
+        SavedTail.findAll(state).stream()
+                .findFirst()
+                .map(new TailReplay(topology, state, roles.primary(), arguments)::findSteps)
+                .ifPresent(steps::addAll);
         return steps;
     }
 
@@ -116,6 +120,11 @@ public record MirroringAdvisor(
         if (status.has(Kind.DIVERGED)) {
             return List.of(forDivergence(roles, standby)); // `plan` refuses until that mirror is gone.
         }
+        List<StreamId> undeclared = findUndeclaredInBoth();
+        if (!undeclared.isEmpty()) {
+            return List.of(plan(Messages.format("""
+                    Keep clients away from site `%s`. Declare %s in the topology again, so that the messages that only that site has are saved. Then run:""", standby, undeclared)));
+        }
         if (status.has(Kind.WRITABLE_IN_BOTH, Kind.NO_STANDBY, Kind.UNMIRRORED_MESSAGES)) {
             return List.of(plan(Messages.format("""
                     Keep clients away from site `%s`. Plan the failback, which parks its streams, saves the messages that
@@ -150,6 +159,15 @@ public record MirroringAdvisor(
         return steps;
     }
 
+    private List<StreamId> findUndeclaredInBoth() {
+        List<StreamId> declared =
+                topology.source().streams().stream().map(StreamId::of).toList();
+        return status.problemsOf(Kind.WRITABLE_IN_BOTH).stream()
+                .flatMap(problem -> Stream.ofNullable(problem.stream()))
+                .filter(stream -> !declared.contains(stream))
+                .toList();
+    }
+
     private NextStep forDivergence(SiteRoles roles, SiteName standby) {
         StreamId stream = Objects.requireNonNull(status.problemsOf(Kind.DIVERGED).get(0).stream());
         CliCommands commands = commandsIn(standby);
@@ -158,12 +176,6 @@ public record MirroringAdvisor(
                 If the primary has lost its data, stop its servers, and fail over with `--lost %s`. Otherwise back up the
                 mirror of `%s`, delete it with `%s`, and run `plan` to create a new one. To back it up, run:""", roles.primary(), stream, commands.forStream(stream, "rm")),
                 commands.backUpStream(stream, "backup-" + stream.name()));
-    }
-
-    private NextStep forSavedTail(SavedTail tail) {
-        return runNats(
-                Messages.format("""
-                Decide which of the saved messages in `%s` to publish again, then delete that stream. To read them, run:""", tail.tail()), commandsIn(tail.site()).forStream(tail.tail(), "view"));
     }
 
     private CliCommands commandsIn(SiteName site) {

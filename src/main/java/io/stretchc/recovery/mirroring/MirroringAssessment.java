@@ -255,6 +255,17 @@ public final class MirroringAssessment {
                                     "The stream in site `%s` has no mirror, because the topology does not declare it.",
                                     site.site()))));
         }
+        // A promotion shows that the two streams were one. Others may be meant to exist in each site.
+        state.site(roles.primary()).stream()
+                .flatMap(site -> site.streams().values().stream())
+                .filter(stream -> !declared.contains(stream.id()) && state.acceptsWritesInBoth(stream.id()))
+                .filter(stream -> Fork.fromMetadata(stream.metadata()).isPresent())
+                .forEach(
+                        stream -> problems.add(
+                                MirroringProblem.ofStream(
+                                        Kind.WRITABLE_IN_BOTH,
+                                        stream.id(),
+                                        "The stream accepts writes in both sites, and no plan parks it: the topology does not declare it.")));
         for (SavedTail tail : SavedTail.findAll(state)) {
             problems.add(new MirroringProblem(
                     Kind.SAVED_TAIL,

@@ -2,16 +2,15 @@ package io.stretchc.render.mirroring;
 
 import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.mirroring.SiteRoles;
-import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.recovery.manual.CliCommands;
 import io.stretchc.recovery.mirroring.MirroredPlan;
 import io.stretchc.recovery.mirroring.MirroredState;
 import io.stretchc.recovery.mirroring.SavedTail;
 import io.stretchc.recovery.mirroring.Stage;
-import java.util.ArrayList;
+import io.stretchc.recovery.mirroring.TailReplay;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * The last words of an {@code apply} on mirrored clusters.
@@ -41,39 +40,18 @@ public record ApplyOutcome(MirroredPlan plan, MirroredTopology topology, Mirrore
         if (plan.stages().stream().anyMatch(stage -> stage.kind() == Stage.Kind.SAVE_UNMIRRORED)) {
             List<SavedTail> tails = SavedTail.findAll(state);
             text.append(tails.isEmpty() ? "\nNo unmirrored messages were found." : "");
-            tails.forEach(tail -> text.append("\n\n").append(describeReplay(tail, roles.primary(), commandArguments)));
+            var replay = new TailReplay(topology, state, roles.primary(), commandArguments);
+            tails.forEach(tail -> text.append("\n\n").append(describeReplay(tail, replay)));
         }
         return text.toString();
     }
 
-    private String describeReplay(SavedTail tail, SiteName primary, String commandArguments) {
-        CliCommands here = commandsIn(tail.site());
-        CliCommands there = commandsIn(primary);
-        String name = tail.tail().name();
-        var lines = new ArrayList<String>();
-        lines.add(Messages.format(
-                "Saved %s unmirrored [message|messages] of `%s` in stream `%s` in site `%s`. Nothing was replayed.",
-                tail.messages(), tail.stream(), name, tail.site()));
-        lines.add("  To read them:");
-        lines.add("    " + here.forStream(tail.tail(), "view"));
-        lines.add("  To append them after the newer messages, where they overwrite newer keys of a bucket:");
-        if (!tail.site().equals(primary)) {
-            lines.add("    " + here.backUpStream(tail.tail(), name));
-            lines.add("    " + there.inAccount(tail.tail().account(), "restore", List.of(), name));
-        }
-        there.addSource(tail.stream(), name).forEach(command -> lines.add("    " + command));
-        lines.add("  When they have arrived, remove that source again:");
-        lines.add("    stretchc apply " + commandArguments);
-        lines.add("  To delete the saved stream:");
-        lines.add("    " + here.forStream(tail.tail(), "rm"));
-        if (!tail.site().equals(primary)) {
-            lines.add("  To delete its copy, if you have restored it:");
-            lines.add("    " + there.forStream(tail.tail(), "rm"));
-        }
-        return String.join("\n", lines);
-    }
-
-    private CliCommands commandsIn(SiteName site) {
-        return new CliCommands(topology.resolve(SiteView.ofServers(site)).backbone());
+    private static String describeReplay(SavedTail tail, TailReplay replay) {
+        return Messages.format(
+                        "Saved %s unmirrored [message|messages] of `%s` in stream `%s` in site `%s`. Nothing was replayed.",
+                        tail.messages(), tail.stream(), tail.tail().name(), tail.site())
+                + replay.findSteps(tail).stream()
+                        .map(step -> "\n  " + step.text() + "\n    " + step.command())
+                        .collect(Collectors.joining());
     }
 }

@@ -23,6 +23,7 @@ import io.stretchc.recovery.mirroring.MirroringProblem.Kind;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -295,6 +296,43 @@ final class MirroringAssessmentTest {
                         tuple(Kind.UNDECLARED, 0L),
                         tuple(Kind.LEFT_IN_STANDBY, 2L),
                         tuple(Kind.SAVED_TAIL, 3L));
+    }
+
+    @Test
+    void undeclaredStreamInBothSitesIsCriticalOnlyIfItWasPromoted() throws QueryFault {
+        var events = new StreamId("APP", "EVENTS");
+        sites.stream(EAST, events).listenOn("events");
+        sites.stream(WEST, events).listenOn("events");
+        assertThat(sites.assess().problemsOf(Kind.WRITABLE_IN_BOTH)).isEmpty();
+
+        sites.stream(EAST, events)
+                .config
+                .putObject("metadata")
+                .put("stretchc.epoch", "0")
+                .put("stretchc.fork_sequence", "1")
+                .put("stretchc.fork_time", "2026-01-01T00:00:00Z")
+                .put("stretchc.opened_after", "1");
+
+        assertThat(sites.assess().problemsOf(Kind.WRITABLE_IN_BOTH))
+                .extracting(MirroringProblem::stream)
+                .containsExactly(events);
+    }
+
+    @Test
+    void savedTailInTheStandbyIsReplayedThroughACopyInThePrimary() throws QueryFault {
+        StatusFixture.Stored tail = sites.stream(WEST, SavedTail.idOf(ORDERS, 1));
+        tail.listenOn(StreamForms.parkedSubject("ORDERS_TAIL_1"));
+        tail.append(7);
+
+        assertThat(new MirroringAdvisor(sites.topology(), sites.state(), sites.assess(), "t.yaml").findSteps())
+                .extracting(step -> Objects.requireNonNull(step.command()).replaceFirst(" (--|t[.]yaml).*", ""))
+                .containsExactly(
+                        "nats stream view",
+                        "nats stream backup",
+                        "nats stream restore",
+                        "nats request",
+                        "stretchc apply",
+                        "nats stream rm");
     }
 
     @ParameterizedTest
