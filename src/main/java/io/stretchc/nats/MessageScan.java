@@ -1,7 +1,8 @@
 package io.stretchc.nats;
 
-import io.nats.client.ConsumeOptions;
-import io.nats.client.IterableConsumer;
+import io.nats.client.ConsumerContext;
+import io.nats.client.FetchConsumeOptions;
+import io.nats.client.FetchConsumer;
 import io.nats.client.JetStreamApiException;
 import io.nats.client.JetStreamStatusCheckedException;
 import io.nats.client.Message;
@@ -13,12 +14,17 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/** Reads a stream in order through a temporary consumer, from a sequence up to a known last message. */
+/**
+ * Reads a stream in order through a temporary consumer, from a sequence up to a known last message. It fetches one batch
+ * after the other: the client's continuous iterator stalls when a batch ends at its limit of bytes (jnats 2.26.4).
+ */
 final class MessageScan implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration INACTIVE_THRESHOLD = Duration.ofSeconds(30);
-    private static final long BATCH_BYTES = 16L << 20;
+    private static final int BATCH_BYTES = 16 << 20;
+    private static final int BATCH_MESSAGES = 50_000;
 
     /** What is read of each message. */
     enum Content {
@@ -29,9 +35,12 @@ final class MessageScan implements AutoCloseable {
     private final JetStreamClient account;
     private final String stream;
     private final String consumer;
-    private final IterableConsumer messages;
+    private final ConsumerContext context;
+    private final FetchConsumeOptions batchOptions;
     private final long lastSequence;
+    private @Nullable FetchConsumer batch;
     private long position;
+    private long received;
 
     /**
      * Starts to read.
@@ -53,9 +62,12 @@ final class MessageScan implements AutoCloseable {
                 .inactiveThreshold(INACTIVE_THRESHOLD)
                 .build();
         consumer = account.management().createConsumer(stream, configuration).getName();
-        messages = account.connection()
-                .getConsumerContext(stream, consumer, account.options())
-                .iterate(ConsumeOptions.builder().batchBytes(BATCH_BYTES).build());
+        context = account.connection().getConsumerContext(stream, consumer, account.options());
+        int largestMessage = Math.toIntExact(account.connection().getMaxPayload());
+        batchOptions = FetchConsumeOptions.builder()
+                .max(BATCH_BYTES + largestMessage, BATCH_MESSAGES)
+                .expiresIn(TIMEOUT.toMillis())
+                .build();
     }
 
     /** Returns the next message; empty after the last one. */
@@ -64,13 +76,20 @@ final class MessageScan implements AutoCloseable {
             return Optional.empty();
         }
         try {
-            Message message = messages.nextMessage(TIMEOUT);
+            Message message = batch == null ? null : batch.nextMessage();
+            if (message == null) {
+                batch = context.fetch(batchOptions);
+                message = batch.nextMessage();
+            }
             if (message == null) {
                 throw new IOException("no message arrived after sequence " + position);
             }
+            if (message.metaData().consumerSequence() != ++received) {
+                throw new IOException("a message after sequence " + position + " was lost on the way");
+            }
             position = message.metaData().streamSequence();
             return Optional.of(message);
-        } catch (JetStreamStatusCheckedException e) {
+        } catch (JetStreamStatusCheckedException | JetStreamApiException e) {
             throw new IOException(e.getMessage(), e);
         } catch (InterruptedException e) {
             throw Threads.restoreInterrupt(new InterruptedIOException("interrupted"));
@@ -80,7 +99,9 @@ final class MessageScan implements AutoCloseable {
     /** Does not wait for the deletion: the consumer expires if that fails. */
     @Override
     public void close() {
-        messages.stop();
+        if (batch != null) {
+            batch.stop();
+        }
         account.connection()
                 .publish(
                         account.apiSubject("CONSUMER.DELETE." + stream + "." + consumer),
