@@ -31,6 +31,9 @@ final class StageRun {
     /** Whether the current round has made changes, so that the next one need not wait. */
     private boolean hasApplied;
 
+    /** How many rounds in a row have ended with a failed request. */
+    private int failedRounds;
+
     StageRun(Coordinator.Setup setup, Stage stage, Observations observations) {
         this.setup = setup;
         this.stage = stage;
@@ -112,7 +115,8 @@ final class StageRun {
             if (unmet.isEmpty()) {
                 return;
             }
-            if (earlierResults.add(unmet.hashCode())) {
+            // Failures differ in their details, which is no progress.
+            if (failedRounds < 2 && earlierResults.add(unmet.hashCode())) {
                 changedNanos = clock.nanos();
             } else if (clock.nanos() - changedNanos > stallTimeout().toNanos()) {
                 throw ApplyFailure.stopped(
@@ -154,10 +158,13 @@ final class StageRun {
     }
 
     /** A request fails during an election, and applications change consumers. The next round starts from a new observation. */
-    private static List<String> findUnmet(Attempt attempt) throws ApplyFailure, RecorderFault {
+    private List<String> findUnmet(Attempt attempt) throws ApplyFailure, RecorderFault {
+        int earlierFailures = failedRounds;
+        failedRounds = 0;
         try {
             return attempt.findUnmet();
         } catch (QueryFault e) {
+            failedRounds = earlierFailures + 1;
             return List.of(Messages.toOneLine(e.getMessage()));
         } catch (ApplyFailure e) {
             if (!e.hasReason(ApplyFailure.Reason.STREAM_SETTINGS_CHANGED)) {

@@ -8,14 +8,18 @@ import static io.stretchc.recovery.mirroring.ModelSites.WEST;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.mirroring.StreamForms;
 import io.stretchc.language.diag.StretchcException;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +56,26 @@ class FailbackTest {
                 .isInstanceOfSatisfying(
                         ApplyFailure.class,
                         failure -> assertThat(failure.failureReason()).contains(ApplyFailure.Reason.ROLES_CHANGED));
+    }
+
+    @Test
+    void aComparisonThatFailsAtAnotherSequenceEachTimeStopsTheRun() throws StretchcException {
+        ModelOperator original = Situation.FAILBACK.arrange();
+        var attempts = new AtomicInteger();
+        ModelOperator operator = original.on(new ModelSites(original.sites) {
+            @Override
+            public OptionalLong countIfSaved(SiteName site, StreamId stream, long firstSequence, StreamId tail)
+                    throws QueryFault {
+                assertThat(attempts.incrementAndGet()).isLessThan(1000);
+                throw QueryFault.lost("no message arrived after sequence " + attempts);
+            }
+        });
+
+        assertThatThrownBy(() -> operator.apply(operator.plan()))
+                .isInstanceOfSatisfying(
+                        ApplyFailure.class,
+                        failure -> assertThat(failure.failureReason()).contains(ApplyFailure.Reason.STEP_TIMED_OUT));
+        assertThat(operator.sites.get(EAST, ORDERS).messages).containsKey(8L);
     }
 
     /** The former primary loses sequences that were mirrored, publishes again, and deletes its last messages. */

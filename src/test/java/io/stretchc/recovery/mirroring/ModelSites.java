@@ -271,7 +271,8 @@ public class ModelSites extends SimulatedSites {
     }
 
     @Override
-    public OptionalLong countIfSaved(SiteName site, StreamId stream, long firstSequence, StreamId tail) {
+    public OptionalLong countIfSaved(SiteName site, StreamId stream, long firstSequence, StreamId tail)
+            throws QueryFault {
         Map<Long, Instant> unmirrored = get(site, stream).messages.tailMap(firstSequence);
         return get(site, tail).messages.entrySet().containsAll(unmirrored.entrySet())
                 ? OptionalLong.of(unmirrored.size())
