@@ -31,9 +31,10 @@ final class StreamComparerIT {
         Files.writeString(
                 home.resolve("server.conf"),
                 "listen: 127.0.0.1:%d\nmax_payload: 32MB\njetstream { store_dir: store }\n".formatted(PORT));
-        try (var unused = RealServer.start(Binaries.of("2.15.4"), home, "server.conf", home, Map.of());
+        try (var server = RealServer.start(Binaries.of("2.15.4"), home, "server.conf", home, Map.of());
                 var client = TestClient.connect(
                         Options.builder().server("nats://127.0.0.1:" + PORT).build())) {
+            assertThat(server.isAlive()).isTrue();
             JetStreamManagement streams = client.connection().jetStreamManagement();
             streams.addStream(StreamConfiguration.builder().name("ORDERS").build());
             for (int i = 0; i < count; i++) {
