@@ -7,6 +7,7 @@ import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.recovery.plan.warning.MirroringWarning;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +40,7 @@ final class BothSitesPlanner {
      * @param standbyDowntime null if the standby runs
      */
     MirroredPlanResult plan(SitePlanner.@Nullable Downtime standbyDowntime) throws QueryFault {
-        checks.findSplitUndeclaredStreams().ifPresent(warning -> draft.warn("%s", warning));
+        checks.findSplitUndeclaredStreams().ifPresent(draft::warn);
         if (standbyDowntime == SitePlanner.Downtime.STOPPED) {
             draft.addSitePlan(SiteView.denyingWrites(standby.site()));
             handover.addCompletion();
@@ -81,7 +82,7 @@ final class BothSitesPlanner {
         if (refusals.isEmpty()) {
             return finish(handover.nameCompletion());
         }
-        draft.warn("Further changes need another plan. %s", refusals.get(0).problem());
+        draft.warn(new MirroringWarning.FurtherChangesDeferred(refusals.get(0).problem()));
         return draft.finish(handover.nameCompletion(), null);
     }
 

@@ -4,8 +4,8 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.language.topology.AccountName;
 import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.recovery.plan.warning.MirroringWarning;
 import io.stretchc.recovery.steps.StreamId;
-import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -37,9 +37,7 @@ record FailoverOutlooks(StageContext context, StreamHistory history, PlanDraft d
             warnOfPromotion(checkpoints.values());
         }
         warnOfUnfinishedTails();
-        draft.warn(
-                "There is no standby until site `%s` rejoins. The failback then saves the messages that only it has.",
-                context.otherSite());
+        draft.warn(new MirroringWarning.NoStandbyUntilFailback(context.otherSite()));
     }
 
     private void warnOfPromotion(Collection<Checkpoint> checkpoints) {
@@ -47,14 +45,9 @@ record FailoverOutlooks(StageContext context, StreamHistory history, PlanDraft d
                 .map(Checkpoint::time)
                 .min(Comparator.naturalOrder())
                 .ifPresentOrElse(
-                        time -> draft.warn("""
-                        The consumer positions were saved at %s. Messages that were acknowledged later are \
-                        delivered again, and consumers that were created later start as their applications \
-                        define.""", time.truncatedTo(ChronoUnit.SECONDS)),
-                        () -> draft.warn("It is unknown when the consumer positions were saved."));
-        draft.warn("""
-                Streams that the topology does not declare were not mirrored. Messages that were deleted or purged in \
-                site `%s` reappear. New messages reuse the sequences of the lost ones.""", context.otherSite());
+                        time -> draft.warn(new MirroringWarning.ConsumersResumeAtCheckpoint(time)),
+                        () -> draft.warn(new MirroringWarning.CheckpointTimeUnknown()));
+        draft.warn(new MirroringWarning.PromotedStreamsDiffer(context.otherSite()));
     }
 
     /** A failback that was interrupted may have left a tail that still follows its stream. */
@@ -72,9 +65,7 @@ record FailoverOutlooks(StageContext context, StreamHistory history, PlanDraft d
                 .map(SiteStream::id)
                 .toList();
         if (!tails.isEmpty()) {
-            draft.warn("""
-                    %s [is|are] left from an interrupted failback, and will copy every new message without a limit. The \
-                    original streams have the saved messages too, so delete these copies after the failover.""", tails);
+            draft.warn(new MirroringWarning.TailsStillCopy(tails));
         }
     }
 

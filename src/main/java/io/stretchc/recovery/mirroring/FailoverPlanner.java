@@ -8,6 +8,7 @@ import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.context.SuggestedCommands;
+import io.stretchc.recovery.plan.warning.MirroringWarning;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
@@ -83,9 +84,7 @@ final class FailoverPlanner {
         addChecksAndFencing(context);
         draft.add(Stage.Kind.RECORD_ROLES, context.view());
         draft.add(Stage.Kind.CHANGE_SITE, SiteView.ofServers(survivor));
-        draft.warn("""
-                Site `%s` accepts writes again with the messages that it has. If site `%s` took over while it was \
-                stopped, the messages written since are missing, and that site is the primary again when it returns.""", survivor, lost);
+        draft.warn(new MirroringWarning.ReopenedSiteMayBeOutdated(survivor, lost));
         return draft.finish(MirroredPlan.Operation.FAILOVER, lost);
     }
 
@@ -101,7 +100,7 @@ final class FailoverPlanner {
     private MirroredPlanResult planChangesOnly(SiteView view) throws ApplyFailure, QueryFault {
         refuseIfReplaced();
         draft.addSitePlan(view);
-        draft.warn("Site `%s` has no standby. The changes of site `%s` are deferred.", survivor, lost);
+        draft.warn(new MirroringWarning.StandbyChangesDeferred(survivor, lost));
         return draft.finish(MirroredPlan.Operation.CHANGE, null);
     }
 
@@ -128,9 +127,7 @@ final class FailoverPlanner {
                 || input.sitePlanner().inspect(survivor) == SitePlanner.Downtime.STOPPED) {
             refuseIfReplaced();
             draft.addSitePlan(SiteView.denyingWrites(survivor));
-            draft.warn(
-                    "This plan only starts site `%s`, with writes denied. Run the same `plan` command again afterwards.",
-                    survivor);
+            draft.warn(new MirroringWarning.StartsOnlySurvivor(survivor));
         } else {
             draft.refuse(Refusal.of(
                     Refusal.Reason.SITE_UNREACHABLE,
@@ -180,9 +177,7 @@ final class FailoverPlanner {
             draft.add(Stage.Kind.FENCE, SiteView.ofServers(lost), fencing.get());
         } else {
             input.sites().checkStopped(lost);
-            draft.warn("""
-                    stretchc cannot fence site `%s` with this `lifecycle`. Keep its servers stopped, or its clients away, \
-                    until the failback has parked its streams: they accept writes as soon as they start.""", lost);
+            draft.warn(new MirroringWarning.CannotFence(lost));
         }
         draft.add(Stage.Kind.CHECK_STOPPED, SiteView.of(lost, context.roles()));
     }

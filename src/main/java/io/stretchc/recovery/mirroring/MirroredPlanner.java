@@ -8,6 +8,7 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.context.SuggestedCommands;
+import io.stretchc.recovery.plan.warning.MirroringWarning;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Clock;
 import java.util.List;
@@ -77,7 +78,7 @@ public final class MirroredPlanner {
         for (SiteName site : state.sites().keySet()) {
             if (input.sitePlanner().isPartlyFenced(site)) {
                 draft.addSitePlan(SiteView.denyingWrites(site));
-                draft.warn("This plan only starts the fenced servers of site `%s`. Run `plan` again afterwards.", site);
+                draft.warn(new MirroringWarning.StartsOnlyFencedServers(site));
                 return draft.finish(MirroredPlan.Operation.CHANGE, null);
             }
         }
@@ -95,7 +96,7 @@ public final class MirroredPlanner {
             if (!primary(roles).forOtherSite().hasOpenStreams()) {
                 draft.add(Stage.Kind.CHANGE_SITE, SiteView.ofServers(roles.primary()));
             }
-            draft.warn("This plan only starts the primary. Run `plan` again afterwards.");
+            draft.warn(new MirroringWarning.StartsOnlyPrimary());
             return draft.finish(MirroredPlan.Operation.CHANGE, null);
         }
         if (isDown(standby, SitePlanner.Downtime.UNKNOWN)) {
@@ -165,9 +166,7 @@ public final class MirroredPlanner {
         for (SiteName site : downtimes.keySet()) {
             draft.addSitePlan(SiteView.denyingWrites(site));
         }
-        draft.warn("""
-                The streams accept no writes yet, because the roles of the sites are unknown until they run. Run `plan` \
-                again afterwards.""");
+        draft.warn(new MirroringWarning.RolesUnknownUntilStarted());
         return draft.finish(MirroredPlan.Operation.CHANGE, null);
     }
 
@@ -191,9 +190,7 @@ public final class MirroredPlanner {
             return refuseUnfinished(roles);
         }
         draft.addSitePlan(primary.viewOfOpenStreams());
-        draft.warn("""
-            Site `%s` is unreachable, so the primary `%s` has no standby. The failback, and the changes of that site, \
-            are deferred until it returns.""", primary.otherSite(), roles.primary());
+        draft.warn(new MirroringWarning.FailbackDeferred(primary.otherSite(), roles.primary()));
         return draft.finish(MirroredPlan.Operation.CHANGE, null);
     }
 

@@ -1,14 +1,12 @@
 package io.stretchc.recovery.mirroring;
 
-import com.google.errorprone.annotations.FormatMethod;
-import com.google.errorprone.annotations.FormatString;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.language.topology.SiteName;
-import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Refusal;
+import io.stretchc.recovery.plan.warning.MirroringWarning;
 import io.stretchc.recovery.steps.StepId;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +17,7 @@ final class PlanDraft {
     private final MirroredPlanner.Input input;
     private final List<Stage> stages = new ArrayList<>();
     private final List<StreamOutlook> outlooks = new ArrayList<>();
-    private final List<String> warnings = new ArrayList<>();
+    private final List<MirroringWarning> warnings = new ArrayList<>();
     private final List<Refusal> refusals = new ArrayList<>();
 
     PlanDraft(MirroredPlanner.Input input) {
@@ -55,9 +53,8 @@ final class PlanDraft {
         outlooks.addAll(more);
     }
 
-    @FormatMethod
-    void warn(@FormatString String text, @Nullable Object... values) {
-        warnings.add(Messages.format(text, values));
+    void warn(MirroringWarning warning) {
+        warnings.add(warning);
     }
 
     void refuse(Refusal refusal) {
@@ -84,7 +81,7 @@ final class PlanDraft {
                 input.state().roles().orElse(null),
                 lostSite,
                 List.copyOf(outlooks),
-                List.copyOf(warnings),
+                warnings.stream().map(MirroringWarning::text).toList(),
                 List.copyOf(stages));
         return MirroredSimulator.findObstacle(plan, input.topology(), input.state())
                 .<MirroredPlanResult>map(obstacle -> new MirroredPlanResult.Refused(List.of(obstacle)))

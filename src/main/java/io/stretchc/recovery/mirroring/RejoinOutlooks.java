@@ -2,6 +2,7 @@ package io.stretchc.recovery.mirroring;
 
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.recovery.plan.warning.MirroringWarning;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 import java.util.Optional;
@@ -15,13 +16,10 @@ record RejoinOutlooks(StageContext context, StreamHistory history, PlanDraft dra
 
     void add() throws QueryFault {
         if (context.state().site(context.site()).isEmpty()) {
-            draft.warn(
-                    """
-                    Site `%s` is stopped, so it is unknown which messages only it has. They are saved there, in streams \
-                    named `%s`, and are not replayed.""",
+            draft.warn(new MirroringWarning.UnmirroredMessagesUnknown(
                     context.site(),
                     SavedTail.idOf(new StreamId("", "STREAM"), context.roles().epoch())
-                            .name());
+                            .name()));
             return;
         }
         history.queryEach(context.declaredStreams(), this::predict)

@@ -3,10 +3,10 @@ package io.stretchc.recovery.mirroring;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.language.topology.SiteName;
-import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.manual.CliCommands;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.recovery.plan.warning.MirroringWarning;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 import java.util.Optional;
@@ -72,7 +72,7 @@ record StandbyChecks(StageContext standby, StreamHistory history) {
     }
 
     /** Returns a warning if streams that no plan parks accept writes in both sites. */
-    Optional<String> findSplitUndeclaredStreams() {
+    Optional<MirroringWarning> findSplitUndeclaredStreams() {
         Set<StreamId> declared = standby.topology().source().streamEntries().stream()
                 .map(StreamId::of)
                 .collect(Collectors.toSet());
@@ -83,8 +83,6 @@ record StandbyChecks(StageContext standby, StreamHistory history) {
         if (split.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(Messages.format("""
-                %s [accepts|accept] writes in both sites: stretchc leaves streams alone that the topology does not declare. \
-                Declare each, so that its messages in site `%s` are saved and it becomes a mirror there, or delete it there.""", split, standby.site()));
+        return Optional.of(new MirroringWarning.UndeclaredStreamsOpenInBothSites(split, standby.site()));
     }
 }

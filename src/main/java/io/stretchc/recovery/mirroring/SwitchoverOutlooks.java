@@ -3,7 +3,7 @@ package io.stretchc.recovery.mirroring;
 import io.stretchc.language.topology.Presence;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
-import io.stretchc.platform.text.ByteCounts;
+import io.stretchc.recovery.plan.warning.MirroringWarning;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,17 +40,13 @@ record SwitchoverOutlooks(StageContext context, PlanDraft draft) {
         }
         origins.forEach(this::addForOrigin);
         warnOfConsumers(origins);
-        draft.warn("""
-                Writes are rejected from when the streams in site `%s` are parked until those in site `%s` are opened. \
-                Publishers that do not wait for acknowledgements lose messages in that time.""", former, context.site());
+        draft.warn(new MirroringWarning.WritesPause(former, context.site()));
         long backupBytes = origins.stream()
                 .filter(origin -> !origin.isInMemory())
                 .mapToLong(origin -> origin.stored().bytes())
                 .sum();
         if (backupBytes >= NOTABLE_BYTES) {
-            draft.warn("""
-                    %s of messages pass through the machine that runs `apply`, to become the mirrors in site `%s`. Run it \
-                    there, so that they do not cross the link.""", ByteCounts.formatMegabytes(backupBytes), former);
+            draft.warn(new MirroringWarning.BackupsPassThroughApply(backupBytes, former));
         }
     }
 
@@ -83,16 +79,12 @@ record SwitchoverOutlooks(StageContext context, PlanDraft draft) {
     private void warnOfConsumers(List<SiteStream> origins) {
         List<String> restarted = findConsumers(origins, consumer -> !consumer.canBeReset());
         if (!restarted.isEmpty()) {
-            draft.warn("""
-                    %s will have `deliver_policy: by_start_sequence`, because nats-server cannot reset a consumer with \
-                    its present one. An application that creates such a consumer again gets an error, and must bind to it.""", restarted);
+            draft.warn(new MirroringWarning.DeliverPolicyChanges(restarted));
         }
         List<String> leaderless =
                 findConsumers(origins, consumer -> consumer.ackFloor().isEmpty());
         if (!leaderless.isEmpty()) {
-            draft.warn("""
-                    %s [has|have] no leader. Such a consumer resumes at the position that was last saved, and is lost if \
-                    none was and the topology does not declare it.""", leaderless);
+            draft.warn(new MirroringWarning.ConsumersLackLeader(leaderless));
         }
     }
 

@@ -14,6 +14,7 @@ public sealed interface PlanWarning extends Issue
                 DataWarning,
                 FollowUpWarning,
                 HomeObstacleWarning,
+                MirroringWarning,
                 ObservationWarning,
                 PlacementWarning,
                 ServerWarning,
