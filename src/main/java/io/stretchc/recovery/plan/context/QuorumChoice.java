@@ -66,6 +66,11 @@ public record QuorumChoice(
         return selector.select();
     }
 
+    /** Returns whether a version can restore the quorum without stand-ins, which take the names of the absent servers. */
+    public static boolean hasTemporaryFailover(ServerVersion version) {
+        return Technique.bestOn(version) != Technique.STAND_INS;
+    }
+
     public boolean uses(Technique technique) {
         return strategy.technique() == technique;
     }

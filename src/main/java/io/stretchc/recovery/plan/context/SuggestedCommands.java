@@ -4,7 +4,6 @@ import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.steps.ShellWord;
-import io.stretchc.release.Technique;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -53,8 +52,8 @@ public final class SuggestedCommands {
     /** Returns the advice to fail over from the site, which is down, before it is restored. */
     public static String failOverFirst(PlanningContext context) {
         boolean noneRemoved = context.metaMembers().containsAll(context.declaredVotersInSite());
-        boolean needsStandIns = !context.hasMetaLeader() && Technique.bestOn(context.version()) == Technique.STAND_INS;
-        String alternative = noneRemoved && !needsStandIns
+        boolean canBeTemporary = context.hasMetaLeader() || QuorumChoice.hasTemporaryFailover(context.version());
+        String alternative = noneRemoved && canBeTemporary
                 ? " If the outage is temporary, run " + planForSite("--unavailable", context) + " instead."
                 : "";
         return "Fail over first: " + planForSite("--lost", context) + "." + alternative;

@@ -10,7 +10,7 @@ import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Recommendation.LossQuestion;
 import io.stretchc.recovery.plan.Refusal;
-import io.stretchc.release.Technique;
+import io.stretchc.recovery.plan.context.QuorumChoice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -96,7 +96,6 @@ public record LossAdvice(LossQuestion question, PlanInput input, String commandA
                         NextStep.Kind.PLAN_AWAY, instruction, command("--unavailable", "plan.yaml"), commandArguments));
     }
 
-    /** Such a version needs stand-ins, which would take the names of the servers that are to return. */
     private Optional<ServerVersion> findVersionWithoutTemporaryFailover() {
         boolean lacksTechnique = !hasMetaLeader()
                 && input.technique() == null
@@ -104,7 +103,7 @@ public record LossAdvice(LossQuestion question, PlanInput input, String commandA
                 && refused.reasons().get(0).reason() == Refusal.Reason.TECHNIQUE;
         return input.snapshot()
                 .oldestVersion()
-                .filter(version -> lacksTechnique && Technique.bestOn(version) == Technique.STAND_INS);
+                .filter(version -> lacksTechnique && !QuorumChoice.hasTemporaryFailover(version));
     }
 
     /** The plan gets a file of its own, so that the failback does not overwrite the record of the incident. */
