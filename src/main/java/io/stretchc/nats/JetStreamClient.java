@@ -1,5 +1,7 @@
 package io.stretchc.nats;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.nats.client.Connection;
 import io.nats.client.JetStreamApiException;
 import io.nats.client.JetStreamManagement;
@@ -9,17 +11,26 @@ import io.nats.client.KeyValue;
 import io.nats.client.KeyValueOptions;
 import io.nats.client.Message;
 import io.nats.client.PullSubscribeOptions;
+import io.nats.client.PurgeOptions;
 import io.nats.client.api.ConsumerInfo;
 import io.nats.client.api.StreamInfo;
 import io.stretchc.cluster.observe.ErrorCode;
+import io.stretchc.cluster.observe.JetStreamApiError;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.system.Threads;
 import io.stretchc.platform.text.Messages;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -71,6 +82,37 @@ public record JetStreamClient(Connection connection, String apiPrefix) {
         connection.jetStream(options()).publish(subject, payload.getBytes(StandardCharsets.UTF_8));
     }
 
+    /**
+     * Sends an API request as it is. The types of the client library would drop the fields that they do not know.
+     *
+     * @param description the subject of error messages
+     */
+    void request(String endpoint, JsonNode body, String description) throws IOException {
+        byte[] payload = JsonText.toLine(body).getBytes(StandardCharsets.UTF_8);
+        awaitSuccess(
+                connection.requestWithTimeout(apiSubject(endpoint), payload, REQUEST_TIMEOUT),
+                REQUEST_TIMEOUT,
+                description);
+    }
+
+    /** Returns the response to a request, or the acknowledgement of a message, unless it is an error. */
+    @CanIgnoreReturnValue
+    static JsonNode awaitSuccess(Future<Message> response, Duration timeout, String description) throws IOException {
+        try {
+            String reply = payloadText(response.get(timeout.toMillis(), TimeUnit.MILLISECONDS));
+            Optional<JetStreamApiError> error = JetStreamApiError.parse(reply);
+            if (error.isPresent()) {
+                throw new IOException(
+                        description + " was rejected: " + error.get().text());
+            }
+            return JsonText.parseOrMissing(reply);
+        } catch (ExecutionException | TimeoutException | CancellationException e) {
+            throw new IOException(description + " was not acknowledged", e);
+        } catch (InterruptedException e) {
+            throw Threads.restoreInterrupt(new InterruptedIOException("interrupted"));
+        }
+    }
+
     /** Returns the ack floor of a consumer; empty if its leader does not respond. */
     public OptionalLong ackFloor(String stream, String consumer) {
         try {
@@ -79,6 +121,18 @@ public record JetStreamClient(Connection connection, String apiPrefix) {
         } catch (IOException | JetStreamApiException | IllegalStateException e) {
             return OptionalLong.empty();
         }
+    }
+
+    /** Removes the messages before a sequence. */
+    public void purgeBefore(String stream, long sequence) throws QueryFault {
+        if (sequence <= 1) {
+            return; // Without a sequence, the request would remove all messages.
+        }
+        PurgeOptions before = PurgeOptions.builder().sequence(sequence).build();
+        retry(
+                "Stream " + Messages.quote(stream),
+                Duration.ZERO,
+                () -> management().purgeStream(stream, before));
     }
 
     /** Requests the state of a stream; empty if it does not exist. */

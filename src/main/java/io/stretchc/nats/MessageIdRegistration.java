@@ -1,32 +1,26 @@
 package io.stretchc.nats;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nats.client.JetStreamApiException;
 import io.nats.client.Message;
 import io.nats.client.PurgeOptions;
 import io.nats.client.impl.Headers;
-import io.stretchc.cluster.observe.JetStreamApiError;
 import io.stretchc.cluster.observe.MessageReader;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ParsedStreamConfig;
 import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.language.jetstream.ApiValues;
-import io.stretchc.platform.json.JsonText;
-import io.stretchc.platform.system.Threads;
 import io.stretchc.platform.text.Messages;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -48,43 +42,53 @@ public record MessageIdRegistration(JetStreamClient account, MessageReader reade
     private static final int MAX_IN_FLIGHT = 1000;
     private static final Duration ACK_TIMEOUT = Duration.ofSeconds(10);
 
+    /** An upper bound for what a stored placeholder takes besides its subject and its ID. */
+    private static final int PLACEHOLDER_OVERHEAD_BYTES = 128;
+
     /**
      * Registers the IDs.
      *
      * @param minLastSequence placeholders without an ID bring the last sequence up to this
      * @return why it is incomplete, as a clause; empty on success
-     * @throws QueryFault if placeholders may be left in the stream
+     * @throws QueryFault if placeholders or raised limits may be left in the stream
      */
     public Optional<String> run(long minLastSequence) throws QueryFault {
         JsonNode info = reader.readInfo();
         if (info.path("config").path("no_ack").asBoolean()) {
             return Optional.empty(); // Its publishers get no acknowledgement that they could miss.
         }
+        var headroom = new LimitHeadroom(account, info);
         Optional<String> problem;
         try {
-            problem = publishPlaceholders(info, minLastSequence);
+            problem = publishPlaceholders(info, minLastSequence, headroom);
         } catch (IOException | JetStreamApiException | IllegalStateException e) {
             problem = Optional.of(Messages.sanitizeSentence(String.valueOf(e.getMessage())));
         }
         try {
             account.management().purgeStream(reader.stream(), PurgeOptions.subject(subject));
+            headroom.release();
         } catch (IOException | JetStreamApiException | IllegalStateException e) {
-            throw QueryFault.lost(Messages.format("cannot purge the placeholders of stream `%s`", reader.stream()));
+            throw QueryFault.lost(Messages.format(
+                    "cannot purge the placeholders of stream `%s` and restore its limits: %s",
+                    reader.stream(), e.getMessage()));
         }
         return problem;
     }
 
-    private Optional<String> publishPlaceholders(JsonNode info, long minLastSequence)
+    private Optional<String> publishPlaceholders(JsonNode info, long minLastSequence, LimitHeadroom headroom)
             throws IOException, JetStreamApiException, QueryFault {
         long end = info.path("state").path("last_seq").asLong();
         long first = findStartOfWindow(info).orElse(end + 1);
         long start = Math.max(first, end - MAX_MESSAGES + 1);
         var config = ParsedStreamConfig.from(info.path("config"));
-        // Placeholders must not push messages out of a stream that is at a limit, so each replaces the one before it.
+        // In a stream with limits, each placeholder replaces the one before it, so that they need little room.
         boolean isLimited = config.maxMessages() > 0 || config.maxBytes() > 0 || config.discardsNew();
         Supplier<Headers> newHeaders = () -> isLimited ? new Headers().put("Nats-Rollup", "sub") : new Headers();
 
         List<String> ids = start > end ? List.of() : readIds(start);
+        if (!ids.isEmpty() || minLastSequence > end) {
+            reserveRoom(headroom, ids);
+        }
         end = Math.max(
                 end,
                 publish(ids.stream()
@@ -98,6 +102,15 @@ public record MessageIdRegistration(JetStreamClient account, MessageReader reade
         return start > first && !ids.isEmpty()
                 ? Optional.of(Messages.format("only the IDs of its last %s messages were registered", MAX_MESSAGES))
                 : Optional.empty();
+    }
+
+    /** A leader counts the messages that are not stored yet towards the limits too. */
+    private void reserveRoom(LimitHeadroom headroom, List<String> ids) throws IOException {
+        long placeholders = MAX_IN_FLIGHT + 1;
+        int longestId =
+                ids.stream().mapToInt(id -> id.getBytes(UTF_8).length).max().orElse(0);
+        int size = PLACEHOLDER_OVERHEAD_BYTES + subject.getBytes(UTF_8).length + longestId;
+        headroom.reserve(placeholders, placeholders * size);
     }
 
     private Optional<Long> findStartOfWindow(JsonNode info) throws QueryFault {
@@ -140,20 +153,9 @@ public record MessageIdRegistration(JetStreamClient account, MessageReader reade
         return highest;
     }
 
-    private long awaitSequence(CompletableFuture<Message> acknowledgement) throws IOException {
-        try {
-            String reply =
-                    JetStreamClient.payloadText(acknowledgement.get(ACK_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
-            Optional<JetStreamApiError> error = JetStreamApiError.parse(reply);
-            if (error.isPresent()) {
-                throw new IOException(
-                        "a placeholder was rejected: " + error.get().text());
-            }
-            return JsonText.parseOrMissing(reply).path("seq").asLong();
-        } catch (ExecutionException | TimeoutException | CancellationException e) {
-            throw new IOException("a placeholder on " + subject + " was not acknowledged", e);
-        } catch (InterruptedException e) {
-            throw Threads.restoreInterrupt(new InterruptedIOException("interrupted"));
-        }
+    private static long awaitSequence(CompletableFuture<Message> acknowledgement) throws IOException {
+        return JetStreamClient.awaitSuccess(acknowledgement, ACK_TIMEOUT, "a placeholder")
+                .path("seq")
+                .asLong();
     }
 }

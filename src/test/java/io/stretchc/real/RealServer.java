@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** A nats-server process that a test has started. */
-final class RealServer implements AutoCloseable {
+public final class RealServer implements AutoCloseable {
     private final String name;
     private final String file;
     private final Process process;
@@ -21,7 +21,7 @@ final class RealServer implements AutoCloseable {
     }
 
     /** Starts a server with a file below the compiled directory, and with {@code home} as its working directory. */
-    static RealServer start(Path binary, Path compiled, String file, Path home, Map<String, String> environment)
+    public static RealServer start(Path binary, Path compiled, String file, Path home, Map<String, String> environment)
             throws IOException {
         Path configuration = compiled.resolve(file);
         String name = file.replaceAll("^.*/|\\.conf$", "");
@@ -48,7 +48,7 @@ final class RealServer implements AutoCloseable {
         return process.pid();
     }
 
-    boolean isAlive() {
+    public boolean isAlive() {
         return process.isAlive();
     }
 
