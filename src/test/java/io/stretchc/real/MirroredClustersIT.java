@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class MirroredClustersIT {
     private static final System.Logger LOG = System.getLogger(MirroredClustersIT.class.getName());
     private static final int FIRST_PORT = 27_300;
+    private static final String APPLY_LOG = "apply.log";
     private static final Duration ROUND_TRIP = Duration.ofMillis(80);
 
     /** Several chunks of an object store. */
@@ -87,15 +88,39 @@ final class MirroredClustersIT {
         }
     }
 
-    private static void killApplyAfter(String stage, Operator operator) throws Exception {
-        Process apply = operator.start(Main.class, operator.applyArguments(), "killed.log");
+    @Test
+    void aSwitchoverIsCompletedAlthoughAServerOfTheFormerPrimaryCrashes() throws Exception {
+        try (var sites = new MirroredOnLoopback(home.resolve("operator"), "2.15.4", FIRST_PORT, ROUND_TRIP);
+                var sequence = new MirroredSequence(sites)) {
+            sequence.deploy();
+            sequence.startApplications();
+            sites.edit("primary: east", "primary: west");
+            sequence.plan(MirroredPlan.Operation.SWITCHOVER);
+
+            Process apply = applyUntil("Promote the mirrors", sites);
+            Path crashing = sites.file("out/SHOP/east/servers/east_3.conf");
+            assertThat(TestProcesses.findUnder(crashing)).hasSize(1);
+            TestProcesses.killAllUnder(crashing);
+
+            assertThat(apply.waitFor())
+                    .as(Files.readString(sites.file(APPLY_LOG)))
+                    .isZero();
+            sequence.awaitWritesIn(WEST);
+        }
+    }
+
+    /** Starts {@code apply}, and returns when it has reported a stage. */
+    private static Process applyUntil(String stage, Operator operator) throws Exception {
+        Process apply = operator.start(Main.class, operator.applyArguments(), APPLY_LOG);
         await().pollInterval(Duration.ofMillis(20))
                 .until(() -> !apply.isAlive()
-                        || Files.readString(operator.file("killed.log")).contains(stage));
-        apply.destroyForcibly().waitFor();
-        assertThat(Files.readString(operator.file("killed.log")))
-                .contains(stage)
-                .doesNotContain("Apply complete");
+                        || Files.readString(operator.file(APPLY_LOG)).contains(stage));
+        return apply;
+    }
+
+    private static void killApplyAfter(String stage, Operator operator) throws Exception {
+        applyUntil(stage, operator).destroyForcibly().waitFor();
+        assertThat(Files.readString(operator.file(APPLY_LOG))).contains(stage).doesNotContain("Apply complete");
     }
 
     private static byte[] readInvoice(TestClient site) throws Exception {

@@ -23,6 +23,7 @@ import io.stretchc.recovery.steps.StreamCondition;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.Trait;
 import io.stretchc.release.KnownVersions;
+import io.stretchc.release.Quorum;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +35,10 @@ import java.util.regex.Pattern;
 /** Turns the changes of a stage into a plan for the engine. */
 public record StagePlans(ResolvedTopology site, Plan.Source source) {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+    /** For this long, the meta leader may assign a restore to a server that has crashed, and the request gets no response. */
+    private static final Duration OFFLINE_DETECTION_TIME = Duration.ofMinutes(4);
+
     private static final Pattern ILLEGAL_ID_CHARACTER = Pattern.compile("[^\\w.~-]");
 
     /**
@@ -54,9 +59,11 @@ public record StagePlans(ResolvedTopology site, Plan.Source source) {
             steps.add(new Step(
                     new StepId(ILLEGAL_ID_CHARACTER.matcher(id).replaceAll("_")),
                     action,
-                    List.of(new MetaCondition.MetaLeaderElected()),
+                    preconditions(action),
                     postconditions(action),
-                    backup == null ? TIMEOUT : TIMEOUT.plus(ReplicationTimeout.forStreamSize(backup.bytes())),
+                    backup == null
+                            ? TIMEOUT
+                            : OFFLINE_DETECTION_TIME.plus(ReplicationTimeout.forStreamSize(backup.bytes())),
                     stage.isIrreversible() ? Risk.IRREVERSIBLE : Risk.DISRUPTIVE,
                     null,
                     new ByHand(manualCommands(action, changes, commands), ""),
@@ -78,22 +85,27 @@ public record StagePlans(ResolvedTopology site, Plan.Source source) {
                 .withLimits(null);
     }
 
-    /** An application may delete its consumer at any time, so a step on one ends with the reply. Its stage observes again. */
-    private static List<Condition> postconditions(StreamAction action) {
-        return action.consumerAction().isPresent() ? List.of() : List.of(streamCondition(action));
+    /** A restore begins with a deletion, so it must not be repeated while the followers copy what it has restored. */
+    private static List<Condition> preconditions(StreamAction action) {
+        return action.backup() == null
+                ? List.of(new MetaCondition.MetaLeaderElected())
+                : List.of(
+                        new MetaCondition.MetaLeaderElected(), new StreamCondition.StreamNeverWritten(action.stream()));
     }
 
-    /** A site that has lost a server must still take over, so only a restore waits for all replicas. */
-    private static Condition streamCondition(StreamAction action) {
+    /**
+     * Most steps end with their reply, and their stage observes again. An application may delete its consumer at any time,
+     * and a follower that lags must not keep the streams parked.
+     */
+    private static List<Condition> postconditions(StreamAction action) {
         StreamId stream = action.stream();
         Backup backup = action.backup();
         if (backup != null) {
-            return new StreamCondition.StreamCurrent(
-                    stream, action.configuredReplicas().orElseThrow(), backup.lastSequence());
+            // The primary has these messages too, so the restore need not wait for a server that is down.
+            int quorum = Quorum.of(action.configuredReplicas().orElseThrow());
+            return List.of(new StreamCondition.StreamCurrent(stream, quorum, backup.lastSequence()));
         }
-        return action.is(Trait.DELETES_STREAM)
-                ? new StreamAbsent(stream)
-                : new StreamCondition.StreamCurrent(stream, 1, 0);
+        return action.is(Trait.DELETES_STREAM) ? List.of(new StreamAbsent(stream)) : List.of();
     }
 
     private List<String> manualCommands(StreamAction action, StreamChanges changes, CliCommands commands) {
