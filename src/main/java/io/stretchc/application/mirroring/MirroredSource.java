@@ -197,7 +197,8 @@ public final class MirroredSource implements AutoCloseable {
                         topology.clusterName(site),
                         serversOf(site),
                         statuses.get(site),
-                        observation.state().unreachable().getOrDefault(site, "")))
+                        observation.state().unreachable().getOrDefault(site, ""),
+                        argumentsFor(site)))
                 .toList();
         return MirroredStatus.of(topology, observation.state(), observation.mirroring(), sites, arguments());
     }
@@ -207,9 +208,12 @@ public final class MirroredSource implements AutoCloseable {
                 topology.resolve(SiteView.ofServers(site)).backbone().servers());
     }
 
+    private String argumentsFor(SiteName site) {
+        return DisplayedArgument.quote(file.name()) + connection.forSite(site).toArguments();
+    }
+
     private ClusterStatus statusOf(Site site) {
-        String siteArguments = DisplayedArgument.quote(file.name())
-                + connection.forSite(site.name()).toArguments();
+        String siteArguments = argumentsFor(site.name());
         ClusterSnapshot snapshot = site.survey().snapshot();
         return StatusReader.read(
                 site.topology().withCurrentNames(snapshot).topology(),

@@ -28,13 +28,15 @@ public record MirroredStatus(String name, MirroringStatus mirroring, List<Site> 
      * @param servers its declared servers
      * @param status null if it is unreachable
      * @param failure why it is unreachable; empty if it is not
+     * @param arguments those of a command for this site alone, quoted for a shell
      */
     public record Site(
             SiteName name,
             String cluster,
             List<ServerName> servers,
             @Nullable ClusterStatus status,
-            String failure) {}
+            String failure,
+            String arguments) {}
 
     /**
      * Combines the mirroring with the status of each cluster.
@@ -52,7 +54,7 @@ public record MirroredStatus(String name, MirroringStatus mirroring, List<Site> 
         for (Site site : sites) {
             Stream.ofNullable(site.status())
                     .flatMap(status -> status.nextSteps().stream())
-                    .flatMap(step -> advisor.adapt(site.name(), step).stream())
+                    .flatMap(step -> advisor.adapt(site, step).stream())
                     .forEach(steps::add);
         }
         if (steps.isEmpty()) {

@@ -3,6 +3,7 @@ package io.stretchc.recovery.mirroring;
 import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.cluster.status.Instruction.Stretchc;
 import io.stretchc.cluster.status.NextStep;
+import io.stretchc.cluster.status.Remedy;
 import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.compiler.mirroring.SiteView;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -49,22 +51,35 @@ public record MirroringAdvisor(
     }
 
     /** Returns a step from the status of one site, as a step for both; empty if it does not apply to them. */
-    Optional<NextStep> adapt(SiteName site, NextStep step) {
+    Optional<NextStep> adapt(MirroredStatus.Site site, NextStep step) {
         boolean isPlan = step.kind() == NextStep.Kind.PLAN;
         if (step.kind() == NextStep.Kind.VERIFY || (isPlan && status.has(Kind.DIVERGED))) {
             return Optional.empty();
         }
         return Optional.of(new NextStep(
                 step.kind(),
-                Messages.format("Site `%s`: %s", site, step.text()),
+                Messages.format("Site `%s`: %s", site.name(), adaptText(site, step)),
                 isPlan
-                        ? findPlanWithStreams(site)
+                        ? findPlanWithStreams(site.name())
                                 .map(plan -> plan.render(arguments))
                                 .orElse(step.command())
                         : step.command(),
                 step.servers(),
                 step.remedy(),
                 null));
+    }
+
+    private String adaptText(MirroredStatus.Site site, NextStep step) {
+        Remedy remedy = step.remedy();
+        Optional<Stretchc> plan = findPlanWithStreams(site.name());
+        if (remedy == null || plan.isEmpty()) {
+            return step.text();
+        }
+        String adapted = remedy.instructions().stream()
+                .map(part ->
+                        part.equals(Stretchc.plan()) ? plan.get().render(arguments) : part.render(site.arguments()))
+                .collect(Collectors.joining());
+        return step.text().replace(remedy.render(site.arguments()), adapted);
     }
 
     /** A plan with {@code --in-site} changes no declared stream. Only a standby without its primary has no other. */

@@ -14,6 +14,7 @@ import io.stretchc.cluster.status.Health;
 import io.stretchc.cluster.status.Instruction;
 import io.stretchc.cluster.status.Invariant;
 import io.stretchc.cluster.status.NextStep;
+import io.stretchc.cluster.status.Remedy;
 import io.stretchc.cluster.status.Verdict;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.compiler.mirroring.StreamForms;
@@ -43,6 +44,18 @@ final class MirroringAssessmentTest {
                 .filter(mirror -> mirror.stream().equals(ORDERS))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    @Test
+    void remedyOfOneSiteSuggestsThePlanThatCanChangeItsStreams() throws QueryFault {
+        MirroredStatus.Site site = sites.status().sites().get(0);
+        var remedy = new Remedy("Run `stretchc plan TOPOLOGY`, then `stretchc verify TOPOLOGY`.");
+        var advisor = new MirroringAdvisor(sites.topology(), sites.state(), sites.assess(), "t.yaml");
+
+        NextStep step = advisor.adapt(site, NextStep.manual(remedy.render(site.arguments()), remedy))
+                .orElseThrow();
+
+        assertThat(step.text()).contains("`" + PLAN + "`", "`stretchc verify t.yaml --in-site east`");
     }
 
     private static void assertProblems(StatusFixture fixture, Kind... kinds) throws QueryFault {
@@ -362,7 +375,7 @@ final class MirroringAssessmentTest {
         NextStep step =
                 NextStep.run(NextStep.Kind.PLAN, "Run:", Instruction.Stretchc.plan(), "t.yaml --in-site " + site);
         return new MirroringAdvisor(fixture.topology(), fixture.state(), fixture.assess(), "t.yaml")
-                .adapt(site, step)
+                .adapt(new MirroredStatus.Site(site, "", List.of(), null, "", ""), step)
                 .map(NextStep::command);
     }
 }

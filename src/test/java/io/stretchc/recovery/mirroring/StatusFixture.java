@@ -232,7 +232,8 @@ public final class StatusFixture implements StreamHistory {
                         unreachable.contains(site)
                                 ? null
                                 : ClusterFixture.healthy().status(),
-                        unreachable.contains(site) ? "connection refused" : ""))
+                        unreachable.contains(site) ? "connection refused" : "",
+                        "t.yaml --in-site " + site))
                 .toList();
         return MirroredStatus.of(topology, state(), assess(), statuses, "t.yaml");
     }
