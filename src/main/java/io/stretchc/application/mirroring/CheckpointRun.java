@@ -55,10 +55,16 @@ public record CheckpointRun(Console console, Connection connection, MirroredFile
                     List.of(),
                     List.of(stage));
             var sites = new LiveSites(console, connection, file, connections, LiveSites.Writes.WITHOUT_PLAN);
-            new Coordinator(
-                            new Coordinator.Setup(plan, topology, sites, entry -> {}, console.clock(), line -> {}),
-                            new Progress())
-                    .run(null);
+            var coordinator = new Coordinator(
+                    new Coordinator.Setup(plan, topology, sites, entry -> {}, console.clock(), line -> {}),
+                    new Progress());
+            coordinator.run(null);
+            if (!coordinator.warnings().isEmpty()) {
+                throw ApplyFailure.refused(
+                        ApplyFailure.Reason.UNMIRRORED_MESSAGES,
+                        "not all consumer positions were saved\n\n%s",
+                        String.join("\n", coordinator.warnings()));
+            }
             return Messages.format("Saved the consumer positions of site `%s` in site `%s`.", roles.primary(), standby);
         }
     }
