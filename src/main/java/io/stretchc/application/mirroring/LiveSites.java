@@ -189,6 +189,15 @@ final class LiveSites implements Sites {
     }
 
     @Override
+    public void replicateFirstSequence(SiteName site, SiteStream stream) throws QueryFault {
+        StreamId id = stream.id();
+        connections
+                .accounts(site)
+                .client(id.account())
+                .purgeBefore(id.name(), stream.stored().firstSequence());
+    }
+
+    @Override
     public Optional<String> registerMessageIds(SiteName site, SiteStream stream, long minLastSequence)
             throws QueryFault {
         StreamId id = stream.id();

@@ -15,8 +15,8 @@ import java.util.TreeMap;
  * themselves are those of its paused consumers.
  *
  * @param time when the primary was observed
- * @param lastSequences the last sequence of each stream in the primary, by name. A failover loses at least what its mirror
- *     lacks of that
+ * @param lastSequences for each stream, by name, the sequence up to which the primary had messages. A failover loses at
+ *     least what its mirror lacks of that
  */
 public record Checkpoint(long epoch, Instant time, SortedMap<String, Long> lastSequences) {
 

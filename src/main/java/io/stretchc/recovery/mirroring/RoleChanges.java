@@ -111,6 +111,15 @@ record RoleChanges(StageContext context) {
                 .toList();
     }
 
+    /** Returns a clause for each promoted stream that has not accepted writes yet, and has no leader. */
+    List<String> findElectionsBeforeOpening() {
+        StreamChanges.Builder changes = context.newChanges();
+        context.streamsHere()
+                .filter(stream -> stream.awaitsOpening(context.roles().epoch()))
+                .forEach(stream -> changes.requireLeader(context.site(), stream));
+        return changes.build().waitingFor();
+    }
+
     /** Opens promoted and parked streams, creates those that the site lacks, and resumes the consumers. */
     StreamChanges open(StreamHistory history) throws QueryFault {
         List<SiteStream> promoted = findAwaitingOpening();

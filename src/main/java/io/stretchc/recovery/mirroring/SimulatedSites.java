@@ -189,6 +189,10 @@ abstract class SimulatedSites implements Sites, StreamHistory, Clock {
         }
     }
 
+    /** A simulated stream has no followers. */
+    @Override
+    public void replicateFirstSequence(SiteName site, SiteStream stream) {}
+
     @Override
     public Optional<String> registerMessageIds(SiteName site, SiteStream stream, long minLastSequence) {
         SimulatedStream promoted = get(site, stream.id());

@@ -52,16 +52,33 @@ public record SiteStream(
         }
     }
 
-    /** The stored messages. Sequences that were deleted count towards the last sequence. */
-    public record Contents(long firstSequence, long lastSequence, long messages, long bytes) {}
+    /**
+     * The stored messages. Sequences that were deleted count towards the last sequence.
+     *
+     * @param lowestLastSequence the last sequence of the reachable replica that is furthest behind
+     */
+    public record Contents(long firstSequence, long lastSequence, long messages, long bytes, long lowestLastSequence) {
+        /** Creates contents that all replicas have. */
+        public Contents(long firstSequence, long lastSequence, long messages, long bytes) {
+            this(firstSequence, lastSequence, messages, bytes, lastSequence);
+        }
+    }
 
     static SiteStream of(StreamState stream) {
+        long lowestLastSequence = stream.live().replicas().stream()
+                .mapToLong(StreamState.Replica::lastSequence)
+                .min()
+                .orElse(0);
         return new SiteStream(
                 StreamId.of(stream),
                 stream.config().json(),
                 stream.replicaOn(stream.live().leader())
                         .map(leader -> new Contents(
-                                leader.firstSequence(), leader.lastSequence(), leader.messages(), leader.bytes()))
+                                leader.firstSequence(),
+                                leader.lastSequence(),
+                                leader.messages(),
+                                leader.bytes(),
+                                lowestLastSequence))
                         .orElse(null),
                 stream.live().origins().stream().anyMatch(origin -> !origin.missesHeartbeats()),
                 stream.consumers().stream()
@@ -131,6 +148,14 @@ public record SiteStream(
     public long countDeletedOnlyIn(SiteStream origin) {
         long newer = Math.max(0, stored().lastSequence() - origin.stored().lastSequence());
         return Math.max(0, stored().messages() - newer - origin.stored().messages());
+    }
+
+    /**
+     * Returns whether it is empty, and a follower is at an earlier sequence. When the origin has removed the messages that
+     * an empty mirror lacks, only the leader skips them; the followers do so with the next message (2.14.11, 2.15.4).
+     */
+    boolean hasUnreplicatedSkip() {
+        return contents != null && contents.messages() == 0 && contents.lowestLastSequence() < contents.lastSequence();
     }
 
     boolean isInMemory() {

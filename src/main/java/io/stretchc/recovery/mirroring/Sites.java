@@ -18,7 +18,7 @@ public interface Sites {
 
     StreamHistory history();
 
-    /** Has the engine apply changes in the site of a stage, and returns when their results are observed. */
+    /** Has the engine apply changes in the site of a stage, and returns when they are made. */
     void apply(Stage stage, StreamChanges changes) throws ApplyFailure, QueryFault, RecorderFault;
 
     /** Applies the plan of one cluster, as {@code apply} does. */
@@ -26,6 +26,9 @@ public interface Sites {
 
     /** Refuses if a server of the site accepts connections. */
     void checkStopped(SiteName site) throws ApplyFailure, QueryFault;
+
+    /** Purges the sequences before the first one of a stream. That removes no message, and brings all replicas to it. */
+    void replicateFirstSequence(SiteName site, SiteStream stream) throws QueryFault;
 
     /**
      * Makes a promoted stream recognize the message IDs of its duplicate window, which a mirror in a cluster does not

@@ -92,11 +92,24 @@ final class StageWork {
     /** Runs once: the positions in a site that accepts writes never stand still. */
     private List<String> copyConsumers(StageRun run, StageContext context)
             throws ApplyFailure, QueryFault, RecorderFault {
+        replicateSkips(
+                context,
+                context.mirrors().stream().map(StageContext.Pair::mirror).toList());
         run.apply(new ConsumerCopies(context.isUndecided() ? context : withoutDivergedMirrors(context)).findChanges());
         if (isStandby(context)) {
             saveCheckpoints(context);
         }
         return List.of();
+    }
+
+    /** As the leader, a follower at an earlier sequence would store new messages behind the positions of the consumers. */
+    private void replicateSkips(StageContext context, List<SiteStream> streams) throws QueryFault {
+        sites.history()
+                .queryEach(
+                        streams.stream().filter(SiteStream::hasUnreplicatedSkip).toList(), stream -> {
+                            sites.replicateFirstSequence(context.site(), stream);
+                            return stream;
+                        });
     }
 
     /**
@@ -122,12 +135,15 @@ final class StageWork {
 
     private void saveCheckpoints(StageContext context) throws QueryFault {
         var sequencesByAccount = new TreeMap<String, SortedMap<String, Long>>();
-        context.mirrors().stream()
-                .filter(StageContext.Pair::hasLeaders)
-                .map(StageContext.Pair::origin)
-                .forEach(origin -> sequencesByAccount
-                        .computeIfAbsent(origin.id().account(), account -> new TreeMap<>())
-                        .put(origin.id().name(), origin.stored().lastSequence()));
+        List<StageContext.Pair> pairs =
+                context.mirrors().stream().filter(StageContext.Pair::hasLeaders).toList();
+        List<Long> ends = sites.history().queryEach(pairs, pair -> findEndToCopy(context, pair));
+        for (int i = 0; i < pairs.size(); i++) {
+            StreamId id = pairs.get(i).origin().id();
+            sequencesByAccount
+                    .computeIfAbsent(id.account(), account -> new TreeMap<>())
+                    .put(id.name(), ends.get(i));
+        }
         for (var account : sequencesByAccount.entrySet()) {
             var checkpoint =
                     new Checkpoint(context.roles().epoch(), context.state().time(), account.getValue());
@@ -135,9 +151,23 @@ final class StageWork {
         }
     }
 
-    /** A failure here must not keep the streams from accepting writes, so it is only a warning. */
+    /** An origin can end with sequences that have no message, as after a promotion. A failover does not lose those. */
+    private long findEndToCopy(StageContext context, StageContext.Pair pair) throws QueryFault {
+        boolean lacksMessages = MirrorLag.findFirstMissing(
+                        context.otherSite(), pair.origin(), pair.mirror(), sites.history())
+                .isPresent();
+        return (lacksMessages ? pair.origin() : pair.mirror()).stored().lastSequence();
+    }
+
+    /** IDs that cannot be registered must not keep the streams from accepting writes, so they cause only a warning. */
     private List<String> registerMessageIds(StageContext context) throws QueryFault {
-        List<SiteStream> promoted = new RoleChanges(context).findAwaitingOpening();
+        var roleChanges = new RoleChanges(context);
+        List<String> elections = roleChanges.findElectionsBeforeOpening();
+        if (!elections.isEmpty()) {
+            return elections;
+        }
+        List<SiteStream> promoted = roleChanges.findAwaitingOpening();
+        replicateSkips(context, promoted);
         observations.discard();
         List<Optional<String>> problems = sites.history().queryEach(promoted, stream -> {
             // With the last sequence of the parked origin, that stream can become the mirror of this one.

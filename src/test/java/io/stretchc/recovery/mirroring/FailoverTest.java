@@ -9,7 +9,14 @@ import static io.stretchc.recovery.mirroring.ModelSites.WEST;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.language.diag.StretchcException;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -54,6 +61,46 @@ class FailoverTest {
         forbidSteps(operator);
 
         assertThatThrownBy(() -> operator.apply(failover.withoutJournal())).hasMessageStartingWith(STALE);
+    }
+
+    @Test
+    void sequencesWithoutMessagesAreNotAnnouncedAsLost() throws StretchcException {
+        ModelOperator operator = Situation.deployed();
+        operator.sites.get(EAST, ORDERS).lastSequence += 2;
+        operator.saveCheckpoint();
+        operator.sites.lose(EAST);
+
+        assertThat(operator.planWithout(EAST).plan().outlooks())
+                .filteredOn(outlook -> outlook.stream().equals(ORDERS))
+                .extracting(StreamOutlook::messages)
+                .containsExactly(0L);
+    }
+
+    @Test
+    void messageIdsAreRegisteredAlthoughTheStreamHasAnElection() throws StretchcException {
+        ModelOperator start = Situation.FAILOVER.arrange();
+        var registered = new ArrayList<StreamId>();
+        var leaderlessObservations = new AtomicInteger(5);
+        ModelOperator operator = start.on(new ModelSites(start.sites) {
+            @Override
+            public MirroredState observe(List<SiteName> sites) throws QueryFault {
+                leaderless.clear();
+                if (get(WEST, ORDERS).describe().isParked() && leaderlessObservations.getAndDecrement() > 0) {
+                    leaderless.add(ORDERS);
+                }
+                return super.observe(sites);
+            }
+
+            @Override
+            public Optional<String> registerMessageIds(SiteName site, SiteStream stream, long minLastSequence) {
+                registered.add(stream.id());
+                return super.registerMessageIds(site, stream, minLastSequence);
+            }
+        });
+
+        operator.apply(operator.planWithout(EAST));
+
+        assertThat(registered).containsOnlyOnce(ORDERS);
     }
 
     @Test
