@@ -141,9 +141,12 @@ public record MirroringAdvisor(
                     Keep clients away from site `%s`. Declare %s in the topology again, so that the messages that only that site has are saved. Then run:""", standby, undeclared)));
         }
         if (status.has(Kind.WRITABLE_IN_BOTH, Kind.NO_STANDBY, Kind.UNMIRRORED_MESSAGES)) {
+            String outcome = status.has(Kind.SWITCHOVER_PENDING)
+                    ? Messages.format("switches over to it, unless you first set `primary: %s`", roles.primary())
+                    : "makes it the standby";
             return List.of(plan(Messages.format("""
                     Keep clients away from site `%s`. Plan the failback, which parks its streams, saves the messages that
-                    only it has, and makes it the standby:""", standby)));
+                    only it has, and %s:""", standby, outcome)));
         }
         if (status.has(Kind.PARKED, Kind.NOT_DEMOTED, Kind.ROLES_DIFFER)) {
             return List.of(plan("Unless `apply` is still running, plan the rest of the operation:"));

@@ -53,7 +53,7 @@ record OutlookTable(String heading, List<String> columns, List<List<String>> row
             case CUT ->
                 List.of(
                         stream,
-                        outlook.sequence() == 0 ? "nothing was mirrored" : "up to sequence " + outlook.sequence(),
+                        outlook.sequence() == 0 ? "the mirror is empty" : "up to sequence " + outlook.sequence(),
                         describeLoss(outlook));
             case REOPENED ->
                 List.of(stream, count(outlook) + " from when it was parked", "all later messages: it has no mirror");

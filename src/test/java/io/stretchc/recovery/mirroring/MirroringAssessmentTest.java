@@ -344,8 +344,31 @@ final class MirroringAssessmentTest {
                         "nats stream backup",
                         "nats stream restore",
                         "nats request",
+                        "nats stream info",
                         "stretchc apply",
                         "nats stream rm");
+    }
+
+    @Test
+    void sourceOfARunningReplayIsNotAddedAgain() {
+        sites.origin().config.putArray("sources").addObject().put("name", "ORDERS_TAIL_1");
+
+        assertThat(findReplaySteps(ORDERS))
+                .extracting(NextStep::command)
+                .contains("stretchc apply t.yaml")
+                .noneMatch(command -> command.startsWith("nats request"));
+    }
+
+    @Test
+    void onlyTheReplayOfABucketWarnsOfOverwrittenValues() {
+        assertThat(findReplaySteps(new StreamId("APP", "KV_SETTINGS")))
+                .anyMatch(step -> step.text().contains("overwrites"));
+        assertThat(findReplaySteps(ORDERS)).noneMatch(step -> step.text().contains("overwrites"));
+    }
+
+    private List<NextStep> findReplaySteps(StreamId stream) {
+        return new TailReplay(sites.topology(), sites.state(), EAST, "t.yaml")
+                .findSteps(new SavedTail(EAST, stream, SavedTail.idOf(stream, 1), 1));
     }
 
     @ParameterizedTest
