@@ -6,14 +6,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.Topologies;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.cli.Invocation;
-import io.stretchc.cluster.codec.SnapshotCodec;
 import io.stretchc.cluster.status.Instruction.Stretchc;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.recovery.plan.LostSite;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -70,8 +66,11 @@ final class SuggestedCommandsRunTest {
         }
     }
 
-    @TempDir
-    Path directory;
+    private final SnapshotCommands cli;
+
+    SuggestedCommandsRunTest(@TempDir Path directory) {
+        cli = new SnapshotCommands(directory);
+    }
 
     static List<State> damagedStates() {
         var states = new ArrayList<State>();
@@ -117,7 +116,7 @@ final class SuggestedCommandsRunTest {
     @ParameterizedTest
     @MethodSource("damagedStates")
     void suggestedCommandSucceedsAndWritesItsPlan(State state) throws IOException {
-        commandsSuggestedFor(state).forEach(this::assertSucceeds);
+        commandsSuggestedFor(state).forEach(cli::assertSucceeds);
     }
 
     @ParameterizedTest
@@ -128,7 +127,7 @@ final class SuggestedCommandsRunTest {
         write(new State(state.name(), LostSite.withStandInForEmea1(state.topology()), state.world()));
 
         for (String request : REQUESTS) {
-            commandsInRefusalOf(request).forEach(this::assertSucceeds);
+            commandsInRefusalOf(request).forEach(cli::assertSucceeds);
         }
     }
 
@@ -138,7 +137,7 @@ final class SuggestedCommandsRunTest {
 
         assertThat(commandsInRefusalOf("--rebuild us"))
                 .contains(Stretchc.plan("--lost", "us_3"))
-                .allSatisfy(this::assertSucceeds);
+                .allSatisfy(cli::assertSucceeds);
     }
 
     @Test
@@ -152,7 +151,7 @@ final class SuggestedCommandsRunTest {
     void failbackIsPlannedForAStreamOnServersThatLackItsTags() throws IOException {
         write(failedOver());
 
-        assertSucceeds(Stretchc.plan().withOutputFile("plan.yaml"));
+        cli.assertSucceeds(Stretchc.plan().withOutputFile("plan.yaml"));
     }
 
     @Test
@@ -171,78 +170,34 @@ final class SuggestedCommandsRunTest {
         world.stream("foo").leader = null;
 
         assertThat(commandsSuggestedFor(stretch("election", world))).containsExactly(Stretchc.plan());
-        assertThat(run(Stretchc.plan()).exit()).isEqualTo(ExitCode.REFUSED.number());
-    }
-
-    private void assertSucceeds(Stretchc command) {
-        Invocation result = run(command);
-
-        assertThat(result.exit()).as("%s: %s", command, result.err()).isZero();
-        if (command.outputFile() != null) {
-            assertThat(directory.resolve(command.outputFile())).isNotEmptyFile();
-        }
+        assertThat(cli.run(Stretchc.plan()).exit()).isEqualTo(ExitCode.REFUSED.number());
     }
 
     private void write(State state) throws IOException {
-        Files.writeString(topologyFile(), state.topology());
-        try (OutputStream out = Files.newOutputStream(snapshotFile())) {
-            new SnapshotCodec().write(state.world().snapshot(), out);
-        }
+        cli.write(state.topology(), state.world().snapshot());
     }
 
     /** Returns the commands that {@code plan} suggests if it refuses these options; none if it makes a plan. */
     private List<Stretchc> commandsInRefusalOf(String options) {
-        Invocation result = run(options.isEmpty() ? Stretchc.plan() : Stretchc.plan(options.split(" ")));
+        Invocation result = cli.run(options.isEmpty() ? Stretchc.plan() : Stretchc.plan(options.split(" ")));
 
         assertThat(result.exit()).as("plan %s: %s", options, result.err()).isNotEqualTo(ExitCode.BUG.number());
-        return result.exit() == 0 ? List.of() : commandsIn(result.err());
+        return result.exit() == 0 ? List.of() : cli.commandsIn(result.err());
     }
 
     /** Writes the files of the state, and returns the commands in the next steps of its status. */
     private Set<Stretchc> commandsSuggestedFor(State state) throws IOException {
         write(state);
-        Invocation status = run(Stretchc.status("--format", "json"));
+        Invocation status = cli.run(Stretchc.status("--format", "json"));
         assertThat(status.exit()).as(status.err()).isZero();
         JsonNode steps = JsonText.parse(status.out()).path("next");
         assertThat(steps).isNotEmpty();
 
         var commands = new LinkedHashSet<Stretchc>();
         for (JsonNode step : steps) {
-            commands.addAll(commandsIn(step.path("text").asText()));
-            commands.addAll(commandsIn("`" + step.path("command").asText() + "`"));
+            commands.addAll(cli.commandsIn(step.path("text").asText()));
+            commands.addAll(cli.commandsIn("`" + step.path("command").asText() + "`"));
         }
         return commands;
-    }
-
-    /** Returns the commands in backticks that name the topology file. The operator has to complete any other. */
-    private List<Stretchc> commandsIn(String text) {
-        String template = text.replace(RemedyTemplate.TOPOLOGY, "FILE")
-                .replace(DisplayedArgument.quote(topologyFile().toString()), RemedyTemplate.TOPOLOGY);
-        return new Remedy(template)
-                .instructions().stream()
-                        .filter(Stretchc.class::isInstance)
-                        .map(Stretchc.class::cast)
-                        .toList();
-    }
-
-    /** A snapshot cannot be watched, so such a command runs once. */
-    private Invocation run(Stretchc command) {
-        var arguments = new ArrayList<>(List.of(command.subcommand()));
-        command.options().stream().filter(option -> !option.equals("--watch")).forEach(arguments::add);
-        arguments.addAll(
-                List.of(topologyFile().toString(), "--snapshot", snapshotFile().toString()));
-        if (command.outputFile() != null) {
-            arguments.addAll(
-                    List.of("-o", directory.resolve(command.outputFile()).toString()));
-        }
-        return Invocation.of(InputStream.nullInputStream(), arguments.toArray(String[]::new));
-    }
-
-    private Path topologyFile() {
-        return directory.resolve("stretch.yaml");
-    }
-
-    private Path snapshotFile() {
-        return directory.resolve("snapshot.json");
     }
 }
