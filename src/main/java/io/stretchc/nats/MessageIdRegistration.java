@@ -33,8 +33,10 @@ import java.util.stream.Stream;
  * sequence of its placeholder.
  *
  * @param subject the only subject of the stream, to which no client publishes
+ * @param concurrentStreams for how many streams of the account this may run at a time
  */
-public record MessageIdRegistration(JetStreamClient account, MessageReader reader, String subject) {
+public record MessageIdRegistration(
+        JetStreamClient account, MessageReader reader, String subject, int concurrentStreams) {
     /** Bounds the time for which the stream stays parked. Of more messages, the newest are registered. */
     public static final int MAX_MESSAGES = 100_000;
 
@@ -127,7 +129,8 @@ public record MessageIdRegistration(JetStreamClient account, MessageReader reade
     private List<String> readIds(long start) throws IOException, JetStreamApiException, QueryFault {
         long last = reader.findLastStored().map(StoredMessage::sequence).orElse(0L);
         var ids = new LinkedHashSet<String>();
-        try (var scan = new MessageScan(account, reader.stream(), start, last, MessageScan.Content.HEADERS)) {
+        try (var scan = new MessageScan(
+                account, reader.stream(), start, last, MessageScan.Content.HEADERS, concurrentStreams)) {
             for (Optional<Message> message = scan.next(); message.isPresent(); message = scan.next()) {
                 message.map(Message::getHeaders)
                         .map(headers -> headers.getFirst(ID_HEADER))

@@ -23,8 +23,18 @@ import org.jspecify.annotations.Nullable;
 final class MessageScan implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration INACTIVE_THRESHOLD = Duration.ofSeconds(30);
-    private static final int BATCH_BYTES = 16 << 20;
+
+    /**
+     * What all scans of a connection may request at once. nats-server disconnects a client that has more than {@code
+     * max_pending} to read, which is 64 MiB by default, and also counts the protocol's own bytes towards that.
+     */
+    private static final int BYTES_IN_FLIGHT = 16 << 20;
+
     private static final int BATCH_MESSAGES = 50_000;
+    private static final FetchConsumeOptions ONE_MESSAGE_OF_ANY_SIZE = FetchConsumeOptions.builder()
+            .maxMessages(1)
+            .expiresIn(TIMEOUT.toMillis())
+            .build();
 
     /** What is read of each message. */
     enum Content {
@@ -46,8 +56,15 @@ final class MessageScan implements AutoCloseable {
      * Starts to read.
      *
      * @param lastSequence that of a message that the leader has; the replica that is read may have to receive it first
+     * @param concurrentScans how many scans may use the connection at a time, including this one
      */
-    MessageScan(JetStreamClient account, String stream, long firstSequence, long lastSequence, Content content)
+    MessageScan(
+            JetStreamClient account,
+            String stream,
+            long firstSequence,
+            long lastSequence,
+            Content content,
+            int concurrentScans)
             throws IOException, JetStreamApiException {
         this.account = account;
         this.stream = stream;
@@ -63,9 +80,8 @@ final class MessageScan implements AutoCloseable {
                 .build();
         consumer = account.management().createConsumer(stream, configuration).getName();
         context = account.connection().getConsumerContext(stream, consumer, account.options());
-        int largestMessage = Math.toIntExact(account.connection().getMaxPayload());
         batchOptions = FetchConsumeOptions.builder()
-                .max(BATCH_BYTES + largestMessage, BATCH_MESSAGES)
+                .max(BYTES_IN_FLIGHT / concurrentScans, BATCH_MESSAGES)
                 .expiresIn(TIMEOUT.toMillis())
                 .build();
     }
@@ -79,6 +95,11 @@ final class MessageScan implements AutoCloseable {
             Message message = batch == null ? null : batch.nextMessage();
             if (message == null) {
                 batch = context.fetch(batchOptions);
+                message = batch.nextMessage();
+            }
+            if (message == null) {
+                // The server ends a batch at once if its first message exceeds the limit.
+                batch = context.fetch(ONE_MESSAGE_OF_ANY_SIZE);
                 message = batch.nextMessage();
             }
             if (message == null) {

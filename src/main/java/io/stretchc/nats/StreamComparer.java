@@ -14,6 +14,7 @@ import java.util.TreeMap;
 
 /** Compares the messages of two streams of an account. */
 public record StreamComparer(JetStreamClient account) {
+    private static final int CONCURRENT_SCANS = 2;
 
     /**
      * Returns the number of messages of a stream in a range of sequences, if the copy has each of them with the same
@@ -24,8 +25,9 @@ public record StreamComparer(JetStreamClient account) {
      */
     public OptionalLong countIfCopied(String stream, long first, long last, String copy, long lastOfCopy)
             throws QueryFault {
-        try (var originals = new MessageScan(account, stream, first, last, MessageScan.Content.ALL);
-                var copies = new MessageScan(account, copy, first, lastOfCopy, MessageScan.Content.ALL)) {
+        try (var originals = new MessageScan(account, stream, first, last, MessageScan.Content.ALL, CONCURRENT_SCANS);
+                var copies =
+                        new MessageScan(account, copy, first, lastOfCopy, MessageScan.Content.ALL, CONCURRENT_SCANS)) {
             long count = 0;
             for (Optional<Message> original = originals.next(); original.isPresent(); original = originals.next()) {
                 Message expected = original.get();

@@ -17,7 +17,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Verifies saved messages that need several batches, on a real server. */
+/**
+ * Verifies saved messages that need several batches, on a real server. It has half the default {@code max_pending}, and so
+ * disconnects a reader that requests too much at once.
+ */
 @Tag("long")
 final class StreamComparerIT {
     private static final int PORT = 27_380;
@@ -26,11 +29,12 @@ final class StreamComparerIT {
     private Path home = Path.of("");
 
     @ParameterizedTest
-    @CsvSource({"50000, 1000", "3, 20000000"})
+    @CsvSource({"50000, 1000", "500, 100000", "3, 20000000"})
     void everyMessageIsCompared(int count, int size) throws Exception {
         Files.writeString(
                 home.resolve("server.conf"),
-                "listen: 127.0.0.1:%d\nmax_payload: 32MB\njetstream { store_dir: store }\n".formatted(PORT));
+                "listen: 127.0.0.1:%d\nmax_payload: 20MB\nmax_pending: 32MB\njetstream { store_dir: store }\n"
+                        .formatted(PORT));
         try (var server = RealServer.start(Binaries.of("2.15.4"), home, "server.conf", home, Map.of());
                 var client = TestClient.connect(
                         Options.builder().server("nats://127.0.0.1:" + PORT).build())) {

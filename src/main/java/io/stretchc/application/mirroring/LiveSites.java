@@ -204,8 +204,16 @@ final class LiveSites implements Sites {
         return new MessageIdRegistration(
                         connections.accounts(site).client(id.account()),
                         history.reader(site, id),
-                        StreamForms.parkedSubject(id.name()))
+                        StreamForms.parkedSubject(id.name()),
+                        countConcurrentStreams(id.account()))
                 .run(minLastSequence);
+    }
+
+    private int countConcurrentStreams(String account) {
+        long declared = file.topology().source().streams().stream()
+                .filter(stream -> stream.account().text().equals(account))
+                .count();
+        return (int) Math.min(declared, LiveStreamHistory.MAX_CONCURRENT_QUERIES);
     }
 
     @Override

@@ -19,7 +19,7 @@ import java.util.concurrent.Callable;
 /** Reads single messages of the live clusters, with the credentials of their accounts. */
 record LiveStreamHistory(AccountConnections connections) implements StreamHistory {
     private static final Duration TIMEOUT = Duration.ofSeconds(4);
-    private static final int MAX_CONCURRENT_QUERIES = 128;
+    static final int MAX_CONCURRENT_QUERIES = 128;
     private static final String ALL_SUBJECTS = ">";
 
     /** Provides the connection to an account in a site. */
