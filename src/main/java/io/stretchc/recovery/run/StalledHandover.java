@@ -22,6 +22,14 @@ final class StalledHandover {
     /** No leader that is handing over stays for this long. */
     private static final Duration STABLE_LEADER_TIME = Duration.ofSeconds(3);
 
+    private static final String FAILURE = """
+            The stream rejects writes: it has no leader, and its new peers lack messages that its former peers still \
+            have. nats-server 2.12.15 can hand over the leadership too early, and then needs up to several minutes to \
+            finish the move.
+
+            Do not cancel the move or stop a former peer: that can lose consumer positions or messages. Run this \
+            command again to keep waiting.""";
+
     private enum Symptom {
         LEADER,
         STALL
@@ -40,8 +48,17 @@ final class StalledHandover {
         MovingStream move = MovingStream.of(withAllPeers(state), step, snapshot);
         boolean hasStableLeader =
                 symptoms.hasLasted(Symptom.LEADER, state.live().leader() != null, STABLE_LEADER_TIME);
-        boolean isStalled = !hasStableLeader && awaitsMessages(move);
+        boolean isStalled = !hasStableLeader && awaitsMessages(step, move);
         return symptoms.hasLasted(Symptom.STALL, isStalled, STALL_TIME) ? Optional.of(move) : Optional.empty();
+    }
+
+    /** Returns the impact, the cause and the remedy for a step that has timed out between two such leaders. */
+    static Optional<String> describeFailure(Step step, ClusterSnapshot snapshot) {
+        return Optional.ofNullable(step.action().stream())
+                .flatMap(stream -> stream.in(snapshot))
+                .filter(state -> state.live().leader() == null)
+                .filter(state -> awaitsMessages(step, MovingStream.of(withAllPeers(state), step, snapshot)))
+                .map(state -> FAILURE);
     }
 
     /** A leader that hands over takes the old peers out of the Raft group, although the stream is still assigned to them. */
@@ -53,7 +70,7 @@ final class StalledHandover {
         return state.with(Stream.concat(state.members().stream(), unlisted).toList(), state.consumers(), state.live());
     }
 
-    private boolean awaitsMessages(MovingStream move) {
+    private static boolean awaitsMessages(Step step, MovingStream move) {
         StreamState state = move.state();
         long onOldPeers = lastSequences(state, move.leaving()).max().orElse(0);
         return move.hasExtraPeers()

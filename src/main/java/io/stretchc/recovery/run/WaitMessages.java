@@ -45,6 +45,7 @@ record WaitMessages(ApplySession session, Step step, StepConditions conditions) 
 
     String describeTimeout(ClusterSnapshot snapshot, CallStatus calls, Duration elapsed) {
         String explanation = RestartMoveRule.describeFailure(session, step, snapshot)
+                .or(() -> StalledHandover.describeFailure(step, snapshot))
                 .orElseGet(() -> describeUnknownCause(snapshot, calls));
         return Messages.format(
                 "step %s timed out after %s s\n\n%s", StepLabels.idAndTitle(step), elapsed.toSeconds(), explanation);

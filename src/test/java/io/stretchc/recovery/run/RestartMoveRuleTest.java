@@ -115,6 +115,28 @@ class RestartMoveRuleTest {
         assertThat(requests).containsExactly(MOVE);
     }
 
+    @Test
+    void aStalledHandoverIsExplainedAndNotCancelled() {
+        SimulatedRun run = blocking(1, Billing.ON_THE_NEW_PEER);
+        UnaryOperator<ClusterSnapshot> blockage = run.cluster().snapshotFilter;
+        run.cluster().snapshotFilter = snapshot ->
+                isBlocked ? withStream(blockage.apply(snapshot), RestartMoveRuleTest::handedOverTooEarly) : snapshot;
+
+        assertThatThrownBy(run::runToEnd)
+                .isInstanceOf(ApplyFailure.class)
+                .hasMessageContainingAll("rejects writes", "Do not cancel the move")
+                .hasMessageNotContaining("nats consumer rm");
+        assertThat(requests).containsExactly(MOVE);
+    }
+
+    /** Takes the leader from a moving stream, and the messages from its new replica, which is the last. */
+    private static StreamState handedOverTooEarly(StreamState stream) {
+        var replicas = new ArrayList<>(stream.live().replicas());
+        int last = replicas.size() - 1;
+        replicas.set(last, new Replica(replicas.get(last).server(), 0, 0, 0, 0));
+        return stream.with(stream.members(), stream.consumers(), new StreamState.Live(null, replicas));
+    }
+
     private SimulatedRun blocking(int moves, Billing billing) {
         movesToBlock = moves;
         isBlocked = false;
