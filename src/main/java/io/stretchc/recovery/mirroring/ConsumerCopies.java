@@ -2,6 +2,8 @@ package io.stretchc.recovery.mirroring;
 
 import io.stretchc.compiler.compile.ConsumerEdit;
 import io.stretchc.recovery.steps.ConsumerAction;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Finds the changes that give each mirror paused copies of the durable consumers of its origin, at their positions.
@@ -22,6 +24,30 @@ record ConsumerCopies(StageContext context) {
                             new ConsumerAction.DeleteConsumer(pair.mirror().id(), copy.name())));
         });
         return changes.build();
+    }
+
+    /**
+     * Returns the streams and consumers that {@link #findChanges} skips, because they or their copies have no leader. A
+     * consumer without a copy does not count: each new one is briefly without a leader.
+     */
+    List<String> findLeaderless() {
+        return context.mirrors().stream()
+                .flatMap(ConsumerCopies::findLeaderless)
+                .toList();
+    }
+
+    private static Stream<String> findLeaderless(StageContext.Pair pair) {
+        String stream = pair.origin().id().path();
+        if (!pair.hasLeaders()) {
+            return Stream.of(stream);
+        }
+        return pair.origin().consumers().stream()
+                .filter(original -> pair.mirror()
+                        .consumer(original.name())
+                        .filter(copy ->
+                                original.ackFloor().isEmpty() || copy.ackFloor().isEmpty())
+                        .isPresent())
+                .map(original -> stream + "/" + original.name());
     }
 
     /** Returns whether a declared consumer has no copy. Those of applications come and go, and are no reason for a plan. */

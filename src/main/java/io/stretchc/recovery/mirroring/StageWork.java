@@ -98,8 +98,18 @@ final class StageWork {
         run.apply(new ConsumerCopies(context.isUndecided() ? context : withoutDivergedMirrors(context)).findChanges());
         if (isStandby(context)) {
             saveCheckpoints(context);
+            warnOfUnsavedPositions(context);
         }
         return List.of();
+    }
+
+    private void warnOfUnsavedPositions(StageContext context) {
+        List<String> leaderless = new ConsumerCopies(context).findLeaderless();
+        if (!leaderless.isEmpty()) {
+            warnings.accept(Messages.format("""
+                    The consumer positions of %s were not saved: [it has|they have] no leader in one of the sites. Run
+                    `checkpoint` when there is one.""", leaderless));
+        }
     }
 
     /** As the leader, a follower at an earlier sequence would store new messages behind the positions of the consumers. */

@@ -20,6 +20,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FailoverTest {
     private static final String STALE = "the plan is stale";
@@ -156,6 +157,27 @@ class FailoverTest {
 
         assertThat(operator.warnings).singleElement().asString().contains("`APP/ORDERS` were not saved");
         operator.sites.rules().checkNoConsumerSkips("the checkpoint");
+    }
+
+    @Test
+    void checkpointReportsAStreamWithoutALeader() throws StretchcException {
+        ModelOperator operator = Situation.deployed();
+        operator.sites.leaderless.add(ORDERS);
+
+        operator.saveCheckpoint();
+
+        assertThat(operator.warnings).singleElement().asString().contains("`APP/ORDERS` were not saved", "no leader");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"east", "west"})
+    void checkpointReportsAConsumerWithoutALeader(String site) throws StretchcException {
+        ModelOperator operator = Situation.deployed();
+        operator.sites.withLeaderlessConsumers.add(new SiteName(site));
+
+        operator.saveCheckpoint();
+
+        assertThat(operator.warnings).singleElement().asString().contains("`APP/ORDERS/billing`", "no leader");
     }
 
     @Test
