@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -117,6 +118,8 @@ final class CommandsInWarningsTest {
 
     /** Returns the servers of the declared stream. */
     private static Set<ServerName> replicasOf(World world) {
-        return world.streams().get(new StreamId("APP", "foo")).peers().keySet();
+        return Objects.requireNonNull(world.streams().get(new StreamId("APP", "foo")))
+                .peers()
+                .keySet();
     }
 }

@@ -216,7 +216,9 @@ public class ModelSites extends SimulatedSites {
                                     new SiteStream(id, stream.form(), null, /* hasOriginContact= */ false, List.of())));
         }
         for (SiteName site : withLeaderlessConsumers) {
-            state.sites().get(site).streams().replaceAll((id, stream) -> withoutConsumerLeaders(stream));
+            Objects.requireNonNull(state.sites().get(site))
+                    .streams()
+                    .replaceAll((id, stream) -> withoutConsumerLeaders(stream));
         }
         return state;
     }
