@@ -173,7 +173,7 @@ class FailoverTest {
     @ValueSource(strings = {"east", "west"})
     void checkpointReportsAConsumerWithoutALeader(String site) throws StretchcException {
         ModelOperator operator = Situation.deployed();
-        operator.sites.withLeaderlessConsumers.add(new SiteName(site));
+        operator.removeLeaderOfConsumer(new SiteName(site));
 
         operator.saveCheckpoint();
 

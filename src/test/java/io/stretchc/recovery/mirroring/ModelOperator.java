@@ -1,6 +1,7 @@
 package io.stretchc.recovery.mirroring;
 
 import static io.stretchc.recovery.mirroring.ModelSites.EAST;
+import static io.stretchc.recovery.mirroring.ModelSites.ORDERS;
 
 import io.stretchc.Topologies;
 import io.stretchc.cluster.observe.QueryFault;
@@ -14,6 +15,7 @@ import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.steps.StepId;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -219,5 +221,11 @@ public final class ModelOperator {
     void settleAndCheck() throws StretchcException {
         settle();
         sites.rules().checkSettled(primary);
+    }
+
+    void removeLeaderOfConsumer(SiteName site) {
+        sites.get(site, ORDERS)
+                .consumers
+                .replaceAll((name, consumer) -> new SiteConsumer(name, consumer.config(), OptionalLong.empty()));
     }
 }

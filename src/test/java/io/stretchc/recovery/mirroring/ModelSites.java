@@ -39,7 +39,6 @@ public class ModelSites extends SimulatedSites {
     final Set<SiteName> managed = new TreeSet<>();
 
     final Set<StreamId> leaderless = new HashSet<>();
-    final Set<SiteName> withLeaderlessConsumers = new HashSet<>();
     Ledger ledger = new Ledger();
     SiteName clients = EAST;
     boolean isLinkCut;
@@ -215,19 +214,7 @@ public class ModelSites extends SimulatedSites {
                             (key, stream) ->
                                     new SiteStream(id, stream.form(), null, /* hasOriginContact= */ false, List.of())));
         }
-        for (SiteName site : withLeaderlessConsumers) {
-            Objects.requireNonNull(state.sites().get(site))
-                    .streams()
-                    .replaceAll((id, stream) -> withoutConsumerLeaders(stream));
-        }
         return state;
-    }
-
-    private static SiteStream withoutConsumerLeaders(SiteStream stream) {
-        List<SiteConsumer> consumers = stream.consumers().stream()
-                .map(consumer -> new SiteConsumer(consumer.name(), consumer.config(), OptionalLong.empty()))
-                .toList();
-        return new SiteStream(stream.id(), stream.form(), stream.contents(), stream.hasOriginContact(), consumers);
     }
 
     @Override

@@ -13,7 +13,6 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.language.diag.StretchcException;
-import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.run.ApplyFailure;
 import java.util.ArrayList;
 import java.util.OptionalLong;
@@ -147,7 +146,7 @@ class SwitchoverTest {
     @Test
     void consumerWithoutALeaderResumesAtItsSavedPosition() throws StretchcException {
         ModelOperator operator = Situation.SWITCHOVER.arrange();
-        removeLeaderOfConsumer(operator, EAST);
+        operator.removeLeaderOfConsumer(EAST);
         ModelOperator.Saved plan = operator.plan();
 
         operator.apply(plan);
@@ -163,21 +162,15 @@ class SwitchoverTest {
     @Test
     void warnsOfACopyThatCannotBeResumed() throws StretchcException {
         ModelOperator operator = Situation.SWITCHOVER.arrange();
-        removeLeaderOfConsumer(operator, WEST);
+        operator.removeLeaderOfConsumer(WEST);
 
         operator.apply(operator.plan());
 
         assertThat(operator.warnings)
-                .singleElement()
-                .asString()
-                .startsWith("`APP/ORDERS/billing` is still paused in site `west`");
-    }
-
-    private static void removeLeaderOfConsumer(ModelOperator operator, SiteName site) {
-        operator.sites
-                .get(site, ORDERS)
-                .consumers
-                .replaceAll((name, consumer) -> new SiteConsumer(name, consumer.config(), OptionalLong.empty()));
+                .satisfiesExactlyInAnyOrder(
+                        warning ->
+                                assertThat(warning).startsWith("`APP/ORDERS/billing` is still paused in site `west`"),
+                        warning -> assertThat(warning).contains("`APP/ORDERS/billing` were not saved"));
     }
 
     /** Runs a fault after the first stream is parked. */
