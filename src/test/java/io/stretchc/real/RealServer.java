@@ -1,5 +1,7 @@
 package io.stretchc.real;
 
+import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.release.ServerFact;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +35,16 @@ public final class RealServer implements AutoCloseable {
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
         builder.environment().putAll(environment);
         return new RealServer(name, file, builder.start(), log);
+    }
+
+    /**
+     * Avoids {@link ServerFact#START_CAN_BLOCK_RAFT_MESSAGES}, for tests that must not restart a server to repair it. With
+     * one thread, the goroutine that sends Raft messages does not overtake the one that starts the server.
+     */
+    static Map<String, String> environmentWithoutStartRace(String version) {
+        boolean hasRace = ServerFact.START_CAN_BLOCK_RAFT_MESSAGES.isTrueFor(
+                ServerVersion.parse(version).orElseThrow());
+        return hasRace ? Map.of("GOMAXPROCS", "1") : Map.of();
     }
 
     String name() {

@@ -224,13 +224,10 @@ final class StoreBackupIT {
         start(ALL);
     }
 
-    /**
-     * Starts one server after the other. When two of 2.10.27 started together, and had themselves among their routes,
-     * they sometimes elected no meta leader.
-     */
     private void start(List<String> servers) throws IOException {
+        Map<String, String> environment = RealServer.environmentWithoutStartRace(version);
         for (String server : servers) {
-            running.put(server, RealServer.start(Binaries.of(version), home, server + ".conf", home, Map.of()));
+            running.put(server, RealServer.start(Binaries.of(version), home, server + ".conf", home, environment));
             connect(server).close();
         }
     }

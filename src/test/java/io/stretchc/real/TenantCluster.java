@@ -37,6 +37,7 @@ final class TenantCluster implements AutoCloseable {
 
     private final Path home;
     private final Path binary;
+    private final Map<String, String> serverEnvironment;
     private final NKey operator = NKey.createOperator(null);
     private final Map<String, NKey> accounts = new HashMap<>();
     private final Map<String, RealServer> running = new TreeMap<>();
@@ -44,6 +45,7 @@ final class TenantCluster implements AutoCloseable {
     TenantCluster(String version, Path home) throws Exception {
         this.home = home;
         this.binary = Binaries.of(version);
+        this.serverEnvironment = RealServer.environmentWithoutStartRace(version);
         Files.writeString(home.resolve("topology.yaml"), """
             format: 1
             cluster: { name: TENANTS, server_version: %1$s }
@@ -199,7 +201,11 @@ final class TenantCluster implements AutoCloseable {
         running.put(
                 server,
                 RealServer.start(
-                        binary, home.resolve("out/TENANTS"), "servers/" + server + ".conf", directory, Map.of()));
+                        binary,
+                        home.resolve("out/TENANTS"),
+                        "servers/" + server + ".conf",
+                        directory,
+                        serverEnvironment));
     }
 
     void stop(String server) {
