@@ -81,6 +81,9 @@ final class ChainQueue {
     /** About what an idle meta leader applies in a second. */
     private static final long MAX_META_BACKLOG = 32;
 
+    /** No chain starts beside a running one above this backlog, so a larger one shrinks. */
+    static final long MAX_META_BACKLOG_IN_RECOVERY = MAX_ACTIVE_RECOVERIES;
+
     private static final Comparator<Chain> START_ORDER = Comparator.comparing(Chain::health)
             .thenComparingLong(chain -> chain.health() == Health.HEALTHY ? -chain.bytes() : chain.bytes());
 
@@ -120,7 +123,9 @@ final class ChainQueue {
 
     /** Returns the backlog of the meta leader above which the next chain waits for the running ones. */
     long maxMetaBacklog(ClusterSnapshot snapshot) {
-        return Chain.assess(waiting.getFirst(), snapshot).restoresWrites() ? MAX_ACTIVE_RECOVERIES : MAX_META_BACKLOG;
+        return Chain.assess(waiting.getFirst(), snapshot).restoresWrites()
+                ? MAX_META_BACKLOG_IN_RECOVERY
+                : MAX_META_BACKLOG;
     }
 
     private boolean fitsMoveLimits(Chain next, List<Chain> running) {

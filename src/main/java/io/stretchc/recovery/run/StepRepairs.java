@@ -97,7 +97,7 @@ final class StepRepairs {
             rules.add(new ReplaceStrayReplicaRule(stream));
         }
         if (mayInterruptConsumers) {
-            rules.add(new RevealOldPeersRule(session, step, stream));
+            rules.add(new RevealOldPeersRule(session, step, stream, watchdog));
             rules.add(blockedMove);
         }
         return rules;
@@ -452,7 +452,7 @@ final class StepRepairs {
                     .filter(state -> state.live().leader() == null
                             ? hasReachableQuorum(state, snapshot)
                             : MovingStream.of(state, step, snapshot).ignoresNewPeers())
-                    .flatMap(state -> session.actionCalls(snapshot).updater().resend(stream))
+                    .flatMap(state -> session.actionCalls(snapshot).updater().resend(stream, response -> {}))
                     .map(StepRepairs.this::request);
         }
 

@@ -43,8 +43,8 @@ record StreamUpdater(JetStreamApi api, ClusterSnapshot snapshot) {
     }
 
     /** Creates the call that sends the unchanged configuration, which gives each replica the assigned peers again. */
-    Optional<Call> resend(StreamId stream) {
-        return update(stream, "as it is", config -> config);
+    Optional<Call> resend(StreamId stream, Consumer<Response> listener) {
+        return update(stream, "as it is", config -> config, listener);
     }
 
     /** Creates an update that also passes the server's response to a listener, on the thread of the call. */

@@ -56,6 +56,11 @@ final class BlockedMove {
         replicasByOlderConsumer.put(name, 1);
     }
 
+    /** The move ends without the help of {@code apply}. */
+    void end() {
+        isBlocked = false;
+    }
+
     boolean hasEndedUnharmed() {
         boolean haveOneReplica = replicasByOlderConsumer.values().stream().allMatch(replicas -> replicas == 1);
         return !isBlocked && !hasStrayReplica && haveOneReplica && !wasOlderConsumerReset;

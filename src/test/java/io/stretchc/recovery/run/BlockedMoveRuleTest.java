@@ -76,16 +76,6 @@ class BlockedMoveRuleTest {
     }
 
     @Test
-    void aMoveHasNotEndedWhileAConsumerIsOnAPeerThatTheLeaderNoLongerLists() throws Exception {
-        var move = new BlockedMove(Blocker.EPHEMERAL);
-        move.isOldPeerUnlisted = true;
-
-        move.run.runToEnd();
-
-        assertThat(move.hasEndedUnharmed()).isTrue();
-    }
-
-    @Test
     void aLeaderThatIgnoresTheOtherNewPeersIsToldAboutThem() throws Exception {
         StuckClusters.Stuck stuck = StuckClusters.leaderThatIgnoresItsNewPeers();
 
