@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * What the standby knows of the moment at which the consumer positions of an account were last saved. The positions
  * themselves are those of its paused consumers.
  *
- * @param time when the primary was observed
+ * @param time when the primary was observed. It stays that of the earlier checkpoint if some positions were skipped
  * @param lastSequences for each stream, by name, the sequence up to which the primary had messages. A failover loses at
  *     least what its mirror lacks of that
  */

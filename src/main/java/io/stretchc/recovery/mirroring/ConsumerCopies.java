@@ -3,7 +3,6 @@ package io.stretchc.recovery.mirroring;
 import io.stretchc.compiler.compile.ConsumerEdit;
 import io.stretchc.recovery.steps.ConsumerAction;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Finds the changes that give each mirror paused copies of the durable consumers of its origin, at their positions.
@@ -27,19 +26,13 @@ record ConsumerCopies(StageContext context) {
     }
 
     /**
-     * Returns the streams and consumers that {@link #findChanges} skips, because they or their copies have no leader. A
-     * consumer without a copy does not count: each new one is briefly without a leader.
+     * Returns the stream or its consumers if {@link #findChanges} skips them, because they or their copies have no leader.
+     * A consumer without a copy does not count: each new one is briefly without a leader.
      */
-    List<String> findLeaderless() {
-        return context.mirrors().stream()
-                .flatMap(ConsumerCopies::findLeaderless)
-                .toList();
-    }
-
-    private static Stream<String> findLeaderless(StageContext.Pair pair) {
+    static List<String> findLeaderless(StageContext.Pair pair) {
         String stream = pair.origin().id().path();
         if (!pair.hasLeaders()) {
-            return Stream.of(stream);
+            return List.of(stream);
         }
         return pair.origin().consumers().stream()
                 .filter(original -> pair.mirror()
@@ -47,7 +40,8 @@ record ConsumerCopies(StageContext context) {
                         .filter(copy ->
                                 original.ackFloor().isEmpty() || copy.ackFloor().isEmpty())
                         .isPresent())
-                .map(original -> stream + "/" + original.name());
+                .map(original -> stream + "/" + original.name())
+                .toList();
     }
 
     /** Returns whether a declared consumer has no copy. Those of applications come and go, and are no reason for a plan. */

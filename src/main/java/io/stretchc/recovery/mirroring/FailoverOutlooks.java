@@ -6,7 +6,6 @@ import io.stretchc.language.topology.AccountName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.plan.warning.MirroringWarning;
 import io.stretchc.recovery.steps.StreamId;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -34,16 +33,20 @@ record FailoverOutlooks(StageContext context, StreamHistory history, PlanDraft d
                 .forEach(outlook -> draft.addOutlooks(outlook.stream().toList()));
         draft.addOutlooks(findUndeclaredMirrors());
         if (context.streamsHere().anyMatch(SiteStream::isMirror)) {
-            warnOfPromotion(checkpoints.values());
+            warnOfPromotion(checkpoints);
         }
         warnOfUnfinishedTails();
         draft.warn(new MirroringWarning.NoStandbyUntilFailback(context.otherSite()));
     }
 
-    private void warnOfPromotion(Collection<Checkpoint> checkpoints) {
-        checkpoints.stream()
+    private void warnOfPromotion(Map<String, Checkpoint> checkpoints) {
+        boolean coversAllConsumers = context.streamsHere()
+                .filter(stream -> stream.isMirror() && !stream.consumers().isEmpty())
+                .allMatch(mirror -> checkpoints.containsKey(mirror.id().account()));
+        checkpoints.values().stream()
                 .map(Checkpoint::time)
                 .min(Comparator.naturalOrder())
+                .filter(time -> coversAllConsumers)
                 .ifPresentOrElse(
                         time -> draft.warn(new MirroringWarning.ConsumersResumeAtCheckpoint(time)),
                         () -> draft.warn(new MirroringWarning.CheckpointTimeUnknown()));

@@ -37,6 +37,10 @@ record StageContext(MirroredTopology topology, SiteView view, MirroredState stat
         return Objects.requireNonNull(view.roles());
     }
 
+    boolean isStandby() {
+        return !site().equals(roles().primary());
+    }
+
     /** Returns the declared streams that the stage works on. A mirror that the topology declares itself has no role. */
     List<StreamSpec> declaredStreams() {
         Set<String> omitted = Set.copyOf(view.omittedStreams());

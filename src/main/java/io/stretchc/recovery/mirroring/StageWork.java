@@ -1,16 +1,12 @@
 package io.stretchc.recovery.mirroring;
 
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /** Does the work of each kind of stage. All of it is safe to repeat. */
@@ -73,7 +69,7 @@ final class StageWork {
 
     private List<String> findUnmet(MirrorBarrier barrier, StageContext context) throws ApplyFailure, QueryFault {
         List<String> unmet = barrier.findUnmet(context);
-        List<StreamId> diverged = unmet.isEmpty() && isStandby(context)
+        List<StreamId> diverged = unmet.isEmpty() && context.isStandby()
                 ? MirrorBarrier.findDiverged(context, sites.history())
                 : List.of();
         if (!diverged.isEmpty()) {
@@ -85,31 +81,14 @@ final class StageWork {
         return unmet;
     }
 
-    private static boolean isStandby(StageContext context) {
-        return !context.site().equals(context.roles().primary());
-    }
-
     /** Runs once: the positions in a site that accepts writes never stand still. */
     private List<String> copyConsumers(StageRun run, StageContext context)
             throws ApplyFailure, QueryFault, RecorderFault {
         replicateSkips(
                 context,
                 context.mirrors().stream().map(StageContext.Pair::mirror).toList());
-        run.apply(new ConsumerCopies(context.isUndecided() ? context : withoutDivergedMirrors(context)).findChanges());
-        if (isStandby(context)) {
-            saveCheckpoints(context);
-            warnOfUnsavedPositions(context);
-        }
+        new ConsumerPositions(sites, context, warnings).save(run);
         return List.of();
-    }
-
-    private void warnOfUnsavedPositions(StageContext context) {
-        List<String> leaderless = new ConsumerCopies(context).findLeaderless();
-        if (!leaderless.isEmpty()) {
-            warnings.accept(Messages.format("""
-                    The consumer positions of %s were not saved: [it has|they have] no leader in one of the sites. Run
-                    `checkpoint` when there is one.""", leaderless));
-        }
     }
 
     /** As the leader, a follower at an earlier sequence would store new messages behind the positions of the consumers. */
@@ -120,53 +99,6 @@ final class StageWork {
                             sites.replicateFirstSequence(context.site(), stream);
                             return stream;
                         });
-    }
-
-    /**
-     * A position in an origin means nothing in a mirror that has other messages. A switchover has compared the two just
-     * before it stopped the writes, and does not spend that time again.
-     */
-    private StageContext withoutDivergedMirrors(StageContext context) throws QueryFault {
-        SiteView withConsumers = context.viewWithout(declared -> context.there(declared)
-                .filter(origin -> !origin.consumers().isEmpty())
-                .isEmpty());
-        var diverged = new TreeSet<>(MirrorBarrier.findDiverged(
-                new StageContext(context.topology(), withConsumers, context.state()), sites.history()));
-        if (!diverged.isEmpty()) {
-            warnings.accept(Messages.format("""
-                    The consumer positions of %s were not saved: the mirror has messages that its origin lacks. Run `plan`, \
-                    which says what to do.""", diverged));
-        }
-        return new StageContext(
-                context.topology(),
-                context.viewWithout(declared -> diverged.contains(StreamId.of(declared))),
-                context.state());
-    }
-
-    private void saveCheckpoints(StageContext context) throws QueryFault {
-        var sequencesByAccount = new TreeMap<String, SortedMap<String, Long>>();
-        List<StageContext.Pair> pairs =
-                context.mirrors().stream().filter(StageContext.Pair::hasLeaders).toList();
-        List<Long> ends = sites.history().queryEach(pairs, pair -> findEndToCopy(context, pair));
-        for (int i = 0; i < pairs.size(); i++) {
-            StreamId id = pairs.get(i).origin().id();
-            sequencesByAccount
-                    .computeIfAbsent(id.account(), account -> new TreeMap<>())
-                    .put(id.name(), ends.get(i));
-        }
-        for (var account : sequencesByAccount.entrySet()) {
-            var checkpoint =
-                    new Checkpoint(context.roles().epoch(), context.state().time(), account.getValue());
-            sites.saveCheckpoint(context.site(), account.getKey(), checkpoint);
-        }
-    }
-
-    /** An origin can end with sequences that have no message, as after a promotion. A failover does not lose those. */
-    private long findEndToCopy(StageContext context, StageContext.Pair pair) throws QueryFault {
-        boolean lacksMessages = MirrorLag.findFirstMissing(
-                        context.otherSite(), pair.origin(), pair.mirror(), sites.history())
-                .isPresent();
-        return (lacksMessages ? pair.origin() : pair.mirror()).stored().lastSequence();
     }
 
     /** IDs that cannot be registered must not keep the streams from accepting writes, so they cause only a warning. */
