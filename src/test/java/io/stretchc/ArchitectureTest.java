@@ -119,6 +119,11 @@ class ArchitectureTest {
             "lab.render",
             "render");
 
+    /** A codec reads files, so it is outside the core even where its records are inside. */
+    private static final DescribedPredicate<JavaClass> IN_CORE = resideInAnyPackage(
+                    CORE.stream().map(ArchitectureTest::in).toArray(String[]::new))
+            .and(DescribedPredicate.not(resideInAPackage(in("recovery.mirroring.codec"))));
+
     /** The interfaces and failures through which the stages of mirrored clusters run on real and on simulated sites. */
     private static final DescribedPredicate<JavaClass> EXECUTOR_INTERFACES =
             belongToAnyOf(Clock.class, ProgressListener.class, Recorder.class, ApplyFailure.class, QueryFault.class);
@@ -291,16 +296,16 @@ class ArchitectureTest {
     void coreDependsOnlyOnTheCore() {
         DescribedPredicate<JavaClass> shell = describe(
                 "a package of this program outside the core",
-                c -> c.getPackageName().startsWith(ROOT + ".") && !inCore().test(c));
+                c -> c.getPackageName().startsWith(ROOT + ".") && !IN_CORE.test(c));
         noClasses()
-                .that(inCore())
+                .that(IN_CORE)
                 .and()
                 .resideOutsideOfPackage(in("recovery.mirroring"))
                 .should()
                 .dependOnClassesThat(shell)
                 .check(CLASSES);
         noClasses()
-                .that(inCore())
+                .that(IN_CORE)
                 .should()
                 .dependOnClassesThat(shell.and(DescribedPredicate.not(EXECUTOR_INTERFACES)))
                 .check(CLASSES);
@@ -333,7 +338,7 @@ class ArchitectureTest {
                         && !c.isEquivalentTo(UncheckedIOException.class));
 
         noClasses()
-                .that(inCore().or(EXECUTOR_INTERFACES))
+                .that(IN_CORE.or(EXECUTOR_INTERFACES))
                 .and()
                 .doNotBelongToAnyOf(Mappers.class) /* It registers a serializer for Path. */
                 .should()
@@ -641,15 +646,6 @@ class ArchitectureTest {
 
     private static String moduleOf(String javaPackage) {
         return javaPackage.substring(ROOT.length() + 1).split("\\.", -1)[0];
-    }
-
-    /** A codec reads files, so it is outside the core even where its records are inside. */
-    private static DescribedPredicate<JavaClass> inCore() {
-        return resideInAnyPackage(core()).and(DescribedPredicate.not(resideInAPackage(in("recovery.mirroring.codec"))));
-    }
-
-    private static String[] core() {
-        return CORE.stream().map(ArchitectureTest::in).toArray(String[]::new);
     }
 
     private static String in(String part) {
