@@ -127,9 +127,13 @@ final class BlockedMoveIT {
         }
     }
 
+    /**
+     * Denies the export of the requests, not their import. A reload that allows an import again announces the existing
+     * subscriptions on only one route (2.12.15), so a leader that was elected before it would never get a request.
+     */
     private static String ignoringSync(String topology) {
-        String extra = "extra: { cluster: { permissions: { import: { deny: [\"%s\"] } } } }".formatted(SYNC_SUBJECTS);
-        return topology.replace("dc: small,", "dc: small, defaults: { " + extra + " },");
+        String extra = "extra: { cluster: { permissions: { export: { deny: [\"%s\"] } } } }".formatted(SYNC_SUBJECTS);
+        return topology.replace("dc: large,", "dc: large, defaults: { " + extra + " },");
     }
 
     private static String planIgnoringSync(StreamCluster cluster, String version, String site) throws IOException {
