@@ -5,9 +5,18 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nats.client.Connection;
 import io.nats.client.Message;
+import io.nats.client.Options;
+import io.stretchc.backups.store.Transfer;
+import io.stretchc.backups.store.Transfer.Scope;
+import io.stretchc.backups.store.TransferException;
+import io.stretchc.cluster.observe.JetStreamApiError;
+import io.stretchc.nats.JnatsTransfer;
 import io.stretchc.platform.json.JsonText;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -33,6 +42,8 @@ final class FlowCluster implements AutoCloseable {
     static final int EDGE_PORT = 20779;
 
     private static final int FIRST_PORT = 20771;
+    private static final int TRANSFER_BYTES = 128 * 1024;
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final String PASSWORD = "flow-password";
     private static final String TOPOLOGY = """
             format: 1
@@ -59,6 +70,9 @@ final class FlowCluster implements AutoCloseable {
         ALL_ACCOUNTS,
         SYSTEM_ACCOUNT
     }
+
+    /** The archive of a stream, and the request that restores it. */
+    record Backup(String stream, String request, ByteArrayOutputStream archive) {}
 
     private final String version;
     private final int size;
@@ -87,9 +101,7 @@ final class FlowCluster implements AutoCloseable {
         declare("");
         cluster = RealCluster.boot(Binaries.of(version), compiled, home, environment(Access.ALL_ACCOUNTS));
         if (size > 1) {
-            try (var view = SystemView.connect(RealCluster.clientOptions("nats://127.0.0.1:" + FIRST_PORT)
-                    .userInfo("SYS", PASSWORD)
-                    .build())) {
+            try (var view = SystemView.connect(clientOptions("SYS").build())) {
                 cluster.awaitMetaGroup(view, cluster.names());
             } catch (RuntimeException | AssertionError e) {
                 cluster.close();
@@ -145,10 +157,7 @@ final class FlowCluster implements AutoCloseable {
 
     Connection connection(String account) {
         return clients.computeIfAbsent(
-                        account,
-                        user -> TestClient.connect(RealCluster.clientOptions("nats://127.0.0.1:" + FIRST_PORT)
-                                .userInfo(user, PASSWORD)
-                                .build()))
+                        account, user -> TestClient.connect(clientOptions(user).build()))
                 .connection();
     }
 
@@ -185,26 +194,39 @@ final class FlowCluster implements AutoCloseable {
             Objects.requireNonNull(connection("APP")
                             .getConsumerContext(stream, consumer)
                             .next())
-                    .ackSync(Duration.ofSeconds(10));
+                    .ackSync(TIMEOUT);
         } catch (Exception e) {
             throw new AssertionError(e);
         }
     }
 
-    /** Runs the nats CLI in the account {@code APP}. */
-    void runNats(String... arguments) throws IOException, InterruptedException {
-        var command = new ArrayList<>(List.of(
-                NatsCli.find().orElseThrow().toAbsolutePath().toString(),
-                "--no-context",
-                "-s",
-                "nats://APP:" + PASSWORD + "@127.0.0.1:" + FIRST_PORT));
-        command.addAll(List.of(arguments));
-        Process process = new ProcessBuilder(command)
-                .directory(home.toFile())
-                .redirectErrorStream(true)
-                .start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(output).isZero();
+    /** Backs up a stream of the account {@code APP}. */
+    Backup backUp(String stream) throws IOException, TransferException {
+        try (Transfer transfer = openTransfer()) {
+            var archive = new ByteArrayOutputStream();
+            String response = transfer.snapshot(
+                    stream, Scope.MESSAGES_AND_CONSUMERS, TRANSFER_BYTES, TRANSFER_BYTES, TIMEOUT, archive::write);
+            var description = (ObjectNode) JsonText.parseOrMissing(response);
+            return new Backup(stream, JsonText.toLine(description.retain("config", "state")), archive);
+        }
+    }
+
+    /** Unlike the nats CLI, a {@link Transfer} waits until its server knows the subscription that takes the archive. */
+    void restore(Backup backup) throws IOException, TransferException {
+        try (Transfer transfer = openTransfer()) {
+            var archive = new ByteArrayInputStream(backup.archive().toByteArray());
+            String response = transfer.restore(backup.stream(), backup.request(), TIMEOUT, archive::readNBytes);
+            assertThat(JetStreamApiError.parse(response)).isEmpty();
+        }
+    }
+
+    private static Transfer openTransfer() {
+        Options options = clientOptions("APP").reportNoResponders().build();
+        return new JnatsTransfer(TestClient.connect(options).connection(), "$JS.API");
+    }
+
+    private static Options.Builder clientOptions(String user) {
+        return RealCluster.clientOptions("nats://127.0.0.1:" + FIRST_PORT).userInfo(user, PASSWORD);
     }
 
     long lastSequence(String account, String stream) {
@@ -226,7 +248,7 @@ final class FlowCluster implements AutoCloseable {
 
     private Message send(String account, String subject, String body) {
         Message response = connection(account)
-                .requestWithTimeout(subject, body.getBytes(StandardCharsets.UTF_8), Duration.ofSeconds(10))
+                .requestWithTimeout(subject, body.getBytes(StandardCharsets.UTF_8), TIMEOUT)
                 .exceptionally(timeout -> null)
                 .join();
         assertThat(response).as(subject).isNotNull();

@@ -4,7 +4,6 @@ import static io.stretchc.real.FlowCluster.Access.ALL_ACCOUNTS;
 import static io.stretchc.real.FlowCluster.EXTERNAL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nats.client.impl.Headers;
@@ -311,20 +310,19 @@ final class FlowHealthIT {
     @ParameterizedTest
     @MethodSource("versions")
     void restoredOriginIsReportedOnlyIfItHasLostMessages(String version) throws Exception {
-        assumeTrue(NatsCli.find().isPresent(), "the nats CLI is missing");
         try (var cluster = new FlowCluster(version, SERVERS, home)) {
             for (String origin : List.of("INTACT", "FORKED")) {
                 int lost = origin.equals("FORKED") ? 2 : 0;
                 cluster.create("APP", origin, "");
                 cluster.publish(origin, 5 - lost, 1);
-                cluster.runNats("stream", "backup", origin, origin, "--no-progress");
+                FlowCluster.Backup backup = cluster.backUp(origin);
                 cluster.publish(origin, lost, 1);
                 cluster.create("APP", origin + "_M", "mirror: { name: " + origin + " }");
                 cluster.create("APP", origin + "_S", "sources: [{ name: " + origin + " }]");
                 await().until(() ->
                         cluster.lastSequence("APP", origin + "_M") + cluster.lastSequence("APP", origin + "_S") == 10);
                 cluster.request("APP", "$JS.API.STREAM.DELETE." + origin, "");
-                cluster.runNats("stream", "restore", origin, "--no-progress");
+                cluster.restore(backup);
                 cluster.publish(origin, 1 + lost, 1);
             }
             await().until(() -> Stream.of("INTACT_M", "INTACT_S", "FORKED_M")
