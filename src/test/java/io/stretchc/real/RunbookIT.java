@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.stretchc.recovery.steps.ClusterAction;
+import io.stretchc.recovery.steps.Condition;
+import io.stretchc.recovery.steps.MetaCondition.MetaSnapshotSaved;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StopServer;
 import java.io.IOException;
@@ -76,7 +78,7 @@ final class RunbookIT {
         }
     }
 
-    /** The runbook must wait until the meta group has no leader before the stand-ins start. */
+    /** Stand-ins may start only when the meta group has no leader, and the survivors have persisted its log. */
     @Test
     @Tag("long")
     @Timeout(value = 20, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -337,6 +339,13 @@ final class RunbookIT {
             if (step.action() instanceof StopServer stop
                     && request.contains(step.byHand().instructions())) {
                 runExpecting(0, "lab", "kill", stop.server().text());
+            }
+            for (Condition condition : step.before()) {
+                if (condition instanceof MetaSnapshotSaved && request.contains(condition.describe())) {
+                    await().pollInterval(Duration.ofSeconds(2))
+                            .until(() -> condition.holds(
+                                    runExpecting(0, "observe", STRETCH).snapshot()));
+                }
             }
         }
     }
