@@ -78,13 +78,7 @@ final class BackupIT {
             assumeTrue(found.isPresent(), "the nats CLI is not on this machine (STRETCHC_NATS_CLI, PATH)");
             var cli = new NatsCli(found.orElseThrow(), home);
             deleteAllStreams(client);
-            for (String stream : STREAMS) {
-                // The CLI fails if its server has not yet learned of the subscription that takes the chunks.
-                await().pollInterval(Duration.ofSeconds(2))
-                        .pollDelay(Duration.ZERO)
-                        .untilAsserted(() -> cli.run(lab.withCredentials(
-                                "stream", "restore", "--no-progress", ours.resolve("acc1/" + stream))));
-            }
+            restoreWithCli(cli, lab, ours);
             // After a restore, 2.10.27 does not respond to consumer requests for some time.
             await().ignoreExceptionsInstanceOf(IOException.class)
                     .untilAsserted(() ->
@@ -95,6 +89,15 @@ final class BackupIT {
             deleteAllStreams(client);
             lab.runOk("restore-stream", theirs.toString(), "--account", "acc1", "--topology", lab.topology());
             assertThat(findDifferences(client, before, home)).isEmpty();
+        }
+    }
+
+    private static void restoreWithCli(NatsCli cli, BackupLab lab, Path backup) throws Exception {
+        var interest = new RestoreInterest(lab.account());
+        try (interest) {
+            for (String stream : STREAMS) {
+                cli.run(lab.withCredentials("stream", "restore", "--no-progress", backup.resolve("acc1/" + stream)));
+            }
         }
     }
 
