@@ -21,13 +21,15 @@
   <properties>
     <!-- src/dist/release.sh sets it to the version of the tag. -->
     <revision>0.1.0-SNAPSHOT</revision>
-    <!-- What -Pall adds: unit tests of many more cases, and integration tests that are long or need root. -->
-    <tests.excluded>exhaustive</tests.excluded>
-    <its.excluded>long | root</its.excluded>
+    <!-- What -Pall adds: slow tests, unit tests of many more cases, and integration tests that are long or need root. -->
+    <tests.excluded>slow | exhaustive</tests.excluded>
+    <tests.included/>
+    <its.excluded>slow | long | root</its.excluded>
     <its.included/>
     <its.forks>2</its.forks>
-    <!-- A test's JVM lives for a minute: it compiles quickly instead of well, and needs no collector of many threads. -->
-    <tests.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</tests.jvm>
+    <!-- A test's JVM lives for a minute: it compiles quickly instead of well, and needs no collector of many threads.
+         The unit tests outgrow the code cache of 48 MB that it would then get. -->
+    <tests.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m</tests.jvm>
     <unit-tests.jvm>${tests.jvm}</unit-tests.jvm>
     <!-- Measuring coverage slows the unit tests down, so only -Pall does it. JaCoCo then sets argLine to its agent. -->
     <jacoco.skip>true</jacoco.skip>
@@ -316,6 +318,7 @@
           <trimStackTrace>false</trimStackTrace>
           <forkCount>2</forkCount>
           <argLine>@{argLine} ${unit-tests.jvm}</argLine>
+          <groups>${tests.included}</groups>
           <!-- mvn -B verify -Pall runs these as well -->
           <excludedGroups>${tests.excluded}</excludedGroups>
           <systemPropertyVariables>
@@ -444,7 +447,7 @@
 
   <profiles>
     <profile>
-      <!-- Adds the tests that are tagged exhaustive, long or root, and measures coverage. -->
+      <!-- Adds the tests that are tagged slow, exhaustive, long or root, and measures coverage. -->
       <id>all</id>
       <properties>
         <tests.excluded></tests.excluded>
@@ -494,6 +497,16 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- Only the tests that are tagged slow: .ci/run runs them after the default ones. -->
+      <id>slow</id>
+      <properties>
+        <tests.included>slow</tests.included>
+        <tests.excluded>exhaustive</tests.excluded>
+        <its.included>slow</its.included>
+        <its.excluded>long | root</its.excluded>
+      </properties>
     </profile>
     <profile>
       <!-- Of the integration tests, only the main paths on hosts with systemd and on Kubernetes. They need root. -->

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code --verbose} in child JVMs, since the log level is fixed for the life of a process. */
 @DisabledOnOs(OS.WINDOWS)
+@Tag("slow")
 class VerboseIT {
     private static final String SECRET = "hunter2";
     private static final String TOPOLOGY = "topologies/stretch.yaml";

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -63,6 +64,7 @@ public abstract class FailingCallsContract {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("slow")
     void aRestartKeepsTheFile(Fault fault) {
         failEachCall(
                 fault,
@@ -73,6 +75,7 @@ public abstract class FailingCallsContract {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("slow")
     void aServerThatCannotStartIsRolledBackByThisRunOrTheNext(Fault fault) {
         Function<ServerRuntime, Outcome> operation = driver -> driver.configure(RESTART, REACHABLE);
         String rolledBack = "runs as it did before this plan";
@@ -97,6 +100,7 @@ public abstract class FailingCallsContract {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("slow")
     void aStoppedServerStartsWithItsLastFile(Fault fault) {
         var start = new StartServer(SERVER, Role.SERVER, new SiteName("east"), /* blank= */ false);
         failEachCall(
@@ -139,6 +143,7 @@ public abstract class FailingCallsContract {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("slow")
     void otherChangesKeepTheInstalledSettings(Fault fault) {
         var version = ServerVersion.parse("2.12.15").orElseThrow();
         List<Function<ServerRuntime, Outcome>> operations = List.of(

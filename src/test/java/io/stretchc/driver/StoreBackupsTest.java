@@ -30,6 +30,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -275,6 +276,7 @@ class StoreBackupsTest {
         /** The transports remove noise before it gets here. */
         @ParameterizedTest
         @EnumSource(names = "NOISE", mode = EnumSource.Mode.EXCLUDE)
+        @Tag("slow")
         void aFailedCallIsReportedAndTheNextRunMakesAnIndependentBackup(CallFaults.Fault fault) {
             var faults = new CallFaults(1);
             ShellStoreFiles.Shell shell = (script, timeout) -> faults.call(() -> runShell(System.getenv(), script));

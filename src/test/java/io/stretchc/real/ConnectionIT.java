@@ -40,10 +40,12 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Connecting to real servers: certificate checks, the choice among addresses, and JWTs. */
+@Tag("slow")
 final class ConnectionIT {
     private static final String VERSION = "2.12.15";
     private static final String USERS = """

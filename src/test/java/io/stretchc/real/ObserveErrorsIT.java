@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Runs {@code observe} against endpoints that are unreachable, misconfigured or send garbage. Each must end promptly
  * with one error message and the right exit code.
  */
+@Tag("slow")
 final class ObserveErrorsIT {
     private static final String VERSION = "2.12.15";
     private static final List<String> CREDENTIALS = List.of("--user", "sys", "--password", "right");

@@ -23,6 +23,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Operates a cluster with each shipped pipeline, from the first commit to a failover. The servers run compiled files, a
  * client keeps writing, and every job has a fresh clone and no terminal. nats-server 2.10 reports no digest of its
- * configuration, so the two tests also cover both ways of checking {@code --from}.
+ * configuration, so the two versions also cover both ways of checking {@code --from}.
  */
 @SuppressWarnings("NullAway.Init") // the test method sets the fields before the steps that use them
 final class PipelineIT {
@@ -79,6 +80,7 @@ final class PipelineIT {
     private Path home = Path.of("");
 
     private final AtomicLong lastAcknowledged = new AtomicLong();
+    private final ScheduledExecutorService writer = Threads.scheduledPool("writer", 1);
     private GitRepository repository;
     private Pipeline pipeline;
     private LoopbackHosts hosts;
@@ -86,6 +88,22 @@ final class PipelineIT {
     private TestClient app;
 
     @Test
+    void theGitLabPipelineAppliesAChangeAndFailsOver() throws Exception {
+        repository = new GitRepository(home);
+        pipeline = new GitLabPipeline(home, repository);
+        startCluster("2.10.27");
+        planAndApply();
+        startWriting();
+
+        commitChange("max_bytes: 100MB", "max_bytes: 200MB");
+        planAndApply();
+        assertThat(orders().getMaxBytes()).isEqualTo(200L << 20);
+
+        aSiteFailsOver();
+    }
+
+    @Test
+    @Tag("slow")
     void theGitLabPipelineOperatesAClusterFromItsFirstCommitToAFailover() throws Exception {
         repository = new GitRepository(home);
         pipeline = new GitLabPipeline(home, repository);
@@ -101,35 +119,42 @@ final class PipelineIT {
     }
 
     private void operateCluster(String version) throws Exception {
+        startCluster(version);
+        firstCommitListsAndChecksCredentials();
+        startWriting();
+
+        aMergeWithoutChangesGivesAnEmptyPlan();
+        anUnappliedChangeIsNeverReportedAsNoChanges();
+        anImpossibleChangeFailsThePlan();
+        aStreamSettingChangedByHandMakesThePlanStale();
+        aServerSettingChangedByHandMakesThePlanStale();
+        aSecondApplyIsRefusedAndAKilledOneResumes();
+        assertSucceeds(pipeline.job("drift", new Run(Trigger.SCHEDULE, repository.push("main"), Map.of())));
+
+        aSiteFailsOver();
+    }
+
+    private void startCluster(String version) throws Exception {
         pipeline.secrets.putAll(PASSWORDS);
         hosts = new LoopbackHosts(home.resolve("hosts"), version, PASSWORDS);
-        ScheduledExecutorService writer = Threads.scheduledPool("writer", 1);
-        try {
-            startServers(TOPOLOGY.formatted(version, home) + hosts.lifecycle());
-            firstCommitListsAndChecksCredentials();
-            streams()
-                    .addStream(StreamConfiguration.builder()
-                            .name("UNDECLARED")
-                            .subjects("undeclared")
-                            .replicas(3)
-                            .build());
-            Future<?> unused = writer.scheduleWithFixedDelay(this::publish, 0, 200, TimeUnit.MILLISECONDS);
+        startServers(TOPOLOGY.formatted(version, home) + hosts.lifecycle());
+    }
 
-            aMergeWithoutChangesGivesAnEmptyPlan();
-            anUnappliedChangeIsNeverReportedAsNoChanges();
-            anImpossibleChangeFailsThePlan();
-            aStreamSettingChangedByHandMakesThePlanStale();
-            aServerSettingChangedByHandMakesThePlanStale();
-            aSecondApplyIsRefusedAndAKilledOneResumes();
-            assertSucceeds(pipeline.job("drift", new Run(Trigger.SCHEDULE, repository.push("main"), Map.of())));
+    /** Starts a client that writes to the declared stream, and to one that it creates. */
+    private void startWriting() throws Exception {
+        streams()
+                .addStream(StreamConfiguration.builder()
+                        .name("UNDECLARED")
+                        .subjects("undeclared")
+                        .replicas(3)
+                        .build());
+        Future<?> unused = writer.scheduleWithFixedDelay(this::publish, 0, 200, TimeUnit.MILLISECONDS);
+    }
 
-            writer.shutdown();
-            assertThat(writer.awaitTermination(1, TimeUnit.MINUTES)).isTrue();
-            aSiteFailsOver();
-        } finally {
-            writer.shutdownNow();
-            stop();
-        }
+    private void planAndApply() throws Exception {
+        Run run = push();
+        assertSucceeds(pipeline.job("plan", run));
+        assertApplied(run);
     }
 
     private void startServers(String topology) throws Exception {
@@ -295,6 +320,8 @@ final class PipelineIT {
     }
 
     private void aSiteFailsOver() throws Exception {
+        writer.shutdown();
+        assertThat(writer.awaitTermination(1, TimeUnit.MINUTES)).isTrue();
         awaitHealthy();
         String applied = repository.revision(APPLIED);
         for (String server : FRA) {
@@ -393,8 +420,12 @@ final class PipelineIT {
         return job.log();
     }
 
-    private void stop() throws Exception {
-        hosts.killAll();
+    @AfterEach
+    void stop() throws Exception {
+        writer.shutdownNow();
+        if (hosts != null) {
+            hosts.killAll();
+        }
         if (system != null) {
             system.close();
         }

@@ -7,6 +7,7 @@ import io.nats.client.api.Placement;
 import io.nats.client.api.StreamConfiguration;
 import io.nats.client.api.StreamInfo;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Applications create and delete streams between {@code plan} and {@code apply}. */
 @DisabledOnOs(OS.WINDOWS)
+@Tag("slow")
 final class SuccessorPlanIT {
     private static final int PORTS = 24_700;
     private static final int REFUSED = 4;

@@ -8,10 +8,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A topology without arbiters fails over on a version that needs one. */
+@Tag("slow")
 final class UndeclaredStandbysIT {
     private static final String TOPOLOGY = """
             format: 1

@@ -117,6 +117,7 @@ class InterruptionTest {
 
         @ParameterizedTest
         @MethodSource("selectedPlansOfEachTechnique")
+        @Tag("slow")
         void aPlanResumesFromTheObservedStateWhenItsJournalIsLost(String scenario, String version) throws Exception {
             var uninterrupted = SimulatedRun.of(scenario, version);
             uninterrupted.runToEnd();

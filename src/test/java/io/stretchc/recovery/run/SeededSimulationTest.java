@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -17,7 +18,8 @@ import org.junit.jupiter.api.Test;
  * -Dsimulation.runs=N} changes the number of seeds.
  */
 class SeededSimulationTest {
-    private static final int DEFAULT_RUNS = 2000;
+    private static final int ALL_RUNS = 2000;
+    private static final int QUICK_RUNS = 500;
     private static final int REPEATED_RUNS = 30;
 
     @Test
@@ -28,8 +30,17 @@ class SeededSimulationTest {
             assertThatCode(run::run).as(run.cluster::log).doesNotThrowAnyException();
             return;
         }
-        List<String> failures = LongStream.range(0, Long.getLong("simulation.runs", DEFAULT_RUNS))
-                .mapToObj(SeededSimulationTest::findFailure)
+        assertRunsPass(LongStream.range(0, Long.getLong("simulation.runs", QUICK_RUNS)));
+    }
+
+    @Test
+    @Tag("slow")
+    void theRunsOfFurtherSeedsReachTheirGoalsInsideTheirApprovals() {
+        assertRunsPass(LongStream.range(QUICK_RUNS, ALL_RUNS));
+    }
+
+    private static void assertRunsPass(LongStream seeds) {
+        List<String> failures = seeds.mapToObj(SeededSimulationTest::findFailure)
                 .flatMap(Optional::stream)
                 .toList();
         if (!failures.isEmpty()) {
@@ -69,7 +80,7 @@ class SeededSimulationTest {
                 "successor: ",
                 "> $JS.API.CONSUMER.DELETE.foo.watcher",
                 "$ start "));
-        for (long seed = 0; seed < DEFAULT_RUNS && !missing.isEmpty(); seed++) {
+        for (long seed = 0; seed < QUICK_RUNS && !missing.isEmpty(); seed++) {
             SeededRun run = SeededOperations.runOf(seed);
             run.run();
             missing.removeIf(run.cluster.log()::contains);
@@ -82,7 +93,7 @@ class SeededSimulationTest {
     void aSeedAlwaysGivesTheSameRun() throws Exception {
         var random = new Random(1);
         for (int i = 0; i < REPEATED_RUNS; i++) {
-            long seed = random.nextInt(DEFAULT_RUNS);
+            long seed = random.nextInt(ALL_RUNS);
             SeededRun first = SeededOperations.runOf(seed);
             SeededRun second = SeededOperations.runOf(seed);
 
