@@ -23,13 +23,12 @@
     <revision>0.1.0-SNAPSHOT</revision>
     <!-- What -Pall adds: slow tests, unit tests of many more cases, and integration tests that are long or need root. -->
     <tests.excluded>slow | exhaustive</tests.excluded>
-    <tests.included/>
     <its.excluded>slow | long | root</its.excluded>
     <its.included/>
     <its.forks>2</its.forks>
     <!-- A test's JVM lives for a minute: it compiles quickly instead of well, and needs no collector of many threads.
-         The unit tests outgrow the code cache of 48 MB that it would then get. -->
-    <tests.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m</tests.jvm>
+         The unit tests outgrow the code cache of 48 MB that it would then get. Huge pages exist only on Linux. -->
+    <tests.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</tests.jvm>
     <unit-tests.jvm>${tests.jvm}</unit-tests.jvm>
     <!-- Measuring coverage slows the unit tests down, so only -Pall does it. JaCoCo then sets argLine to its agent. -->
     <jacoco.skip>true</jacoco.skip>
@@ -318,7 +317,6 @@
           <trimStackTrace>false</trimStackTrace>
           <forkCount>2</forkCount>
           <argLine>@{argLine} ${unit-tests.jvm}</argLine>
-          <groups>${tests.included}</groups>
           <!-- mvn -B verify -Pall runs these as well -->
           <excludedGroups>${tests.excluded}</excludedGroups>
           <systemPropertyVariables>
@@ -502,7 +500,7 @@
       <!-- Only the tests that are tagged slow: .ci/run runs them after the default ones. -->
       <id>slow</id>
       <properties>
-        <tests.included>slow</tests.included>
+        <groups>slow</groups>
         <tests.excluded>exhaustive</tests.excluded>
         <its.included>slow</its.included>
         <its.excluded>long | root</its.excluded>

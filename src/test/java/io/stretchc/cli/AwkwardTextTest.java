@@ -26,6 +26,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -72,6 +73,7 @@ class AwkwardTextTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("slow")
     void textReachesTheServerUnchangedAndBreaksNoCommand(int seed) throws IOException {
         var random = new Random(seed * 0x9E3779B97F4A7C15L); // consecutive seeds would give similar first numbers
         String description = text(random);

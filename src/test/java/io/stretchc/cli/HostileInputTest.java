@@ -27,7 +27,7 @@ import org.junit.jupiter.api.TestFactory;
  * the hostile value literally. {@link ConfTokens} reads the files back.
  */
 class HostileInputTest {
-    /** One in this many cases runs by default; the profile {@code all} runs the others. */
+    /** One in this many cases runs in the gate; the profile {@code all} runs the others. */
     private static final int SAMPLE_INTERVAL = 13;
 
     private static final int ROTATION_INTERVAL = 11;
@@ -78,6 +78,7 @@ class HostileInputTest {
     }
 
     @TestFactory
+    @Tag("slow")
     Stream<DynamicTest> aHostileValueIsRefusedOrCarriedLiterally() throws IOException {
         return tests(hostileValues(), Selection.SAMPLE);
     }

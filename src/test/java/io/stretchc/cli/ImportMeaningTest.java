@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -340,6 +341,7 @@ class ImportMeaningTest {
 
     @ParameterizedTest
     @MethodSource("unboundedInputs")
+    @Tag("slow")
     void unboundedInputIsRefusedWithTheLimit(String name, String text, InputLimit limit) throws IOException {
         String file = write(name, text);
 

@@ -13,12 +13,14 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** An input beyond a limit is refused before it is processed, and the refusal names the limit. */
+@Tag("slow")
 class LargeFileTest {
     private static final int LIMIT = 10 * 1024 * 1024;
 

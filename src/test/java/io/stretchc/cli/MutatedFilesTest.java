@@ -140,6 +140,7 @@ class MutatedFilesTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("slow")
     void aMutatedFileIsReadOrRefused(Kind kind) throws Exception {
         checkMutations(kind, 40);
     }

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** On a cluster, exactly those mirrors fail about which {@code validate} warns. */
+@Tag("slow")
 final class CopyRequirementsIT {
     private static final String URL = "nats://127.0.0.1:21531";
     private static final int MESSAGES = 200;

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Rolls out imports with {@code plan} and {@code apply}, and checks that streams of other accounts get the messages. */
 @ExtendWith(FixedPorts.class)
+@Tag("slow")
 final class ImportRolloutIT {
     private static final int PORT = 21261;
 

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * On servers started from the compiled files of a random topology, a successful {@code apply} leaves nothing to plan.
  */
+@Tag("slow")
 final class RandomTopologiesIT {
     private static final int FIRST_PORT = 28_800;
     private static final int EXIT_CHANGES_PENDING = 3;

@@ -22,6 +22,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Plan and apply change exactly the stream settings that the plan lists, on servers started from compiled files. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(FixedPorts.class)
+@Tag("slow")
 final class StreamEditIT {
     private static final String VERSION = "2.15.3";
     private static final long SEED = Long.getLong("seed", 1);

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * as invalid, and its shell runbook must not execute any text from the plan.
  */
 class ForgedPlanTest {
-    /** One in this many forgeries of each plan is rendered by default; the profile {@code all} renders the others. */
+    /** One in this many forgeries of each plan is rendered in the gate; the profile {@code all} renders the others. */
     private static final int SAMPLE_INTERVAL = 7;
 
     private static final String SHELL_INJECTION =
@@ -71,6 +71,7 @@ class ForgedPlanTest {
 
     @ParameterizedTest
     @MethodSource("plans")
+    @Tag("slow")
     void aForgedPlanIsRenderedOrRejected(String plan) {
         Selection.SAMPLE.select(forgeries(plan), SAMPLE_INTERVAL).forEach(ForgedPlanTest::assertRenderedOrRejected);
     }
@@ -116,6 +117,7 @@ class ForgedPlanTest {
     /** The runbook is run to its end, ignoring failures. */
     @ParameterizedTest
     @MethodSource("plans")
+    @Tag("slow")
     void theShellRunbookDoesNotExecuteForgedText(String plan) throws Exception {
         Path bin = Files.createDirectories(home.resolve("bin"));
         executable(bin.resolve("nats"), FAKE_NATS_CLI);

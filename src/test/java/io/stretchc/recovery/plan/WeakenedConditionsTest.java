@@ -53,6 +53,7 @@ class WeakenedConditionsTest {
             "take_census: silent of [answering, silent]");
 
     @Test
+    @Tag("slow")
     void everyPostconditionIsNeeded() {
         assertThat(findImpliedConditions(sampledScenarios())).isSubsetOf(IMPLIED);
     }

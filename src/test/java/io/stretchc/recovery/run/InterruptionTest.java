@@ -104,6 +104,7 @@ class InterruptionTest {
 
         @ParameterizedTest
         @MethodSource("selectedPlansOfEachTechnique")
+        @Tag("slow")
         void aPlanKilledAtAnyPointResumesToTheSameEnd(String scenario, String version) throws Exception {
             var uninterrupted = SimulatedRun.of(scenario, version);
             uninterrupted.runToEnd();

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -89,6 +90,7 @@ class PlantedFaultsTest {
 
     /** Only a run that resumes after a crash of {@code apply} reads the journal. */
     @Test
+    @Tag("slow")
     void findsAJournalThatTakesACallForItsResult() {
         assertFinds(
                 Property.STOPS_ONLY_FOR_CAUSE,
