@@ -156,6 +156,10 @@ public enum ServerFact {
     MIRRORS_SHARE_WORK_QUEUES,
     /** A message that a mirror or source takes from a work queue is removed from all replicas, not only the leader's. */
     COPIED_WORK_LEAVES_ALL_REPLICAS,
+    /** JSZ has the limits of the block jetstream.limits. */
+    JETSTREAM_LIMITS_REPORTED,
+    /** A server without max_file_store counts its own streams as free space when it derives that limit. */
+    DERIVED_LIMIT_INCLUDES_USAGE,
     /** A server checks the value of jetstream_cluster_migrate. */
     CLUSTER_MIGRATE_HAS_A_TYPE,
     /** A server does not start with a cycle of stream imports that rename their subjects. */

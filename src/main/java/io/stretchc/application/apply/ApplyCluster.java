@@ -70,16 +70,19 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
      * What the steps need of the observations.
      *
      * @param configurations whether snapshots have the servers' configurations, which take one more request to each server
+     * @param health whether snapshots have the servers' health checks, which take another
      */
-    private record Needs(boolean configurations, boolean runningCluster, boolean onlyHosts) {
-        static final Needs OF_STREAM_CHANGES =
-                new Needs(/* configurations= */ false, /* runningCluster= */ true, /* onlyHosts= */ false);
+    private record Needs(boolean configurations, boolean health, boolean runningCluster, boolean onlyHosts) {
+        static final Needs OF_STREAM_CHANGES = new Needs(
+                /* configurations= */ false, /* health= */ false, /* runningCluster= */ true, /* onlyHosts= */ false);
 
         static Needs of(Plan plan) {
             boolean configurations = plan.steps().stream()
                     .anyMatch(s -> s.action().is(CONFIGURES_SERVER)
                             || s.after().stream().anyMatch(Condition::needsConfigurations));
-            return new Needs(configurations, plan.needsRunningCluster(), plan.changesOnlyHosts());
+            boolean health =
+                    plan.steps().stream().anyMatch(step -> step.action().restartedServer() != null);
+            return new Needs(configurations, health, plan.needsRunningCluster(), plan.changesOnlyHosts());
         }
     }
 
@@ -121,13 +124,21 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
     /** Retries once through another server if the connected one stalls; observing changes nothing. */
     @Override
     public ClusterSnapshot look() throws QueryFault {
-        return look(observer -> needs.configurations() ? observer : observer.withoutConfigurations());
+        return look(observer ->
+                needs.health() ? withNeededConfigurations(observer).withHealth() : withNeededConfigurations(observer));
     }
 
-    /** Takes a snapshot that also has the limits of accounts, on which the plan depends. */
+    private Observer withNeededConfigurations(Observer observer) {
+        return needs.configurations() ? observer : observer.withoutConfigurations();
+    }
+
+    /** Takes a snapshot that also has what a plan depends on: the limits of accounts, health, and compared replicas. */
     ClusterSnapshot lookWithAccounts() throws QueryFault {
+        UnaryOperator<Observer> scope = topology.backbone().access().operator() == null
+                ? this::withNeededConfigurations
+                : Observer::withAccounts;
         UnsettledGroups.Observation observation =
-                topology.backbone().access().operator() == null ? this::look : () -> look(Observer::withAccounts);
+                () -> look(observer -> scope.apply(observer).withHealth().withReplicaComparison());
         return needs.runningCluster()
                 ? UnsettledGroups.observeAndConfirm(this::pause, observation)
                 : observation.take();
@@ -140,7 +151,9 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
                         connectAllAccounts(new ArrayList<>()),
                         Timeouts.DEFAULT,
                         console.clock()::now)
-                .withAccounts();
+                .withAccounts()
+                .withHealth()
+                .withReplicaComparison();
         return UnsettledGroups.observeAndConfirm(this::pause, () -> observer.observe(LiveCluster.expected(topology)));
     }
 

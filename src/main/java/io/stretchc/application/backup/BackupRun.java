@@ -11,6 +11,8 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.DisplayedGaps;
 import io.stretchc.cluster.snapshot.Gap;
+import io.stretchc.cluster.snapshot.ReplicaDamage;
+import io.stretchc.cluster.snapshot.ReplicaReadings;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerVersion;
@@ -87,6 +89,24 @@ public record BackupRun(Console console, String outputDirectory, int parallel, i
         if (stream.config().isMemoryStorage()
                 && !ServerFact.ARCHIVES_BY_MESSAGE.isTrueFor(leaderVersion(stream, snapshot))) {
             return Optional.of("nats-server before 2.15 cannot back up streams with memory storage");
+        }
+        return findIncompleteLeader(stream, snapshot);
+    }
+
+    /** The leader writes the archive, which would replace an earlier backup that has the missing messages. */
+    private static Optional<String> findIncompleteLeader(StreamState stream, ClusterSnapshot snapshot) {
+        boolean isDamaged = ReplicaDamage.find(snapshot, stream)
+                .filter(ReplicaDamage::lacksCompleteLeader)
+                .isPresent();
+        if (isDamaged) {
+            return Optional.of(Messages.format(
+                    "its leader `%s` lacks messages that another replica has (%s); `stretchc status` shows the repair",
+                    stream.live().leader(), stream.describeReplicas()));
+        }
+        if (stream.live().comparison() == null
+                && ReplicaReadings.of(snapshot, stream).mayLeaderBeIncomplete()) {
+            return Optional.of("its replicas could not be compared, so its leader may lack messages ("
+                    + stream.describeReplicas() + ")");
         }
         return Optional.empty();
     }

@@ -76,7 +76,10 @@ public final class LiveCluster implements AutoCloseable {
     /** Observes the cluster once. The timeouts of the first call apply to all later ones. */
     public ClusterSnapshot observe(ExpectedCluster expected, Timeouts timeouts) throws QueryFault {
         if (observer == null) {
-            observer = new Observer(system, accounts, timeouts, clock::now).withAccounts();
+            observer = new Observer(system, accounts, timeouts, clock::now)
+                    .withAccounts()
+                    .withHealth()
+                    .withReplicaComparison();
         }
         Observer reused = observer;
         ClusterSnapshot snapshot = UnsettledGroups.observeAndConfirm(system::pause, () -> reused.observe(expected));

@@ -8,16 +8,14 @@ import io.stretchc.recovery.plan.Scenario;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/**
- * {@code stretchc plan refill}: plans how streams whose leader lacks messages are refilled from their fullest replica.
- */
+/** {@code stretchc plan refill}: plans the repair of replicas that lack messages or have stopped. */
 @Command(
         name = "refill",
         hidden = true,
         description = {
-            "Plan to resynchronize streams whose leader lacks messages that another replica has.",
-            "The servers with incomplete replicas are stopped together and restarted with empty stores. They then"
-                    + " catch up from the most complete replica.",
+            "Plan to repair replicas that lack messages, or that have stopped after a write error.",
+            "A damaged replica is copied again from a complete one. If its stream can be neither moved nor scaled, or its"
+                    + " leader is behind, the server restarts with an empty store.",
             PlanScenarios.SELECTED_AUTOMATICALLY
         },
         footerHeading = AbstractCommand.EXAMPLE,

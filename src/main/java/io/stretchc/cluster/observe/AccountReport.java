@@ -5,6 +5,7 @@ import io.stretchc.cluster.snapshot.AccountState;
 import io.stretchc.cluster.snapshot.AccountState.Status;
 import io.stretchc.cluster.snapshot.AccountTier;
 import io.stretchc.cluster.snapshot.AccountUsage;
+import io.stretchc.cluster.snapshot.AssetLimits;
 import java.time.Instant;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -65,7 +66,13 @@ record AccountReport(
                 streams > 0 ? streams : AccountTier.UNLIMITED,
                 Math.max(AccountTier.UNLIMITED, limits.path("mem_storage").asLong()),
                 Math.max(AccountTier.UNLIMITED, limits.path("disk_storage").asLong()),
-                AccountUsage.NONE);
+                AccountUsage.NONE,
+                new AssetLimits(
+                        limits.path("consumer").asLong(),
+                        limits.path("max_ack_pending").asLong(),
+                        limits.path("disk_max_stream_bytes").asLong(),
+                        limits.path("mem_max_stream_bytes").asLong(),
+                        limits.path("max_bytes_required").asBoolean()));
     }
 
     AccountState toState(List<String> stoppedStreams) {

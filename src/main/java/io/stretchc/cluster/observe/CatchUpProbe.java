@@ -201,7 +201,7 @@ record CatchUpProbe(ClusterQuery system, Timeouts timeouts) {
         var round = new Round(new ConcurrentHashMap<>(), ConcurrentHashMap.newKeySet());
         var tasks = new ArrayList<Callable<Round>>();
         accountsByServer.forEach((server, accounts) -> tasks.add(() -> {
-            queryStreams(server, jszRequest(accounts).put("consumer", withConsumers), round);
+            queryStreams(server, JszPager.streamsOf(accounts).put("consumer", withConsumers), round);
             return round;
         }));
         laggards.stream()
@@ -213,15 +213,6 @@ record CatchUpProbe(ClusterQuery system, Timeouts timeouts) {
                 }));
         JetStreamReader.runInParallel(tasks, timeouts.parallelism());
         return round;
-    }
-
-    /** JSZ can be restricted to one account, but not to several. */
-    private static ObjectNode jszRequest(SortedSet<String> accounts) {
-        ObjectNode request = JszPager.allAccounts();
-        if (accounts.size() == 1) {
-            request.put("account", accounts.first());
-        }
-        return request.put("streams", true);
     }
 
     private void queryStreams(ServerState server, ObjectNode request, Round round) throws QueryFault {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
@@ -63,6 +64,15 @@ final class JszPager {
     /** Returns the options of a request for all accounts. Without a limit, servers report only 1,024. */
     static ObjectNode allAccounts() {
         return JsonNodeFactory.instance.objectNode().put("accounts", true).put("limit", Integer.MAX_VALUE);
+    }
+
+    /** Returns the options of a request for the streams of these accounts. JSZ can select one account, but not several. */
+    static ObjectNode streamsOf(SortedSet<String> accounts) {
+        ObjectNode request = allAccounts();
+        if (accounts.size() == 1) {
+            request.put("account", accounts.first());
+        }
+        return request.put("streams", true);
     }
 
     Result read() throws QueryFault {

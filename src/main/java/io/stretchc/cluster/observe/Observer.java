@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Observes a live cluster without changing it. An observation has five phases:
+ * Observes a live cluster without changing it. An observation has these phases:
  *
  * <ol>
  *   <li>Ping all servers over the system account, to find out which are running.
@@ -45,6 +45,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>For accounts with credentials, list the streams that the meta leader knows ({@link AccountLister}).
  *   <li>On request, read the accounts of a cluster in operator mode ({@link AccountReader}), during the previous phase.
  *   <li>Check whether lagging members keep up with their leaders ({@link CatchUpProbe}).
+ *   <li>On request, ask each server for its health ({@link HealthProbe}), and compare replicas ({@link ReplicaProbe}).
  * </ol>
  *
  * <p>What cannot be observed is recorded as a {@link Gap}. Only a cluster that cannot be queried at all causes an
@@ -56,6 +57,8 @@ public final class Observer {
     private final InstantSource clock;
     private boolean readsConfigurations = true;
     private boolean readsAccounts;
+    private boolean readsHealth;
+    private boolean comparesReplicas;
     private Timeouts timeouts;
 
     /**
@@ -87,6 +90,18 @@ public final class Observer {
      */
     public Observer withAccounts() {
         readsAccounts = true;
+        return this;
+    }
+
+    /** Adds the result of each server's own health check to the observation. */
+    public Observer withHealth() {
+        readsHealth = true;
+        return this;
+    }
+
+    /** Reads the replicas of busy streams until they can be compared. Callers that poll compare their own snapshots. */
+    public Observer withReplicaComparison() {
+        comparesReplicas = true;
         return this;
     }
 
@@ -212,7 +227,11 @@ public final class Observer {
                 streams,
                 List.copyOf(gaps),
                 withUsage(accountStates, streams));
-        return RestartedPeers.markUnconfirmed(new CatchUpProbe(system, timeouts).probe(snapshot));
+        ClusterSnapshot probed = RestartedPeers.markUnconfirmed(new CatchUpProbe(system, timeouts).probe(snapshot));
+        if (readsHealth) {
+            probed = new HealthProbe(system, timeouts).probe(probed);
+        }
+        return comparesReplicas ? new ReplicaProbe(system, timeouts).probe(probed) : probed;
     }
 
     private static List<AccountState> withUsage(List<AccountState> accounts, List<StreamState> streams) {

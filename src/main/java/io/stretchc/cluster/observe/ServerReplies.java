@@ -2,6 +2,7 @@ package io.stretchc.cluster.observe;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.stretchc.cluster.snapshot.ServerLimits;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.ServerState.JetStream;
 import io.stretchc.cluster.snapshot.ServerState.Links;
@@ -65,8 +66,22 @@ record ServerReplies(
                 meta.isMissingNode() ? null : RaftGroupParser.parseMetaView(meta, metaLog),
                 usage,
                 ReportedSettings.of(varz, accounts),
-                links());
+                links(),
+                limits(data.path("limits")),
+                null);
         return new ServerReport(identity.with(jetStreamState(), live), meta, ReportedSettings.isOperatorMode(varz));
+    }
+
+    private @Nullable ServerLimits limits(JsonNode jetStreamLimits) {
+        long maxConnections = varz.path("max_connections").asLong();
+        var limits = new ServerLimits(
+                Math.max(0, jetStreamLimits.path("max_ha_assets").asLong()),
+                Math.max(0, jetStreamLimits.path("max_ack_pending").asLong()),
+                Math.max(0, jetStreamLimits.path("max_request_batch").asLong()),
+                Math.max(0, jetStreamLimits.path("max_duplicate_window").asLong()),
+                Math.max(0, jetStreamLimits.path("default_max_consumers").asLong()),
+                maxConnections > 0 && varz.path("connections").asLong() >= maxConnections ? maxConnections : 0);
+        return limits.equals(ServerLimits.NONE) ? null : limits;
     }
 
     private JetStream jetStreamState() {

@@ -334,6 +334,7 @@ final class StreamCollector {
                     pendingChange,
                     unassigned,
                     findLatestCreation(),
+                    null,
                     null);
             return new StreamState(account, name, bestReport.config(), members(), all, live);
         }

@@ -20,8 +20,16 @@ final class StreamDetailParser {
         JsonNode state = stream.path("state");
         long first = state.path("first_seq").asLong();
         long last = state.path("last_seq").asLong();
+        long messages = state.path("messages").asLong();
+        boolean expires = messages > 0 && stream.path("config").path("max_age").asLong() > 0;
         var replica = new StreamState.Replica(
-                server, state.path("messages").asLong(), state.path("bytes").asLong(), first, last);
+                server,
+                messages,
+                state.path("bytes").asLong(),
+                first,
+                last,
+                /* renumbered= */ false,
+                expires ? StreamReading.parseTime(state.path("first_ts")).orElse(null) : null);
         var consumers = new ArrayList<StreamReport.ConsumerReport>();
         stream.path("consumer_detail").forEach(c -> consumers.add(parseConsumer(server, c, config.replicas())));
         String name = stream.path("name").asText();
@@ -88,7 +96,8 @@ final class StreamDetailParser {
                 ackFloor.path("stream_seq").asLong(),
                 ackFloor.path("consumer_seq").asLong(),
                 consumer.path("num_pending").asLong(),
-                consumer.path("num_ack_pending").asLong());
+                consumer.path("num_ack_pending").asLong(),
+                isLeader(group, server) && ConsumerActivity.isStalled(consumer));
         String name = consumer.path("name").asText();
         boolean durable = config.path("durable_name").isTextual();
         List<Member> members = parseMembers(group, server, replicas == 0 ? streamReplicas : replicas);

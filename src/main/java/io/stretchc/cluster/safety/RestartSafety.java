@@ -73,7 +73,16 @@ public final class RestartSafety {
     public boolean mustWaitFor(StreamState stream) {
         return stream.live().leader() != null
                 && isOnStoppingServer(stream.members())
-                && !hasEnoughCurrentReplicas(stream);
+                && !hasEnoughCurrentReplicas(stream)
+                && !awaitsAnotherRepair(stream);
+    }
+
+    /** If replicas have stopped on several servers, one of these must restart first, and waiting helps neither. */
+    private boolean awaitsAnotherRepair(StreamState stream) {
+        boolean isRepair = stopping.stream()
+                .flatMap(server -> snapshot.server(server).stream())
+                .anyMatch(server -> !server.stoppedReplicas().isEmpty());
+        return isRepair && !stopping.containsAll(snapshot.serversWithStoppedReplicaOf(stream));
     }
 
     /**
@@ -90,7 +99,7 @@ public final class RestartSafety {
         var paths = new ArrayList<String>();
         for (StreamState stream : snapshot.streams()) {
             for (ConsumerState consumer : stream.consumers()) {
-                if (consumer.durable() && mustWaitFor(consumer)) {
+                if (consumer.durable() && mustWaitFor(consumer) && !awaitsAnotherRepair(stream)) {
                     paths.add(StreamPath.of(stream.account(), stream.name()) + "/" + consumer.name());
                 }
             }

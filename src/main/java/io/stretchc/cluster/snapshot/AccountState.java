@@ -103,6 +103,11 @@ public record AccountState(
         return explainExcess(replicas, tier -> tier.usageOfScaling(streams, replicas));
     }
 
+    /** Says in a clause why streams with this many replicas cannot reserve further bytes with {@code max_bytes}. */
+    public Optional<String> explainExcessOfReservation(int replicas, String storage, long bytes) {
+        return explainExcess(replicas, tier -> tier.usageOfReservation(replicas, storage, bytes));
+    }
+
     private Optional<String> explainExcess(int replicas, Function<AccountTier, AccountUsage> further) {
         Optional<AccountTier> tier = tierFor(replicas);
         if (tier.isPresent()) {

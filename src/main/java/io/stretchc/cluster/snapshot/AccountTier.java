@@ -1,9 +1,13 @@
 package io.stretchc.cluster.snapshot;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.stretchc.language.topology.AccountSpec;
+import io.stretchc.language.topology.Bytes;
 import io.stretchc.platform.text.Messages;
 import java.util.Collection;
+import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The JetStream limits of an account for streams with one replica count, or for all its streams. A tier for one count
@@ -12,20 +16,73 @@ import java.util.Optional;
  * @param replicas the replica count, or {@link #ANY_REPLICAS}
  * @param maxStreams like the other limits, {@link #UNLIMITED} if there is none
  * @param used the use by the observed streams
+ * @param assetLimits null if there are none
  */
 public record AccountTier(
         @JsonProperty("replicas") int replicas,
         @JsonProperty("max_streams") long maxStreams,
         @JsonProperty("max_memory") long maxMemory,
         @JsonProperty("max_file") long maxFile,
-        @JsonProperty("used") AccountUsage used) {
+        @JsonProperty("used") AccountUsage used,
+        @JsonProperty("assets") @Nullable AssetLimits assetLimits) {
     public static final int ANY_REPLICAS = 0;
     public static final long UNLIMITED = -1;
+
+    public AccountTier {
+        assetLimits = AssetLimits.NONE.equals(assetLimits) ? null : assetLimits;
+    }
+
+    /** Creates a tier without limits for single streams and consumers. */
+    public AccountTier(int replicas, long maxStreams, long maxMemory, long maxFile, AccountUsage used) {
+        this(replicas, maxStreams, maxMemory, maxFile, used, null);
+    }
+
+    /** Returns the limits that the topology declares for an account, without their use. */
+    static AccountTier declaredBy(AccountSpec account) {
+        AccountSpec.JetStreamLimits limits = account.jetstream();
+        int maxStreams = Objects.requireNonNullElse(limits.maxStreams(), 0);
+        return new AccountTier(
+                ANY_REPLICAS,
+                maxStreams > 0 ? maxStreams : UNLIMITED,
+                bytesOrUnlimited(limits.maxMemory()),
+                bytesOrUnlimited(limits.maxFile()),
+                AccountUsage.NONE,
+                AssetLimits.declaredBy(account));
+    }
+
+    private static long bytesOrUnlimited(@Nullable Bytes limit) {
+        return limit == null ? UNLIMITED : Math.max(UNLIMITED, limit.count());
+    }
+
+    boolean hasLimits() {
+        return maxStreams != UNLIMITED || maxMemory != UNLIMITED || maxFile != UNLIMITED || assetLimits != null;
+    }
+
+    public AssetLimits perAsset() {
+        return Objects.requireNonNullElse(assetLimits, AssetLimits.NONE);
+    }
+
+    /** Returns the limit of {@code file} or {@code memory} storage. */
+    public long maxBytes(String storage) {
+        return storage.equals("memory") ? maxMemory : maxFile;
+    }
+
+    /** Returns whether the storage of this tier has no room for another message of a stream's average size. */
+    public boolean isFullFor(StreamState stream) {
+        String storage = stream.config().storage();
+        long averageSize = stream.bytes() / Math.max(1, stream.maxOverReplicas(StreamState.Replica::messages));
+        return maxBytes(storage) != UNLIMITED
+                && used.stored(storage)
+                                + charge(
+                                        Math.max(1, averageSize),
+                                        stream.config().replicas())
+                        > maxBytes(storage);
+    }
 
     /** Returns this tier with the use by those of the account's streams that it covers. */
     AccountTier withUsageOf(Collection<StreamState> streams) {
         AccountUsage total = streams.stream().map(this::presentUsage).reduce(AccountUsage.NONE, AccountUsage::plus);
-        return new AccountTier(replicas, maxStreams, maxMemory, maxFile, total);
+        return new AccountTier(replicas, maxStreams, maxMemory, maxFile, total, assetLimits);
     }
 
     /** Returns the name in the JWT, such as {@code R3}; empty for the limits of an account without tiers. */
@@ -40,6 +97,10 @@ public record AccountTier(
     AccountUsage usageOfNewStreams(int count, int streamReplicas, String storage, long bytesEach) {
         long bytes = count * charge(bytesEach, streamReplicas);
         return AccountUsage.of(count, storage, bytes, bytes);
+    }
+
+    AccountUsage usageOfReservation(int streamReplicas, String storage, long bytes) {
+        return AccountUsage.of(0, storage, 0, charge(bytes, streamReplicas));
     }
 
     /** Returns by how much the use of this tier changes when streams get a replica count that it covers. */

@@ -20,6 +20,15 @@ public record AccountUsage(
                 : new AccountUsage(streams, 0, stored, 0, reserved);
     }
 
+    /** Returns the stored bytes of {@code file} or {@code memory} storage. */
+    public long stored(String storage) {
+        return storage.equals("memory") ? memory : file;
+    }
+
+    public long reserved(String storage) {
+        return storage.equals("memory") ? reservedMemory : reservedFile;
+    }
+
     AccountUsage plus(AccountUsage other) {
         return new AccountUsage(
                 streams + other.streams,

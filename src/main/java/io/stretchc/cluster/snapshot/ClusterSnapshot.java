@@ -8,6 +8,9 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.platform.json.Stored;
+import io.stretchc.release.ServerFact;
+import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -316,6 +319,37 @@ public record ClusterSnapshot(
                 .flatMap(o -> stream(stream.account(), o.name()).stream())
                 .filter(s -> s.live().leader() != null)
                 .toList();
+    }
+
+    /**
+     * Returns whether a stream is a work queue whose followers keep the messages that a mirror or source has taken. Only
+     * an upgrade prevents that.
+     */
+    public boolean keepsCopiedWorkOnFollowers(StreamState stream) {
+        return stream.config().isWorkQueue()
+                && oldestVersion()
+                        .filter(version -> !ServerFact.COPIED_WORK_LEAVES_ALL_REPLICAS.isTrueFor(version))
+                        .isPresent()
+                && streams.stream()
+                        .filter(other -> other.account().equals(stream.account()))
+                        .flatMap(other -> other.live().origins().stream())
+                        .anyMatch(origin -> origin.name().equals(stream.name()));
+    }
+
+    /** Returns the servers on which a replica of the stream, or of one of its consumers, has stopped after a write error. */
+    public List<ServerName> serversWithStoppedReplicaOf(StreamState stream) {
+        return servers.stream()
+                .filter(server -> server.stoppedReplicas().stream().anyMatch(error -> error.isAbout(stream)))
+                .map(ServerState::name)
+                .toList();
+    }
+
+    /** Returns the time of the observation, by the server whose clock is furthest ahead; empty if none reported it. */
+    public Optional<Instant> latestServerTime() {
+        return ownClusterServers().stream()
+                .flatMap(server -> Stream.ofNullable(server.live().links()))
+                .map(links -> OffsetDateTime.parse(links.serverTime()).toInstant())
+                .max(Comparator.naturalOrder());
     }
 
     /** Returns the oldest running version, which limits what the cluster can do; empty if no server responded. */

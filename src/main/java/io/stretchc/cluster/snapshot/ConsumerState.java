@@ -90,6 +90,7 @@ public record ConsumerState(
      * @param ackFloor the stream sequence up to which all messages are acknowledged
      * @param pending the number of matching messages that were not delivered yet
      * @param ackPending the number of messages that were delivered but not acknowledged
+     * @param stalled whether it has messages waiting, and makes no progress
      */
     public record Live(
             @JsonProperty("leader") ServerName leader,
@@ -98,5 +99,29 @@ public record ConsumerState(
             @JsonProperty("ack_floor") long ackFloor,
             @JsonProperty("ack_floor_consumer") long ackFloorConsumer,
             @JsonProperty("pending") long pending,
-            @JsonProperty("ack_pending") long ackPending) {}
+            @JsonProperty("ack_pending") long ackPending,
+
+            @JsonProperty("stalled") @Stored(optional = true)
+            boolean stalled) {
+
+        /** Creates the position of a consumer that is not stalled. */
+        public Live(
+                ServerName leader,
+                long delivered,
+                long deliveredConsumerSequence,
+                long ackFloor,
+                long ackFloorConsumer,
+                long pending,
+                long ackPending) {
+            this(
+                    leader,
+                    delivered,
+                    deliveredConsumerSequence,
+                    ackFloor,
+                    ackFloorConsumer,
+                    pending,
+                    ackPending,
+                    /* stalled= */ false);
+        }
+    }
 }

@@ -45,10 +45,6 @@ public final class IncompleteReplicas {
     }
 
     private static boolean lacksMessagesOf(Replica reference, Replica replica) {
-        return reference.lastSequence() >= replica.lastSequence() && countRemoved(reference) < countRemoved(replica);
-    }
-
-    private static long countRemoved(Replica replica) {
-        return replica.lastSequence() - replica.messages();
+        return reference.lastSequence() >= replica.lastSequence() && reference.countRemoved() < replica.countRemoved();
     }
 }

@@ -38,6 +38,15 @@ public final class ParsedConsumerConfig {
         return fields.path("num_replicas").asInt();
     }
 
+    /** Returns {@code max_ack_pending}; 0 or less if there is no limit. */
+    public long maxAckPending() {
+        return fields.path("max_ack_pending").asLong();
+    }
+
+    public long maxBatch() {
+        return fields.path("max_batch").asLong();
+    }
+
     /** Returns whether the consumer has a subject filter. */
     public boolean isFiltered() {
         return fields.has("filter_subject") || fields.has("filter_subjects");

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.platform.json.JsonText;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -81,9 +82,34 @@ public final class ParsedStreamConfig {
 
     /** Returns whether a per-subject limit or a message TTL can remove messages from the middle of the stream. */
     public boolean canExpireInteriorMessages() {
-        return limit("max_msgs_per_subject") > 0
-                || fields.path("allow_msg_ttl").asBoolean()
-                || limit("subject_delete_marker_ttl") > 0;
+        return limit("max_msgs_per_subject") > 0 || allowsMessageTtl() || limit("subject_delete_marker_ttl") > 0;
+    }
+
+    /** Returns {@code max_age}, which is zero if there is no limit. */
+    public Duration maxAge() {
+        return Duration.ofNanos(limit("max_age"));
+    }
+
+    public long duplicateWindowNanos() {
+        return limit("duplicate_window");
+    }
+
+    /** Returns {@code file} or {@code memory}. */
+    public String storage() {
+        return fields.path("storage").asText("file");
+    }
+
+    public boolean allowsMessageTtl() {
+        return fields.path("allow_msg_ttl").asBoolean();
+    }
+
+    /** Returns whether time alone can remove messages. */
+    public boolean expiresMessages() {
+        return !maxAge().isZero() || allowsMessageTtl();
+    }
+
+    public boolean allowsRollups() {
+        return fields.path("allow_rollup_hdrs").asBoolean();
     }
 
     public boolean allowsSchedules() {

@@ -50,6 +50,20 @@ public record ServerState(
         return new ServerState(name, peer, version, cluster, domain, site, tags, state, newLive);
     }
 
+    public ServerState withHealth(ServerHealth health) {
+        return with(jetstream, live.with(health));
+    }
+
+    /** Returns the errors of its health check; none if that has no result. */
+    public List<ServerHealth.Failure> healthErrors() {
+        return live.health() == null ? List.of() : live.health().errors();
+    }
+
+    /** Returns the errors of the replicas that have stopped on this server, and stay so until it restarts. */
+    public List<ServerHealth.Failure> stoppedReplicas() {
+        return healthErrors().stream().filter(ServerHealth.Failure::stopped).toList();
+    }
+
     /** The percentage of a storage limit from which a server or account is nearly full. */
     public static final int NEARLY_FULL_PERCENT = 85;
 
@@ -98,6 +112,8 @@ public record ServerState(
      * @param settings the reported settings, as JSON with the keys of a configuration file; null if VARZ was not
      *     requested
      * @param links its connections; null if it was not reached through the cluster
+     * @param limits null if it reported none
+     * @param health null if it was not requested
      */
     public record Live(
             @JsonProperty("id") String id,
@@ -110,7 +126,22 @@ public record ServerState(
             @JsonProperty("settings") @Stored(isRawJson = true) @Nullable
             String settings,
 
-            @JsonProperty("links") @Nullable Links links) {
+            @JsonProperty("links") @Nullable Links links,
+            @JsonProperty("limits") @Nullable ServerLimits limits,
+            @JsonProperty("health") @Nullable ServerHealth health) {
+
+        /** Creates the state of a server that has reported neither limits nor its health. */
+        public Live(
+                String id,
+                @Nullable String started,
+                @Nullable String configDigest,
+                @Nullable String configLoadTime,
+                @Nullable MetaView meta,
+                Usage usage,
+                @Nullable String settings,
+                @Nullable Links links) {
+            this(id, started, configDigest, configLoadTime, meta, usage, settings, links, null, null);
+        }
         /** Creates the state of a server whose limits, settings and connections are unknown. */
         public Live(
                 String id,
@@ -123,7 +154,11 @@ public record ServerState(
         }
 
         public Live with(MetaView view) {
-            return new Live(id, started, configDigest, configLoadTime, view, usage, settings, links);
+            return new Live(id, started, configDigest, configLoadTime, view, usage, settings, links, limits, health);
+        }
+
+        Live with(ServerHealth result) {
+            return new Live(id, started, configDigest, configLoadTime, meta, usage, settings, links, limits, result);
         }
     }
 
@@ -159,11 +194,11 @@ public record ServerState(
             return limit(storageType) > 0 && used(storageType) >= limit(storageType);
         }
 
-        private long used(String storageType) {
+        public long used(String storageType) {
             return storageType.equals("memory") ? memory : storage;
         }
 
-        private long limit(String storageType) {
+        public long limit(String storageType) {
             return storageType.equals("memory") ? memoryLimit : storageLimit;
         }
     }

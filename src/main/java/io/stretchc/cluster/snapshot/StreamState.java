@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,6 +57,29 @@ public record StreamState(
                 .filter(c -> members.stream().anyMatch(m -> m.is(c.server())))
                 .max(Comparator.comparing(Replica::lastSequence)
                         .thenComparing(c -> c.server().text(), Comparator.reverseOrder())));
+    }
+
+    public StreamState withComparison(ComparedReplicas result) {
+        return with(members, consumers, live.withComparison(result));
+    }
+
+    /** Says what each reachable replica has, in clauses that are separated by semicolons. */
+    public String describeReplicas() {
+        return live.replicas().stream().map(Replica::describe).collect(Collectors.joining("; "));
+    }
+
+    /**
+     * Returns the servers that have all Raft entries, but stay behind because they give messages lower sequences than the
+     * leader. The timestamp alone does not prove that: with a coarse clock, consecutive messages can have the same one.
+     * Nor does a lack of progress: a replica that waits for its turn to fetch messages has no Raft lag either.
+     */
+    public List<ServerName> findRenumberedServers() {
+        return live.replicas().stream()
+                .filter(Replica::renumbered)
+                .map(Replica::server)
+                .filter(server -> members.stream()
+                        .anyMatch(member -> member.is(server) && member.hasNoLag() && !member.keepsUp()))
+                .toList();
     }
 
     /** Returns the only replica with messages of a memory stream. They are lost when its server stops or restarts. */
@@ -141,6 +165,7 @@ public record StreamState(
      * @param latestCreation the latest time of creation that a replica reports; null if all report the same. The replica
      *     that received a backup has the time from that backup, and the others that of the restore (2.10.27, 2.12.15)
      * @param flow null if it was not observed, or if the stream has no origin and is no work queue
+     * @param comparison the result of further readings of the replicas; null if one was enough, or if there is no result
      */
     public record Live(
             @JsonProperty("listed") @Nullable Boolean listed,
@@ -157,7 +182,8 @@ public record StreamState(
             boolean unassigned,
 
             @JsonProperty("latest_creation") @Nullable Instant latestCreation,
-            @JsonProperty("flow") @Nullable MessageFlow flow) {
+            @JsonProperty("flow") @Nullable MessageFlow flow,
+            @JsonProperty("comparison") @Nullable ComparedReplicas comparison) {
         public Live {
             replicas = replicas.stream()
                     .sorted(Comparator.comparing(replica -> replica.server().text()))
@@ -201,7 +227,7 @@ public record StreamState(
                 List<Origin> origins,
                 @Nullable String pendingChange,
                 boolean unassigned) {
-            this(listed, leader, copies, refused, origins, pendingChange, unassigned, null, null);
+            this(listed, leader, copies, refused, origins, pendingChange, unassigned, null, null, null);
         }
 
         public Live withFlow(MessageFlow observed) {
@@ -214,7 +240,22 @@ public record StreamState(
                     pendingChange,
                     unassigned,
                     latestCreation,
-                    observed);
+                    observed,
+                    comparison);
+        }
+
+        Live withComparison(ComparedReplicas result) {
+            return new Live(
+                    listed,
+                    leader,
+                    replicas,
+                    offlineReason,
+                    origins,
+                    pendingChange,
+                    unassigned,
+                    latestCreation,
+                    flow,
+                    result);
         }
 
         Live withoutOrigins() {
@@ -227,7 +268,8 @@ public record StreamState(
                     pendingChange,
                     unassigned,
                     latestCreation,
-                    null);
+                    null,
+                    comparison);
         }
 
         /** Returns the progress of the mirror or of each source; empty if it was not observed. */
@@ -290,6 +332,7 @@ public record StreamState(
      * @param renumbered whether its last message has the timestamp of the leader's last message, but a lower sequence.
      *     A server that counts a failed write as a rejected message numbers all later ones too low (2.10.27). A replica
      *     that is catching up has the leader's sequences
+     * @param firstTime the timestamp of its first message; null if it has none, or if the stream has no {@code max_age}
      */
     public record Replica(
             @JsonProperty("server") ServerName server,
@@ -299,14 +342,46 @@ public record StreamState(
             @JsonProperty("last_sequence") long lastSequence,
 
             @JsonProperty("renumbered") @Stored(optional = true)
-            boolean renumbered) {
+            boolean renumbered,
+
+            @JsonProperty("first_time") @Nullable Instant firstTime) {
         /** Creates a replica that numbers its messages as the leader does. */
         public Replica(ServerName server, long messages, long bytes, long firstSequence, long lastSequence) {
-            this(server, messages, bytes, firstSequence, lastSequence, /* renumbered= */ false);
+            this(server, messages, bytes, firstSequence, lastSequence, /* renumbered= */ false, null);
         }
 
         public Replica asRenumbered() {
-            return new Replica(server, messages, bytes, firstSequence, lastSequence, /* renumbered= */ true);
+            return new Replica(server, messages, bytes, firstSequence, lastSequence, /* renumbered= */ true, firstTime);
+        }
+
+        /** Returns the first sequence, or that of the next message if there is none. Versions differ in what they report. */
+        public long startSequence() {
+            return messages == 0 ? lastSequence + 1 : firstSequence;
+        }
+
+        /** Returns how many sequences between the first and the last have no message. */
+        public long countGaps() {
+            return Math.max(0, lastSequence - startSequence() + 1 - messages);
+        }
+
+        /** Returns how many of all sequences so far have no message. The number never decreases. */
+        public long countRemoved() {
+            return lastSequence - messages;
+        }
+
+        boolean hasSameCounts(Replica other) {
+            return messages == other.messages
+                    && lastSequence == other.lastSequence
+                    && startSequence() == other.startSequence();
+        }
+
+        /** Describes the messages in a clause that starts with the server. */
+        public String describe() {
+            return messages == 0
+                    ? Messages.format("`%s` has no messages, last sequence %s", server, lastSequence)
+                    : Messages.format(
+                            "`%s` has %s [message|messages], sequences %s to %s",
+                            server, messages, firstSequence, lastSequence);
         }
     }
 }

@@ -1,27 +1,21 @@
 package io.stretchc.cluster.status;
 
 import static io.stretchc.cluster.status.FindingCollector.text;
-import static io.stretchc.cluster.status.Invariant.IV401;
 import static io.stretchc.cluster.status.Invariant.IV409;
 
 import io.stretchc.cluster.snapshot.AccountState;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.language.topology.AccountSpec;
-import io.stretchc.language.topology.Bytes;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/** Checks that the accounts that have streams can be used, and are within their limits. */
+/** Checks that the accounts that have streams can be used. */
 final class AccountChecks {
     private static final int EXPIRY_WARNING_DAYS = 30;
 
@@ -92,11 +86,8 @@ final class AccountChecks {
 
     /** Warns in one line of the accounts that expire soon, by the servers' clocks. */
     static void checkExpiry(CheckContext context, FindingCollector findings) {
-        Optional<Instant> horizon = context.membership().responding().stream()
-                .flatMap(server -> Stream.ofNullable(server.live().links()))
-                .map(links -> OffsetDateTime.parse(links.serverTime()).toInstant())
-                .max(Comparator.naturalOrder())
-                .map(now -> now.plus(Duration.ofDays(EXPIRY_WARNING_DAYS)));
+        Optional<Instant> horizon =
+                context.snapshot().latestServerTime().map(now -> now.plus(Duration.ofDays(EXPIRY_WARNING_DAYS)));
         List<AccountState> expiring = withStreams(context).stream()
                 .filter(account -> account.isActive() && account.expires() != null)
                 .filter(account -> horizon.filter(expiryOf(account)::isBefore).isPresent())
@@ -120,34 +111,5 @@ final class AccountChecks {
 
     private static Instant expiryOf(AccountState account) {
         return Objects.requireNonNull(account.expires());
-    }
-
-    /** Checks the storage limits of accounts, against which every replica of a stream counts. */
-    static void checkDeclaredLimits(CheckContext context, FindingCollector findings) {
-        for (AccountSpec account : context.topology().source().access().accounts()) {
-            for (String storage : ServerState.STORAGE_TYPES) {
-                Bytes limit = storage.equals("memory")
-                        ? account.jetstream().maxMemory()
-                        : account.jetstream().maxFile();
-                long used = context.snapshot().streams().stream()
-                        .filter(s -> s.account().equals(account.name().text()))
-                        .filter(s -> s.config().storage().equals(storage))
-                        .flatMap(s -> s.live().replicas().stream())
-                        .mapToLong(StreamState.Replica::bytes)
-                        .sum();
-                if (limit != null
-                        && limit.count() > 0
-                        && used >= limit.count() / 100.0 * ServerState.NEARLY_FULL_PERCENT) {
-                    String id = account.name().text();
-                    findings.addAccountProblem(
-                            IV401,
-                            ProblemKind.ACCOUNT_LOW,
-                            id,
-                            text("""
-                        Account `%s` uses %s of the %s bytes that `max_%s` allows. At the limit, its streams
-                        reject writes.""", context.snapshot().accountName(id), used, limit.count(), storage));
-                }
-            }
-        }
     }
 }

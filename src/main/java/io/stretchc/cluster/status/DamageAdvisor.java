@@ -3,10 +3,8 @@ package io.stretchc.cluster.status;
 import static io.stretchc.cluster.status.DisplayedArgument.quote;
 
 import io.stretchc.cluster.snapshot.BlockedPeers;
-import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ComparedReplicas;
 import io.stretchc.cluster.snapshot.ConsumerState;
-import io.stretchc.cluster.snapshot.IncompleteReplicas;
-import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.OriginProgress;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.status.Instruction.Nats;
@@ -16,6 +14,7 @@ import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Function;
 
 /**
@@ -39,7 +38,8 @@ record DamageAdvisor(StatusInputs inputs) {
                     Restart %s. On this version, a server can start in a state in which it sends no Raft messages,
                     and then never catches up.""", blocked)));
             }
-            adviseFirst(ProblemKind.REPLICAS_DIFFER, this::rebuildReplica).ifPresent(steps::add);
+            adviseFirst(ProblemKind.REPLICAS_DIFFER, this::removeAcknowledgedMessages)
+                    .ifPresent(steps::add);
             adviseFirst(ProblemKind.CONSUMER_UNAVAILABLE, this::deleteLostConsumer)
                     .ifPresent(steps::add);
             adviseFirst(ProblemKind.CONSUMER_NOT_INTACT, this::recreateConsumer).ifPresent(steps::add);
@@ -59,88 +59,34 @@ record DamageAdvisor(StatusInputs inputs) {
                 .findFirst();
     }
 
-    /** This needs neither a spare server, nor credentials for the account, nor another replica tier. */
-    private Optional<NextStep> rebuildReplica(StreamState stream) {
-        List<Member> renumbered = ReplicaChecks.findRenumbered(stream);
-        if (!renumbered.isEmpty()) {
-            return Optional.of(rebuildWithRaftGroup(stream, renumbered.get(0)));
+    /** Replicas that lack messages are rebuilt by a plan. */
+    private Optional<NextStep> removeAcknowledgedMessages(StreamState stream) {
+        List<ServerName> holders = ReplicaChecks.compare(inputs.context(), stream)
+                .filter(comparison -> comparison.incompleteServers().isEmpty())
+                .map(ComparedReplicas::serversWithAcknowledgedMessages)
+                .orElse(List.of());
+        if (holders.isEmpty()) {
+            return Optional.empty();
         }
-        if (!IncompleteReplicas.in(stream).isEmpty()) {
-            return Optional.of(copyAgain(stream));
-        }
-        if (keepsCopiedWorkOnFollowers(stream)) {
+        if (inputs.context().snapshot().keepsCopiedWorkOnFollowers(stream)) {
             return Optional.of(NextStep.manual(
                     Messages.format("""
                 The followers of work queue %s keep the messages that a mirror or source has taken, and a new leader
                 offers them again. Rebuilding a replica does not prevent that. Upgrade nats-server to %s or
                 later.""", pathOf(stream), ServerFact.COPIED_WORK_LEAVES_ALL_REPLICAS.since())));
         }
-        List<ServerName> deviating = ReplicaChecks.findDeviatingServers(stream);
-        if (deviating.isEmpty()) {
-            return Optional.empty();
-        }
-        String discard = stream.config().isMemoryStorage()
-                ? ""
-                : ", move the directory " + directoryOf(stream) + " out of its store and keep it";
-        return Optional.of(NextStep.manual(Messages.format("""
-            Rebuild the replica of %s on `%s`, which differs from the most common one: stop that server%s, and start
-            it again. It then copies the stream from the leader.""", pathOf(stream), deviating.get(0), discard)));
-    }
-
-    /** The replica's own Raft snapshot has the count of rejected messages, and would restore the wrong sequences. */
-    private NextStep rebuildWithRaftGroup(StreamState stream, Member member) {
-        String procedure =
-                stream.config().isMemoryStorage() ? "restart that server." : Messages.format("""
-            find the stream's Raft group with `nats server request jetstream --streams --raft`. Stop that server, move
-            the directory %s and that of the group in `jetstream/*/_js_` out of its store and keep them, and start it
-            again.""", directoryOf(stream));
-        return NextStep.manual(Messages.format("""
-            Rebuild the replica of %s on `%s`, which differs from the leader's: %s The server then copies the stream
-            from the leader. Do not elect another leader before that.""", pathOf(stream), member.label(), procedure));
-    }
-
-    private static String directoryOf(StreamState stream) {
-        return quote("jetstream/" + stream.account() + "/streams/" + stream.name());
-    }
-
-    private boolean keepsCopiedWorkOnFollowers(StreamState stream) {
-        ClusterSnapshot snapshot = inputs.context().snapshot();
-        boolean isCopied = snapshot.streams().stream()
-                .filter(other -> other.account().equals(stream.account()))
-                .flatMap(other -> other.live().origins().stream())
-                .anyMatch(origin -> origin.name().equals(stream.name()));
-        return stream.config().isWorkQueue()
-                && isCopied
-                && snapshot.oldestVersion()
-                        .filter(version -> !ServerFact.COPIED_WORK_LEAVES_ALL_REPLICAS.isTrueFor(version))
-                        .isPresent();
-    }
-
-    /**
-     * Restarting an {@linkplain IncompleteReplicas incomplete replica} replays the same Raft log. A stream that grows from
-     * one replica has a new log, and sends its messages as a snapshot.
-     */
-    private NextStep copyAgain(StreamState stream) {
-        String name = quote(stream.name());
-        ServerName leader = stream.live().leader();
-        if (IncompleteReplicas.in(stream).contains(leader)) {
-            String text = Messages.format("""
-                    The leader of %s on `%s` lacks unconsumed messages that another replica has. Pause its consumers, and
-                    repeat this until `stretchc status` shows another step.""", pathOf(stream), leader);
-            return asOwner(stream, text, Nats.of("stream cluster step-down", "-f", name));
-        }
-        return NextStep.manual(Messages.format(
-                """
-                The replicas of %s on %s lack unconsumed messages, and must be copied from the leader again. %s `nats
-                stream edit -f --replicas=1 %s`. Once `nats stream info %s` shows no other replica, run `nats stream edit
-                -f --replicas=%s %s`.""",
-                pathOf(stream),
-                IncompleteReplicas.in(stream),
-                describeWhoRuns(stream),
-                name,
-                name,
-                stream.config().replicas(),
-                name));
+        // A replica that has removed a message is no proof that it was acknowledged. The ack floors are.
+        OptionalLong ackFloor = stream.consumers().stream()
+                .map(ConsumerState::live)
+                .mapToLong(position -> position == null ? 0 : position.ackFloor())
+                .min();
+        long firstNeeded = Math.min(
+                stream.maxOverReplicas(StreamState.Replica::startSequence), ackFloor.orElse(Long.MAX_VALUE - 1) + 1);
+        String text = Messages.format(
+                "%s has acknowledged messages on %s, which a new consumer could receive again.",
+                pathOf(stream), holders);
+        return Optional.of(asOwner(
+                stream, text, Nats.of("stream purge", "--force", "--seq=" + firstNeeded, quote(stream.name()))));
     }
 
     private Optional<NextStep> deleteLostConsumer(StreamState stream) {

@@ -55,7 +55,7 @@ record FindingCollector(
         add(invariant, kind, Finding.Subject.of(subject), List.copyOf(servers), text(text, values));
     }
 
-    void addAccountProblem(Invariant invariant, ProblemKind kind, String account, String sentence) {
+    void addAccountProblem(@Nullable Invariant invariant, ProblemKind kind, String account, String sentence) {
         add(invariant, kind, context.subjectOfAccount(account), List.of(), sentence);
     }
 

@@ -116,7 +116,9 @@ record ManualActionAdvisor(StatusInputs inputs, String commandSuffix, List<NextS
                         && inputs.membership().hasQuorum(s)
                         && !StreamChecks.runsWithoutRaftGroup(s)
                         && !AccountChecks.explains(inputs.context().snapshot(), s));
-        if (leaderless && partiallyObserved.isEmpty() && !inputs.hasProblem(ProblemKind.STORAGE_FULL)) {
+        boolean isExplained =
+                inputs.hasProblem(ProblemKind.STORAGE_FULL) || inputs.hasProblem(ProblemKind.REPLICA_STOPPED);
+        if (leaderless && partiallyObserved.isEmpty() && !isExplained) {
             addRemedy(Invariant.IV204);
         }
         if (inputs.hasProblem(ProblemKind.TOO_FEW_SERVERS) && unreachable.isEmpty()) {

@@ -22,6 +22,8 @@ public enum ProblemKind {
     NOT_SERVED(Scope.STREAM, Severity.ERROR, "servers refuse to load it"),
     @JsonProperty("out_of_reach")
     REPLICAS_INACCESSIBLE(Scope.STREAM, Severity.ERROR, "replicas inaccessible"),
+    @JsonProperty("replica_stopped")
+    REPLICA_STOPPED(Scope.STREAM, Severity.ERROR, "replica stopped after a write error"),
     @JsonProperty("no_leader")
     NO_LEADER(Scope.STREAM, Severity.ERROR, "no leader"),
     @JsonProperty("no_raft_group")
@@ -74,6 +76,8 @@ public enum ProblemKind {
     REPLICA_STORAGE_FULL(Scope.STREAM, Severity.ERROR, "replica storage full"),
     @JsonProperty("stays_behind")
     REPLICA_STUCK(Scope.STREAM, Severity.ERROR, "replica stuck"),
+    @JsonProperty("account_full")
+    ACCOUNT_FULL(Scope.STREAM, Severity.ERROR, "account storage full"),
     @JsonProperty("limit_near")
     LIMIT_NEAR(Scope.STREAM, Severity.ERROR, "near a limit"),
     @JsonProperty("beyond_threshold")
@@ -84,6 +88,10 @@ public enum ProblemKind {
     ONE_SITE(Scope.STREAM, Severity.WARNING, "all replicas in one site"),
     @JsonProperty("consumer_overtaken")
     CONSUMER_OVERTAKEN(Scope.STREAM, Severity.WARNING, "messages removed undelivered"),
+    @JsonProperty("consumer_stalled")
+    CONSUMER_STALLED(Scope.STREAM, Severity.WARNING, "consumer makes no progress"),
+    @JsonProperty("consumer_limit")
+    CONSUMER_LIMIT_REACHED(Scope.STREAM, Severity.WARNING, "no further consumer allowed"),
     @JsonProperty("no_consumer")
     NO_CONSUMER(Scope.STREAM, Severity.WARNING, "messages wait for a consumer"),
     @JsonProperty("not_heard")
@@ -139,6 +147,10 @@ public enum ProblemKind {
     CERTIFICATE_EXPIRY_WARNING(Scope.CLUSTER, Severity.WARNING, "certificate expires within 30 days"),
     @JsonProperty("account_expiring")
     ACCOUNT_EXPIRY_WARNING(Scope.CLUSTER, Severity.WARNING, "account expires within 30 days"),
+    @JsonProperty("health_check_fails")
+    HEALTH_CHECK_FAILS(Scope.CLUSTER, Severity.WARNING, "server health check fails"),
+    @JsonProperty("limit_reached")
+    LIMIT_REACHED(Scope.CLUSTER, Severity.WARNING, "server or account at a limit"),
     @JsonProperty("link_lost")
     LINK_LOST(Scope.CLUSTER, Severity.WARNING, "gateway or leaf node disconnected"),
     @JsonProperty("links_slow")

@@ -24,7 +24,7 @@ import static io.stretchc.cluster.status.ProblemKind.VERSIONS_DIFFER;
 
 import io.stretchc.cluster.snapshot.Census;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.snapshot.ConsumerState;
+import io.stretchc.cluster.snapshot.JetStreamLimits;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.ServerState.JetStream;
 import io.stretchc.cluster.snapshot.StreamState;
@@ -37,9 +37,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.SortedMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Checks the servers: their presence, versions, tags, configurations and capacity. */
 final class ServerChecks {
@@ -199,13 +198,8 @@ final class ServerChecks {
 
     /** Warns of servers in very many Raft groups. Each group has its own log, and an election after each restart. */
     static void checkRaftGroupCount(CheckContext context, FindingCollector findings) {
-        var groups = new TreeMap<ServerName, Integer>();
-        context.snapshot().streams().stream()
-                .flatMap(s -> Stream.concat(
-                        Stream.of(s.members()), s.consumers().stream().map(ConsumerState::members)))
-                .filter(members -> members.size() > 1)
-                .flatMap(members -> context.namesOf(members).stream())
-                .forEach(n -> groups.merge(n, 1, Integer::sum));
+        SortedMap<ServerName, Integer> groups =
+                JetStreamLimits.countHaAssets(context.snapshot().streams());
         groups.values().removeIf(n -> n < MANY_RAFT_GROUPS);
         if (!groups.isEmpty()) {
             findings.addClusterProblem(

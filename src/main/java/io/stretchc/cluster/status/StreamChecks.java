@@ -248,6 +248,12 @@ final class StreamChecks {
                     : needed + " "
                             + text("%s [is|are] partitioned, and may serve the stream on that side.", partitioned);
         }
+        List<Member> stopped = stream.members().stream()
+                .filter(member -> ServerHealthChecks.hasStopped(context, stream, member))
+                .toList();
+        if (!stopped.isEmpty()) {
+            return text("That is a quorum, but %s [has|have] stopped the stream after a write error.", stopped);
+        }
         List<Member> full = withFullStorage(context, stream, stream.members());
         if (full.isEmpty()) {
             return "That is a quorum; an election takes up to 20 s.";
@@ -358,7 +364,8 @@ final class StreamChecks {
         }
         List<Member> lagging = stream.members().stream()
                 .filter(context.membership()::isLagging)
-                .filter(m -> !ReplicaChecks.isRenumbered(stream, m))
+                .filter(m -> !m.isAnyOf(stream.findRenumberedServers()))
+                .filter(m -> !ServerHealthChecks.hasStopped(context, stream, m))
                 .toList();
         List<Member> full = withFullStorage(context, stream, lagging);
         List<Member> stuck = lagging.stream()

@@ -77,7 +77,7 @@ record StreamStatusReader(CheckContext context) {
             case LEADER_BEHIND, MESSAGES_LOST, ONLY_EMPTY_REPLICAS_REACHABLE -> Condition.DATA_AT_RISK;
             case NO_REACHABLE_REPLICA, NOT_SERVED, REPLICAS_INACCESSIBLE, NO_RAFT_GROUP -> Condition.OFFLINE;
             case NO_LEADER -> hasQuorum ? Condition.NO_LEADER : Condition.NO_QUORUM;
-            case REPLICA_UNREACHABLE -> hasQuorum ? Condition.DEGRADED : Condition.NO_QUORUM;
+            case REPLICA_UNREACHABLE, REPLICA_STOPPED -> hasQuorum ? Condition.DEGRADED : Condition.NO_QUORUM;
             case STREAM_MISSING -> Condition.MISSING;
             case WRONG_PLACEMENT, TAG_SHARED, ON_FALLBACK, ON_TEMPORARY_TAGS, CONFIG_DIFFERS -> Condition.DRIFTED;
             case CATCHING_UP -> Condition.CATCHING_UP;
@@ -113,6 +113,9 @@ record StreamStatusReader(CheckContext context) {
         if (stream.live().leader() == null || faultTolerance(stream) < 0 || isLeaderStorageFull(stream)) {
             return Writable.NO;
         }
+        if (Problem.containsKind(problems, ProblemKind.ACCOUNT_FULL)) {
+            return Writable.NO;
+        }
         boolean mayBeFull = Problem.containsKind(problems, ProblemKind.LIMIT_NEAR)
                 && stream.config().parsed().discardsNew();
         return mayBeFull ? Writable.UNKNOWN : Writable.YES;
@@ -136,6 +139,7 @@ record StreamStatusReader(CheckContext context) {
     private int countRunningPeers(StreamState stream) {
         return (int) stream.members().stream()
                 .filter(m -> !context.membership().isDownOrJetStreamDisabled(m))
+                .filter(m -> !ServerHealthChecks.hasStopped(context, stream, m))
                 .count();
     }
 

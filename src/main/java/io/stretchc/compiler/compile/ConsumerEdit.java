@@ -25,7 +25,15 @@ public final class ConsumerEdit {
     private static final String MAX_ACK_PENDING = "max_ack_pending";
     public static final List<String> FILTERS = List.of("filter_subject", "filter_subjects");
 
+    /** The {@code num_replicas} of a consumer that follows its stream. */
+    public static final int AS_MANY_AS_STREAM = 0;
+
     private ConsumerEdit() {}
+
+    /** Returns the change of a consumer's {@code num_replicas}. */
+    public static StreamSettingChange scaling(int before, int after) {
+        return new StreamSettingChange("num_replicas", String.valueOf(before), String.valueOf(after));
+    }
 
     /**
      * Returns the changes, ordered by setting.

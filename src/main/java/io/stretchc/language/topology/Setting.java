@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -57,6 +58,16 @@ public sealed interface Setting {
         /** Returns the setting with this name, if it is a string. */
         public Optional<String> text(String name) {
             return get(name) instanceof Text text ? Optional.of(text.value()) : Optional.empty();
+        }
+
+        /** Returns the first of the settings with these names that is a whole number. */
+        public OptionalLong integer(String... names) {
+            return Stream.of(names)
+                    .map(this::get)
+                    .flatMap(value -> value instanceof Literal literal ? Stream.of(literal.value()) : Stream.empty())
+                    .filter(text -> text.matches("-?[0-9]{1,18}"))
+                    .mapToLong(Long::parseLong)
+                    .findFirst();
         }
 
         /** Returns the setting with this name {@linkplain Setting#asList as a list}, which is empty if it is missing. */

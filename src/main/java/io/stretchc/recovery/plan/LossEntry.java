@@ -132,7 +132,13 @@ public record LossEntry(
         MESSAGES_DELETED,
         /** The topology declares the stream absent, so the plan deletes it. */
         @JsonProperty("stream_deleted")
-        STREAM_DELETED;
+        STREAM_DELETED,
+        /** A replica lacks messages, but the plan keeps one that has them. */
+        @JsonProperty("replica_damaged")
+        REPLICA_DAMAGED,
+        /** The replicas differ, and the plan may discard one that has messages which the remaining ones lack. */
+        @JsonProperty("replica_discarded")
+        REPLICA_DISCARDED;
 
         /** Classifies a stream by the number of its surviving replicas and the size of its Raft group. */
         public static Impact of(int survivingReplicas, int groupSize) {
@@ -150,7 +156,12 @@ public record LossEntry(
 
         /** Returns whether every acknowledged message is left. */
         public boolean keepsAllMessages() {
-            return this == MAJORITY_ALIVE || this == SINGLE_ALIVE || isReducedRedundancy();
+            return this == MAJORITY_ALIVE || this == SINGLE_ALIVE || this == REPLICA_DAMAGED || isReducedRedundancy();
+        }
+
+        /** Returns whether the entry is about differences between the reachable replicas. */
+        public boolean isAboutDamage() {
+            return this == REPLICA_DAMAGED || this == REPLICA_DISCARDED;
         }
 
         /** Returns whether no data is lost, but the stream tolerates fewer failures than before. */

@@ -22,6 +22,7 @@ import io.stretchc.recovery.plan.maintenance.EvacuatePlanner;
 import io.stretchc.recovery.plan.maintenance.PurgePlanner;
 import io.stretchc.recovery.plan.maintenance.RebalancePlanner;
 import io.stretchc.recovery.plan.maintenance.RefillPlanner;
+import io.stretchc.recovery.plan.maintenance.RepairPlanner;
 import io.stretchc.recovery.plan.maintenance.ReplacePlanner;
 import io.stretchc.recovery.plan.maintenance.StalePeers;
 import io.stretchc.recovery.plan.maintenance.UpgradePlanner;
@@ -160,7 +161,13 @@ public final class Planner implements Scenario.Visitor<PlanResult> {
     @Override
     public PlanResult refill(Scenario.Refill scenario) {
         PlanningContext context = contextForCluster();
-        return planIfAllowed(Purpose.NO_STREAM_MOVES, context, () -> new RefillPlanner(context, scenario));
+        List<RefillPlanner.Target> leadersBehind = RefillPlanner.Target.ofLeadersBehind(context);
+        return planIfAllowed(
+                Purpose.NO_STREAM_MOVES,
+                context,
+                () -> leadersBehind.isEmpty()
+                        ? new RepairPlanner(contextWithRunningNames(), scenario)
+                        : new RefillPlanner(context, scenario, leadersBehind));
     }
 
     @Override

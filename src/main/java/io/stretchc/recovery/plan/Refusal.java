@@ -155,6 +155,10 @@ public record Refusal(Reason reason, String problem, Remedy suggestedRemedy, Lis
         ACCOUNT_INACTIVE,
         /** The leader of a stream lacks messages that a follower has. */
         LEADER_BEHIND,
+        /** A replica lacks messages that another has, or has stopped after a write error. */
+        REPLICA_DAMAGED,
+        /** A limit of the servers would reject a step. */
+        SERVER_LIMIT,
         /** There is no meta leader, and the scenario needs one. */
         NO_LEADER,
         /** There is no meta leader, although enough members are reachable to elect one. */

@@ -434,7 +434,7 @@ public sealed interface Scenario {
         }
     }
 
-    /** Rebuilds the replicas of streams whose leader lacks messages that a follower has. */
+    /** Rebuilds the replicas that lack messages which another has, and restarts those that have stopped. */
     @JsonTypeName("refill")
     record Refill() implements Scenario {
         @Override

@@ -201,6 +201,10 @@ public final class ApplyFailure extends StretchcException {
         REQUIRED_REPLICA_LOST,
         /** A stream leader lacks messages that one of its replicas has. */
         LEADER_BEHIND_REPLICA,
+        /** A step could lose messages, because a replica lacks some. */
+        REPLICA_DAMAGED,
+        /** A restarted server is full, or has a write error. */
+        SERVER_UNUSABLE,
         /** A server reloaded its configuration, but does not have the new settings. */
         RELOAD_INEFFECTIVE,
         /** An operation on the lab that the plan is applied to failed. */

@@ -25,6 +25,7 @@ final class ClusterPoller {
 
     private final ApplySession session;
     private final NewGroups newGroups;
+    private final ReplicaWatch replicaWatch;
     private final ElapsedTimer sinceSnapshot;
     private final ElapsedTimer sinceActivity;
     private @Nullable ClusterSnapshot latest;
@@ -37,6 +38,7 @@ final class ClusterPoller {
     ClusterPoller(ApplySession session) {
         this.session = session;
         this.newGroups = new NewGroups(session.plan(), session.clock());
+        this.replicaWatch = new ReplicaWatch(session.clock());
         this.sinceSnapshot = new ElapsedTimer(session.clock());
         this.sinceActivity = new ElapsedTimer(session.clock());
     }
@@ -82,7 +84,8 @@ final class ClusterPoller {
             checkSuspension();
         }
         session.lastObservationStartNanos = startNanos;
-        ClusterSnapshot snapshot = newGroups.excludeFrom(session.setup.cluster().look());
+        ClusterSnapshot snapshot = replicaWatch.addComparisons(
+                newGroups.excludeFrom(session.setup.cluster().look()));
         isLockChecked = false;
         previous = latest;
         latest = snapshot;

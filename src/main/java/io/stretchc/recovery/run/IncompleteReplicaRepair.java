@@ -6,6 +6,7 @@ import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.RepairKind;
+import io.stretchc.recovery.plan.ReplicaReplacements;
 import io.stretchc.recovery.steps.MoveReplica;
 import io.stretchc.recovery.steps.Repair;
 import io.stretchc.recovery.steps.Step;

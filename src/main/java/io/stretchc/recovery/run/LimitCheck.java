@@ -212,7 +212,14 @@ final class LimitCheck {
     /** Ranks what the loss of replicas does to a stream: nothing, the loss of its quorum, or of all its replicas. */
     private static int severity(LossEntry loss) {
         return switch (loss.impact()) {
-            case MAJORITY_ALIVE, SINGLE_ALIVE, FEWER_SITES, FEWER_REPLICAS, MESSAGES_DELETED, STREAM_DELETED -> 0;
+            case MAJORITY_ALIVE,
+                    SINGLE_ALIVE,
+                    FEWER_SITES,
+                    FEWER_REPLICAS,
+                    MESSAGES_DELETED,
+                    STREAM_DELETED,
+                    REPLICA_DAMAGED,
+                    REPLICA_DISCARDED -> 0;
             case MINORITY_ALIVE, ONE_COPY_ALIVE -> 1;
             case NONE_ALIVE, SINGLE_LOST -> 2;
         };

@@ -16,6 +16,7 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.OwnerTask;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.ReplicaReplacements;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.simulate.ExpectedEndStates;
 import io.stretchc.recovery.simulate.World;

@@ -64,6 +64,8 @@ final class StepExecution {
     private final CallTracker calls;
     private final CallTracker consumerCreationCalls;
     private final ReloadVerifier reloadVerifier;
+    private final RestartCheck restartCheck;
+    private final ReplicaGuard replicaGuard;
     private final StepWatchdog watchdog;
     private final RepairRunner repairs;
     private final IncompleteReplicaRepair incompleteReplicas;
@@ -86,7 +88,9 @@ final class StepExecution {
         this.calls = CallTracker.forStep(session, step);
         this.consumerCreationCalls = CallTracker.forStep(session, step);
         this.reloadVerifier = new ReloadVerifier(session, step.action());
-        this.watchdog = new StepWatchdog(session, step, conditions, reloadVerifier);
+        this.restartCheck = new RestartCheck(step);
+        this.replicaGuard = new ReplicaGuard(session.plan());
+        this.watchdog = new StepWatchdog(session, step, conditions, reloadVerifier, this::describeOtherObstacle);
         this.incompleteReplicas = new IncompleteReplicaRepair(session, step);
         this.repairs = new RepairRunner(
                 session,
@@ -186,8 +190,16 @@ final class StepExecution {
     private void pursueResult(ClusterSnapshot snapshot, @Nullable ClusterSnapshot previous)
             throws ApplyFailure, RecorderFault {
         reloadVerifier.observe(snapshot);
+        if (!mayStillBeRolledBack()) {
+            restartCheck.stopIfUnusable(snapshot);
+        }
         if (!needsCallOrReply() && isResultObserved(snapshot)) {
-            handleObservedResult();
+            restartCheck.confirmUsable(snapshot);
+            if (restartCheck.describeUnhealthy(snapshot).isEmpty()) {
+                handleObservedResult();
+            } else {
+                watchdog.check(snapshot, callStatus());
+            }
             return;
         }
         if (!conditions.hasPostconditions() && conditions.plannedPreconditionsHold(snapshot)) {
@@ -199,7 +211,10 @@ final class StepExecution {
         if (state != ExecutionState.CALLING) {
             repairs.startDueRepair(snapshot);
         }
-        if (isReadyToCall(snapshot) && checkUnplannedLosses(snapshot) && checkMessageEffects(snapshot)) {
+        if (isReadyToCall(snapshot)
+                && checkReplicas(snapshot)
+                && checkUnplannedLosses(snapshot)
+                && checkMessageEffects(snapshot)) {
             call(snapshot);
         }
         session.deletedStreams.detect(conditions.awaited(snapshot, callStatus()), snapshot);
@@ -319,6 +334,7 @@ final class StepExecution {
         if (call.isPresent() && !hasItsEvidence) {
             transitionTo(ExecutionState.CALLING);
             repairs.restartDelays();
+            restartCheck.recordProcesses(snapshot);
             session.formerPeers.record(step.action(), snapshot);
             calls.start(call.get());
         }
@@ -346,6 +362,30 @@ final class StepExecution {
                 && stream.in(snapshot).stream()
                         .flatMap(observed -> observed.live().replicas().stream())
                         .allMatch(replica -> replica.lastSequence() < backup.lastSequence());
+    }
+
+    /**
+     * Runs the {@link ReplicaGuard} before the step's first call.
+     *
+     * @return whether the call may be made; false if the replicas could not be compared yet
+     */
+    private boolean checkReplicas(ClusterSnapshot snapshot) throws ApplyFailure {
+        if (calls.hasCalled()) {
+            return true;
+        }
+        replicaGuard.check(step, snapshot);
+        return replicaGuard.findUndecided(step.action(), snapshot).isEmpty();
+    }
+
+    /** Describes what holds up the step besides its conditions, as a clause. */
+    private Optional<String> describeOtherObstacle(ClusterSnapshot snapshot) {
+        if (calls.hasCalled() || conditions.wasCalledByEarlierRun()) {
+            return restartCheck.describeFirstError(snapshot);
+        }
+        List<StreamId> undecided = replicaGuard.findUndecided(step.action(), snapshot);
+        return undecided.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Messages.format("the replicas of %s are not known to match", undecided));
     }
 
     /**
@@ -457,6 +497,7 @@ final class StepExecution {
                 .narrow(session.setup.endCheck())
                 .broken(snapshot, previous, step.action().site()));
         current.addAll(session.copies.findViolations(snapshot));
+        current.addAll(replicaGuard.describeUnverified(snapshot));
         session.poller.recordActivity();
         session.unplannedStreams
                 .findUnmetConditions(step.action(), snapshot)

@@ -13,6 +13,7 @@ import io.stretchc.recovery.steps.Trait;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Stops the run when a step has made no progress for too long, or waits for something that can no longer happen. */
 final class StepWatchdog {
@@ -44,13 +45,26 @@ final class StepWatchdog {
     private final StepConditions conditions;
     private final ReloadVerifier reloadVerifier;
     private final WaitMessages messages;
+    private final Function<ClusterSnapshot, Optional<String>> otherObstacle;
     private final ConditionTimer symptoms;
     private final ElapsedTimer sinceBegin;
     private final ReplicationProgress replication = new ReplicationProgress();
     private final WaitProgress progress = new WaitProgress();
     private long timeoutStartNanos;
 
+    /** Creates the watchdog of a step that only its conditions can hold up. */
     StepWatchdog(ApplySession session, Step step, StepConditions conditions, ReloadVerifier reloadVerifier) {
+        this(session, step, conditions, reloadVerifier, snapshot -> Optional.empty());
+    }
+
+    /** @param otherObstacle describes in a clause what holds up the step besides its conditions */
+    StepWatchdog(
+            ApplySession session,
+            Step step,
+            StepConditions conditions,
+            ReloadVerifier reloadVerifier,
+            Function<ClusterSnapshot, Optional<String>> otherObstacle) {
+        this.otherObstacle = otherObstacle;
         this.session = session;
         this.step = step;
         this.conditions = conditions;
@@ -82,8 +96,12 @@ final class StepWatchdog {
             restartTimeout();
         }
         if (hasTimedOut() && !isCopyingStores(calls)) {
+            String obstacle = otherObstacle
+                    .apply(snapshot)
+                    .map(clause -> "\n\nLikely cause: " + clause + ".")
+                    .orElse("");
             throw ApplyFailure.stopped(
-                    Reason.STEP_TIMED_OUT, "%s", messages.describeTimeout(snapshot, calls, elapsed()));
+                    Reason.STEP_TIMED_OUT, "%s%s", messages.describeTimeout(snapshot, calls, elapsed()), obstacle);
         }
     }
 

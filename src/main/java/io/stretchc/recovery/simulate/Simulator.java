@@ -39,6 +39,7 @@ public final class Simulator {
         // Messages that a lowered limit deletes are not lost replicas, and do not excuse giving one up.
         List<LossEntry> losses = plan.losses().stream()
                 .filter(loss -> loss.impact() != LossEntry.Impact.MESSAGES_DELETED)
+                .filter(loss -> !loss.impact().isAboutDamage())
                 .toList();
         return prove(start, plan.steps(), losses, plan.scenario(), OwnerScope.of(plan));
     }

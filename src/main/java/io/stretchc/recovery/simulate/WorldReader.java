@@ -216,6 +216,7 @@ final class WorldReader {
                 .replicas()
                 .forEach(c -> peers.computeIfPresent(c.server(), (n, k) -> new StreamGroup.Replica(c.lastSequence())));
         levelCurrentReplicas(stream, peers);
+        levelStoppedReplicas(stream, peers);
         // The meta leader lists a stream even if no reachable server has its configuration.
         boolean isConfigUnknown = stream.config().replicas() == 0;
         Optional<StreamSpec> spec = isConfigUnknown ? declared.find(stream) : Optional.empty();
@@ -235,6 +236,13 @@ final class WorldReader {
                 stream.live().leader(),
                 /* recreated= */ false,
                 peers.size() > replicas ? PeerChange.FILLING : PeerChange.NONE); // a move is under way
+    }
+
+    /** A world has no write errors. Plans restart such a server before they rely on its replica, which then catches up. */
+    private void levelStoppedReplicas(StreamState stream, NavigableMap<ServerName, StreamGroup.Replica> peers) {
+        var fullest = new StreamGroup.Replica(stream.maxOverReplicas(StreamState.Replica::lastSequence));
+        snapshot.serversWithStoppedReplicaOf(stream)
+                .forEach(server -> peers.computeIfPresent(server, (name, replica) -> fullest));
     }
 
     /**

@@ -88,7 +88,7 @@ record LossRow(String name, Severity severity, String messages, String atRisk, S
     }
 
     private static LossRow ofTemporaryOutage(LossEntry loss) {
-        return loss.impact().keepsAllMessages()
+        return loss.impact().keepsAllMessages() || loss.impact().isAboutDamage()
                 ? ofPermanentChange(loss)
                 : row(loss, Severity.UNAVAILABLE, "none if the site rejoins", "no quorum until then");
     }
@@ -106,6 +106,8 @@ record LossRow(String name, Severity severity, String messages, String atRisk, S
             case STREAM_DELETED -> row(loss, Severity.TOTAL_LOSS, describeDeletion(loss), "stream is deleted");
             case FEWER_SITES -> row(loss, Severity.LESS_REDUNDANT, "fault tolerance", "replicas in fewer sites");
             case FEWER_REPLICAS -> row(loss, Severity.LESS_REDUNDANT, "fault tolerance", "fewer replicas");
+            case REPLICA_DISCARDED -> row(loss, Severity.PARTIAL_LOSS, describeDeletion(loss), "replicas differ");
+            case REPLICA_DAMAGED -> row(loss, Severity.NONE, "none", "a complete replica is kept");
             case MAJORITY_ALIVE -> row(loss, Severity.NONE, "none", "quorum intact");
             case SINGLE_ALIVE -> row(loss, Severity.NONE, "none", "its only replica is up");
         };

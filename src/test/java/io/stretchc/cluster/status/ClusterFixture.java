@@ -5,11 +5,15 @@ import io.stretchc.Topologies;
 import io.stretchc.cluster.snapshot.AccountState;
 import io.stretchc.cluster.snapshot.Census;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ComparedReplicas;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.MessageFlow;
 import io.stretchc.cluster.snapshot.MetaGroup;
+import io.stretchc.cluster.snapshot.ReplicaReadings;
+import io.stretchc.cluster.snapshot.ServerHealth;
+import io.stretchc.cluster.snapshot.ServerLimits;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.ServerState.JetStream;
 import io.stretchc.cluster.snapshot.ServerState.MetaView;
@@ -93,6 +97,8 @@ public final class ClusterFixture {
 
         public long limit;
         public ServerState.@Nullable Links links;
+        public @Nullable ServerLimits limits;
+        public @Nullable ServerHealth health;
 
         Server(List<String> tags) {
             this.tags = tags;
@@ -127,6 +133,11 @@ public final class ClusterFixture {
         /** Members whose replica has discarded all its messages. */
         public List<String> discarded = new ArrayList<>();
 
+        /** How many messages each replica lacks between its first and last. */
+        public Map<String, Long> gaps = new TreeMap<>();
+
+        public @Nullable ComparedReplicas comparison;
+        public boolean consumerStalled;
         public long ackFloor = 3;
         public long delivered = 5;
         public List<String> consumerMembers;
@@ -286,6 +297,26 @@ public final class ClusterFixture {
         return this;
     }
 
+    /** Takes messages from the middle of a replica, and compares the replicas as the observer does. */
+    public ClusterFixture damaged(String stream, String server, long missing) {
+        Stream state = stream(stream);
+        state.gaps.put(server, missing);
+        state.comparison = null;
+        ClusterSnapshot snapshot = snapshot();
+        state.comparison = ReplicaReadings.compareIdle(
+                        snapshot, snapshot.stream(state.account, stream).orElseThrow())
+                .orElseThrow();
+        return this;
+    }
+
+    /** Makes a server report that its replica of a stream has stopped after a write error. */
+    public ClusterFixture stopped(String stream, String server) {
+        var error = new ServerHealth.Failure("APP", stream, "", "stream write error: disk", /* stopped= */ true);
+        server(server).health = new ServerHealth(/* answered= */ true, List.of(error));
+        stream(stream).behind.add(server);
+        return this;
+    }
+
     public ClusterSnapshot snapshot() {
         var states = new ArrayList<ServerState>();
         servers.forEach((name, s) -> states.add(state(name, s)));
@@ -342,7 +373,9 @@ public final class ClusterFixture {
                         view,
                         new ServerState.Usage(s.storage, s.memory, Math.max(s.limit, s.storage), s.memory),
                         s.settings,
-                        s.links));
+                        s.links,
+                        s.limits,
+                        s.health));
     }
 
     /** A name in parentheses is a peer id without a known name. */
@@ -368,11 +401,12 @@ public final class ClusterFixture {
         var copies = new ArrayList<StreamState.Replica>();
         s.messages.forEach((server, n) -> copies.add(new StreamState.Replica(
                 new ServerName(server),
-                s.discarded.contains(server) ? 0 : n - s.first + 1,
+                s.discarded.contains(server) ? 0 : n - s.first + 1 - s.gaps.getOrDefault(server, 0L),
                 n * 10,
                 n == 0 && server.endsWith("3") ? 0 : s.first, // servers report either for an empty stream
                 n,
-                s.renumbered.contains(server))));
+                s.renumbered.contains(server),
+                null)));
         ServerName leader = s.leader == null ? null : new ServerName(s.leader);
         var consumer = new ConsumerState(
                 "dur",
@@ -384,7 +418,15 @@ public final class ClusterFixture {
                         .toList(),
                 leader == null || !s.consumerLed
                         ? null
-                        : new ConsumerState.Live(leader, s.delivered, s.delivered, s.ackFloor, s.ackFloor, 0, 2));
+                        : new ConsumerState.Live(
+                                leader,
+                                s.delivered,
+                                s.delivered,
+                                s.ackFloor,
+                                s.ackFloor,
+                                s.consumerStalled ? 7 : 0,
+                                2,
+                                s.consumerStalled));
         var consumers = new ArrayList<>(s.consumer ? List.of(consumer) : List.of());
         s.unseen.forEach(u -> consumers.add(ConsumerState.listedOnly(u)));
         return new StreamState(
@@ -394,7 +436,16 @@ public final class ClusterFixture {
                 members,
                 consumers,
                 new StreamState.Live(
-                        s.listed, leader, copies, s.refused, s.origins, null, /* unassigned= */ false, null, s.flow));
+                        s.listed,
+                        leader,
+                        copies,
+                        s.refused,
+                        s.origins,
+                        null,
+                        /* unassigned= */ false,
+                        null,
+                        s.flow,
+                        s.comparison));
     }
 
     public Census census() {

@@ -3,6 +3,7 @@ package io.stretchc.cluster.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.language.topology.ServerName;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -13,24 +14,21 @@ final class RenumberedReplicaTest {
     private final ClusterFixture.Stream stream = world.stream("foo");
 
     @Test
-    void renumberedReplicaIsRebuiltWithItsRaftGroup() {
+    void renumberedReplicaDiffersAndIsNotAwaited() {
         renumber("us_1");
-
         ClusterStatus status = world.status();
 
         assertThat(kinds(status)).containsExactly(ProblemKind.REPLICAS_DIFFER);
-        assertThat(advice(status))
-                .contains("Rebuild the replica of APP/foo on `us_1`", "jetstream/APP/streams/foo")
-                .contains("that of the group in `jetstream/*/_js_` out of its store and keep them, and start it again.")
-                .doesNotContain("step-down", "catch up");
+        assertThat(damagedServers(status)).containsExactly("us_1");
+        assertThat(advice(status)).contains("stretchc plan").doesNotContain("step-down", "catch up");
     }
 
     @Test
-    void leaderIsNotRebuiltWhenMostReplicasAreRenumbered() {
+    void leaderIsNotDamagedWhenMostReplicasAreRenumbered() {
         renumber("us_1");
         renumber("us_2");
 
-        assertThat(advice(world.status())).containsPattern("Rebuild the replica of APP/foo on `us_[12]`");
+        assertThat(damagedServers(world.status())).containsExactly("us_1", "us_2");
     }
 
     @Test
@@ -40,7 +38,7 @@ final class RenumberedReplicaTest {
         ClusterStatus status = statusOfIdleCluster();
 
         assertThat(kinds(status)).containsExactly(ProblemKind.CATCHING_UP);
-        assertThat(advice(status)).contains("step-down").doesNotContain("Rebuild");
+        assertThat(advice(status)).contains("step-down");
     }
 
     @Test
@@ -65,9 +63,7 @@ final class RenumberedReplicaTest {
         lackMessages("us_1", 2);
         renumber("us_2");
 
-        assertThat(advice(world.status()))
-                .contains("Rebuild the replica of APP/foo on `us_2`", "Wait for the replicas")
-                .doesNotContain("step-down");
+        assertThat(advice(world.status())).contains("Wait for the replicas").doesNotContain("step-down");
     }
 
     @Test
@@ -75,7 +71,7 @@ final class RenumberedReplicaTest {
         lackMessages("us_1", 2);
         stream.discarded.add("us_2");
 
-        assertThat(advice(statusOfIdleCluster())).contains("Rebuild the replica of APP/foo on `us_2`");
+        assertThat(damagedServers(statusOfIdleCluster())).containsExactly("us_2");
     }
 
     private void lackMessages(String server, long lastSequence) {
@@ -100,5 +96,13 @@ final class RenumberedReplicaTest {
 
     private static String advice(ClusterStatus status) {
         return status.nextSteps().stream().map(NextStep::text).collect(Collectors.joining("\n"));
+    }
+
+    private static List<String> damagedServers(ClusterStatus status) {
+        return status.streamProblems().stream()
+                .filter(problem -> problem.kind() == ProblemKind.REPLICAS_DIFFER)
+                .flatMap(problem -> problem.servers().stream())
+                .map(ServerName::text)
+                .toList();
     }
 }

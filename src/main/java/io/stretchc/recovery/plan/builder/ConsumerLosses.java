@@ -7,6 +7,7 @@ import static io.stretchc.recovery.steps.Trait.WAITS;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.compiler.compile.ConsumerEdit;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.ConsumerLoss;
@@ -25,6 +26,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -54,6 +56,7 @@ final class ConsumerLosses {
     private final Set<StreamId> recreatedStreams = new HashSet<>();
     private final Set<StreamId> restoredStreams = new HashSet<>();
     private final Set<ServerName> removedServers = new HashSet<>();
+    private final Set<Map.Entry<StreamId, String>> consumersScaledFirst = new HashSet<>();
     private boolean addsServers;
 
     ConsumerLosses(PlanningContext context, Scenario scenario, List<Step> steps) {
@@ -73,6 +76,10 @@ final class ConsumerLosses {
         if (stream == null) {
             return;
         }
+        action.consumerAction()
+                .filter(edit -> !streamsWithNewPeers.contains(stream))
+                .filter(edit -> edit.changes().contains(ConsumerEdit.scaling(1, ConsumerEdit.AS_MANY_AS_STREAM)))
+                .ifPresent(edit -> consumersScaledFirst.add(Map.entry(stream, edit.consumer())));
         Peer removedPeer = action.removedStreamPeer();
         if (action.is(RECREATES_STREAM) && action.backup() != null) {
             restoredStreams.add(stream);
@@ -129,6 +136,7 @@ final class ConsumerLosses {
         List<ConsumerState> consumers = stream.consumers().stream()
                 .filter(consumer ->
                         consumer.durable() && consumer.replicas() == 1 && !consumer.hasLostQuorum(this::isReachable))
+                .filter(consumer -> !consumersScaledFirst.contains(Map.entry(StreamId.of(stream), consumer.name())))
                 .toList();
         if (consumers.isEmpty()) {
             return Optional.empty();

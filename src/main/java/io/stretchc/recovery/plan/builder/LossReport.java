@@ -10,6 +10,7 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.steps.StreamId;
+import java.util.Collections;
 import java.util.List;
 import java.util.OptionalLong;
 
@@ -23,8 +24,13 @@ public final class LossReport {
             case MAJORITY_ALIVE -> "No acknowledged message is lost: a quorum of replicas survives.";
             case MINORITY_ALIVE, ONE_COPY_ALIVE -> describeMinority(stream);
             case NONE_ALIVE, SINGLE_LOST -> "All messages are lost unless there is a backup: no replica survives.";
-            case SINGLE_ALIVE, FEWER_SITES, FEWER_REPLICAS, MESSAGES_DELETED, STREAM_DELETED ->
-                "No message is lost: the only replica is up.";
+            case SINGLE_ALIVE,
+                    FEWER_SITES,
+                    FEWER_REPLICAS,
+                    MESSAGES_DELETED,
+                    STREAM_DELETED,
+                    REPLICA_DAMAGED,
+                    REPLICA_DISCARDED -> "No message is lost: the only replica is up.";
         };
         return entry(stream, stream.impact(), stream.holders(), reason);
     }
@@ -48,8 +54,13 @@ public final class LossReport {
                 "The stream rejects writes until its servers rejoin. No message is lost if they rejoin"
                         + " with their data.";
             case NONE_ALIVE, SINGLE_LOST -> "The stream is unavailable until its servers rejoin with their data.";
-            case SINGLE_ALIVE, FEWER_SITES, FEWER_REPLICAS, MESSAGES_DELETED, STREAM_DELETED ->
-                "No message is lost: the only replica is up.";
+            case SINGLE_ALIVE,
+                    FEWER_SITES,
+                    FEWER_REPLICAS,
+                    MESSAGES_DELETED,
+                    STREAM_DELETED,
+                    REPLICA_DAMAGED,
+                    REPLICA_DISCARDED -> "No message is lost: the only replica is up.";
         };
         return entry(stream, stream.impact(), stream.holders(), reason);
     }
@@ -159,6 +170,31 @@ public final class LossReport {
                 reason,
                 null,
                 deletion);
+    }
+
+    /**
+     * Describes a stream with damaged replicas whose replicas the plan changes.
+     *
+     * @param sources the servers from one of which the stream is copied
+     * @param atRisk how many messages of other replicas that one can lack
+     */
+    static LossEntry forDamagedReplica(
+            StreamAssessment stream, List<ServerName> damaged, List<ServerName> sources, long atRisk) {
+        String damage = Messages.format(
+                "%s [lacks|lack] messages: %s.", damaged, stream.state().describeReplicas());
+        if (atRisk == 0) {
+            return entry(stream, LossEntry.Impact.REPLICA_DAMAGED, stream.holders(), damage + " No message is lost.");
+        }
+        String risk = Collections.disjoint(damaged, sources)
+                ? "The replica that is kept has gaps too, and servers do not report where. Messages that only a"
+                        + " discarded replica has are lost."
+                : "If the stream is copied from there, those messages are lost. To keep them, first make a complete"
+                        + " replica the leader, or back up its store.";
+        return deletionEntry(
+                stream,
+                LossEntry.Impact.REPLICA_DISCARDED,
+                damage + " " + risk,
+                new LossEntry.Deletion(atRisk, /* upperBound= */ true));
     }
 
     /** Describes a stream without a leader whose peers lack messages that a former peer still has. */

@@ -16,6 +16,7 @@ import io.stretchc.recovery.plan.ConsumerLoss;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.Strategy;
 import io.stretchc.recovery.plan.context.Lists;
@@ -26,6 +27,7 @@ import io.stretchc.recovery.plan.context.SiteSpread;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.plan.flow.MessageForecast;
 import io.stretchc.recovery.plan.flow.StreamContents;
+import io.stretchc.recovery.plan.limits.StepLimits;
 import io.stretchc.recovery.plan.warning.DataWarning;
 import io.stretchc.recovery.plan.warning.PlacementWarning;
 import io.stretchc.recovery.plan.warning.PlanWarning;
@@ -50,7 +52,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Turns the steps of a scenario planner into a plan. It adds what follows from the steps, whatever the scenario: steps
  * that complete new streams and keep mirrors and sourcing streams copying, warnings, further entries of the loss report, and the point of no
- * return.
+ * return. It refuses steps that a damaged replica makes unsafe, or that a limit would reject.
  */
 final class PlanAssembler {
     private static final long BYTES_PER_GIGABYTE = 1_000_000_000;
@@ -77,7 +79,7 @@ final class PlanAssembler {
         earlierLosses = new EarlierSnapshotLosses(context, scenario);
     }
 
-    PlanResult.Planned assemble(Strategy strategy) {
+    PlanResult assemble(Strategy strategy) {
         var accounts = new PlanAccounts(context, findings);
         accounts.leaveStreamsOfInactiveAccounts(scenario);
         insertStepsForNewStreams();
@@ -85,6 +87,12 @@ final class PlanAssembler {
         insertLeaderMovesForCopyingStreams();
         new OriginsFirst(context, builder).reorderLeaderMoves();
         List<Step> steps = sequence.steps();
+        var damagedStreams = new DamagedStreams(context, scenario, steps);
+        List<Refusal> refusals =
+                Lists.concat(damagedStreams.findRefusals(), StepLimits.findRefusals(context, scenario, steps));
+        if (!refusals.isEmpty()) {
+            return new PlanResult.Refused(refusals);
+        }
         var consumerLosses = new ConsumerLosses(context, scenario, steps);
         StepId pointOfNoReturn = steps.stream()
                 .filter(step -> step.risk() == Risk.IRREVERSIBLE)
@@ -92,7 +100,7 @@ final class PlanAssembler {
                 .findFirst()
                 .orElse(null);
         List<PlanWarning> warnings = collectWarnings(consumerLosses);
-        List<LossEntry> losses = buildLossReport();
+        List<LossEntry> losses = buildLossReport(damagedStreams);
         var interestStreams = new InterestStreams(context, scenario, projected);
         List<ConsumerLoss> consumers = Lists.concat(
                 Lists.concat(findings.consumerLosses(), consumerLosses.find()), interestStreams.findConsumersAtRisk());
@@ -235,7 +243,7 @@ final class PlanAssembler {
 
     // The loss report
 
-    private List<LossEntry> buildLossReport() {
+    private List<LossEntry> buildLossReport(DamagedStreams damagedStreams) {
         var losses = new ArrayList<>(findings.losses());
         losses.addAll(findUnreportedLosses());
         Set<StreamId> reported = losses.stream().map(LossEntry::id).collect(Collectors.toSet());
@@ -246,6 +254,7 @@ final class PlanAssembler {
         if (!isTemporaryFailover) {
             losses.replaceAll(loss -> copyingStreams.mentionSurvivingCopies(loss, context.version()));
         }
+        losses.addAll(damagedStreams.findLosses());
         losses.sort(LossEntry.LARGEST_FIRST);
         return List.copyOf(losses);
     }

@@ -100,11 +100,16 @@ public final class ServerSteps {
 
     /** Restarts a running member unchanged, while the other members are reachable. */
     public StepDraft restart(ServerName server, List<ServerName> otherMembers) {
+        return restartBeforeOthersRecover(server, otherMembers).ensures(new QuorumWithout(server));
+    }
+
+    /** Like {@link #restart}, but does not wait for streams afterwards, because they may need a later restart too. */
+    public StepDraft restartBeforeOthersRecover(ServerName server, List<ServerName> otherMembers) {
         String processId =
                 context.snapshot().server(server).orElseThrow().live().id();
         return sequence.draft("restart-" + server, new RestartServer(server, context.roleOf(server)))
                 .requires(new MetaLeaderElected(), new JetStreamEnabled(otherMembers), new QuorumWithout(server))
-                .ensures(new Restarted(server, processId), new MetaCurrent(List.of(server)), new QuorumWithout(server))
+                .ensures(new Restarted(server, processId), new MetaCurrent(List.of(server)))
                 .disruptive("nothing to undo")
                 .manually("restart " + describeProcess(server)
                         + " with SIGTERM (not lame duck mode), keeping its configuration and store");

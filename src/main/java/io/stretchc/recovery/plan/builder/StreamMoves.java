@@ -12,6 +12,7 @@ import io.stretchc.recovery.steps.MoveReplica;
 import io.stretchc.recovery.steps.Peer;
 import io.stretchc.recovery.steps.ServerCondition.JetStreamEnabled;
 import io.stretchc.recovery.steps.ServerCondition.Unreachable;
+import io.stretchc.recovery.steps.StreamCondition;
 import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
 import java.util.List;
@@ -144,6 +145,20 @@ public final class StreamMoves {
         if (growsFromOne && hasOrigin && !keepsCopyingWhenScaledUp()) {
             steps.addResumeAfterScaleUp(stream);
         }
+    }
+
+    /**
+     * Discards all replicas but one of the given servers, and copies the others from it again. The new Raft group has
+     * neither the log nor the snapshots of the old one.
+     */
+    public void copyAgainFrom(StreamAssessment stream, List<ServerName> sources, String reason) {
+        steps.moveLeader(stream.id(), sources)
+                .addWithReason("Scaling down keeps the leader's replica, so a complete one must lead.");
+        steps.scale(stream, 1, List.of())
+                .requires(new StreamCondition.StreamLeaderAmong(stream.id(), sources))
+                .addWithReason(reason);
+        steps.awaitReplication(stream, Lists.without(stream.peers(), sources)).addWithReason(AWAIT_REASON);
+        scale(stream, stream.replicas(), "The new replicas are copied from the complete one.");
     }
 
     /**

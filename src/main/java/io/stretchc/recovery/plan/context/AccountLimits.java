@@ -1,6 +1,7 @@
 package io.stretchc.recovery.plan.context;
 
 import io.stretchc.cluster.snapshot.AccountState;
+import io.stretchc.cluster.snapshot.JetStreamLimits;
 import io.stretchc.cluster.snapshot.ParsedStreamConfig;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.compile.StreamRequest;
@@ -13,19 +14,20 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Checks changes of streams against the JetStream limits of their accounts, as the snapshot has them in operator mode.
- * Each change that fits counts against the limits for the following ones. Without operator mode, {@code validate}
- * checks the limits that the topology declares.
+ * Checks changes of streams against the {@link JetStreamLimits} of their accounts. Each change that fits counts against
+ * the limits for the following ones.
  */
 public final class AccountLimits {
     private record Tier(String account, int replicas) {}
 
     private final PlanningContext context;
+    private final JetStreamLimits limits;
     private final Map<Tier, List<StreamState>> scaledStreams = new HashMap<>();
     private final Map<Tier, Integer> newStreams = new HashMap<>();
 
     public AccountLimits(PlanningContext context) {
         this.context = context;
+        limits = new JetStreamLimits(context.topology(), context.snapshot());
     }
 
     /** Counts the scaling of a stream if the plan has the credentials of its account, and that account allows it. */
@@ -36,7 +38,7 @@ public final class AccountLimits {
 
     /** Counts the scaling of a stream if its account allows it, and otherwise returns a clause that says why not. */
     public Optional<String> reserveScaling(StreamState stream, int replicas) {
-        AccountState account = findActive(stream.account()).orElse(null);
+        AccountState account = limits.account(stream.account()).orElse(null);
         if (account == null) {
             return Optional.empty();
         }
@@ -54,7 +56,7 @@ public final class AccountLimits {
         var tier = new Tier(stream.account().text(), stream.replicas());
         int count = newStreams.merge(tier, 1, Integer::sum);
         String storage = stream.config().storage().toLowerCase(Locale.ROOT);
-        return findActive(tier.account())
+        return limits.account(tier.account())
                 .flatMap(account -> account.explainExcessOfNewStreams(count, stream.replicas(), storage, 0)
                         .or(() -> account.explainExcessOfNewStreams(
                                 1, stream.replicas(), storage, reservedBytes(stream))));
@@ -62,10 +64,5 @@ public final class AccountLimits {
 
     private static long reservedBytes(StreamSpec stream) {
         return ParsedStreamConfig.parse(StreamRequest.of(stream, List.of())).maxBytes();
-    }
-
-    /** The limits of an account that is not active are unknown. */
-    private Optional<AccountState> findActive(String account) {
-        return context.snapshot().account(account).filter(AccountState::isActive);
     }
 }

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan.diagnosis;
 
+import io.stretchc.cluster.snapshot.ReplicaDamage;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
@@ -55,6 +56,16 @@ public final class ClusterDiagnosis {
     /** Returns the streams of which a replica has messages that the leader lacks. */
     List<StreamId> streamsWithStaleLeader() {
         return findStreams(stream -> stream.state().findReplicaAheadOfLeader().isPresent());
+    }
+
+    /** Returns the streams of which a replica is known to lack messages that another has. */
+    List<StreamId> damagedStreams() {
+        return findStreams(
+                stream -> ReplicaDamage.find(context.snapshot(), stream.state()).isPresent());
+    }
+
+    List<ServerName> serversWithStoppedReplicas() {
+        return context.findRunning(server -> !server.stoppedReplicas().isEmpty());
     }
 
     /** Returns the streams with a leader and fewer peers than replicas. nats-server never adds these (2.14.10). */
@@ -190,6 +201,8 @@ public final class ClusterDiagnosis {
                 Kind.UNMET_PRECONDITIONS,
                 unmetPreconditions.stream().map(Refusal::reason).toList());
         addIfAny(findings, Kind.STALE_STREAM_LEADERS, streamsWithStaleLeader());
+        addIfAny(findings, Kind.DAMAGED_STREAMS, damagedStreams());
+        addIfAny(findings, Kind.STOPPED_REPLICAS, serversWithStoppedReplicas());
         addIfAny(findings, Kind.UNREACHABLE_PEERS, unreachablePeers());
         addIfAny(findings, Kind.UNREACHABLE_SITES, unreachableSites());
         addIfAny(findings, Kind.REPLACED_PEERS, replacedPeers());

@@ -14,6 +14,8 @@ public record DiagnosticFinding(Kind kind, List<String> subjects) {
     public enum Kind {
         UNMET_PRECONDITIONS("preconditions of every plan are unmet"),
         STALE_STREAM_LEADERS("a replica has messages that the stream leader lacks"),
+        DAMAGED_STREAMS("a replica lacks messages that another has"),
+        STOPPED_REPLICAS("replicas have stopped after a write error"),
         UNREACHABLE_PEERS("peers of the meta group are unreachable"),
         UNREACHABLE_SITES("every server of a site is unreachable"),
         REPLACED_PEERS("a replacement runs for an unreachable peer"),

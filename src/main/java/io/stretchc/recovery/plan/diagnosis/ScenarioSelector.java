@@ -64,6 +64,7 @@ import java.util.stream.Stream;
  * STREAM_LACKS_PEERS   a stream has fewer peers than replicas      try fallback
  * SERVER_JUST_STARTED  a non-peer started in the last minute       refuse
  * RECOVERY_UNFINISHED  servers were removed; streams lack quorum   try recover
+ * REPLICA_DAMAGED      a replica lacks messages, or has stopped    try refill
  * LOST_HOSTS_          servers were removed, and their hosts are   the rest of the failover, else converge or
  *   UNREACHABLE        known to be unreachable                     upgrade without these servers
  * SERVERS_REMOVED      servers were removed                        restore or readmit
@@ -151,6 +152,7 @@ public final class ScenarioSelector {
                         DecisionRule.RECOVERY_UNFINISHED,
                         this::isRecoveryUnfinished,
                         () -> tryFinishingRecovery(diagnosis.removedServers())),
+                new Row(DecisionRule.REPLICA_DAMAGED, this::needsRepair, this::tryRepair),
                 new Row(
                         DecisionRule.LOST_HOSTS_UNREACHABLE,
                         this::mustStayFailedOver,
@@ -186,7 +188,8 @@ public final class ScenarioSelector {
             if (row.condition().getAsBoolean()) {
                 Optional<Recommendation> answer = row.action().get();
                 if (answer.isPresent()) {
-                    return new Decision(row.rule(), diagnosis.findings(), List.copyOf(attempts), answer.get());
+                    return new Decision(
+                            row.rule(), diagnosis.findings(), List.copyOf(attempts), orRefusedRepair(answer.get()));
                 }
             }
         }
@@ -212,6 +215,9 @@ public final class ScenarioSelector {
                 || (failover instanceof PlanResult.Planned planned && onlyTidiesUp(planned.plan()));
         if (!isComplete) {
             return failover;
+        }
+        if (needsRepair() && plan(new Scenario.Refill()) instanceof PlanResult.Planned repair) {
+            return repair;
         }
         PlanResult change = planChangeOrUpgrade(findLostServers(scope));
         if (failover instanceof PlanResult.NothingToDo complete && change instanceof PlanResult.NothingToDo unchanged) {
@@ -333,6 +339,11 @@ public final class ScenarioSelector {
         return diagnosis.removedServers().stream()
                 .filter(server -> !blockedSites.contains(context.failureScopeOf(server)))
                 .toList();
+    }
+
+    private boolean needsRepair() {
+        return !diagnosis.damagedStreams().isEmpty()
+                || !diagnosis.serversWithStoppedReplicas().isEmpty();
     }
 
     private boolean isRecoveryUnfinished() {
@@ -500,6 +511,27 @@ public final class ScenarioSelector {
         String reason = Messages.format("""
                 The failover from %s is unfinished: some streams still have no quorum.""", removed);
         return tryPlan(reason, new Scenario.Recover(scopeOf(removed)));
+    }
+
+    private Optional<Recommendation> tryRepair() {
+        List<ServerName> stopped = diagnosis.serversWithStoppedReplicas();
+        String reason = stopped.isEmpty()
+                ? Messages.format(
+                        "Data is at risk: %s [has|have] a replica that lacks messages. The plan rebuilds it from a complete one.",
+                        diagnosis.damagedStreams())
+                : Messages.format(
+                        "Replicas have stopped after a write error. When the disks work again, restart %s.", stopped);
+        return tryPlan(reason, new Scenario.Refill());
+    }
+
+    /** Damage that no plan repairs is not "no changes", and must not be answered with the advice to repair it. */
+    private Recommendation orRefusedRepair(Recommendation answer) {
+        boolean ignoresDamage = answer instanceof PlanResult.NothingToDo
+                || (answer instanceof PlanResult.Refused refused
+                        && isRefusedFor(refused, Set.of(Reason.REPLICA_DAMAGED)));
+        return ignoresDamage && needsRepair() && plan(new Scenario.Refill()) instanceof PlanResult.Refused repair
+                ? repair
+                : answer;
     }
 
     private Recommendation stayFailedOver() {

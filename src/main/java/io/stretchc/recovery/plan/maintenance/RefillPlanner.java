@@ -1,9 +1,12 @@
 package io.stretchc.recovery.plan.maintenance;
 
+import io.stretchc.cluster.snapshot.ConsumerState;
+import io.stretchc.cluster.snapshot.ReplicaDamage;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.snapshot.StreamState.Replica;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.ConsumerLoss;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Refusal.Reason;
@@ -39,7 +42,7 @@ import java.util.function.Predicate;
 /**
  * Plans the repair of streams whose leader lacks messages that a follower has. A leader never takes messages from a
  * follower, so the lagging peers are stopped together and started empty. The server with the messages then wins the
- * election and replicates them (2.12.15, within 3 s).
+ * election and replicates them (2.12.15, within 3 s). This is also the last resort of {@link RepairPlanner}.
  *
  * <ol>
  *   <li>Check that the other servers are reachable, and copy the stores that have all messages.
@@ -50,17 +53,40 @@ import java.util.function.Predicate;
  * </ol>
  */
 public final class RefillPlanner extends AbstractScenarioPlanner {
+    /**
+     * A stream to refill.
+     *
+     * @param source the server whose replica is kept
+     * @param lagging the servers that restart empty
+     */
+    public record Target(StreamAssessment stream, ServerName source, List<ServerName> lagging) {
+
+        /** Returns the streams whose leader is behind a follower. */
+        public static List<Target> ofLeadersBehind(PlanningContext context) {
+            return context.streams(StreamAssessment::isLeaderBehind)
+                    .map(stream -> new Target(
+                            stream,
+                            stream.serverAheadOfLeader(),
+                            context.filterReachable(stream.peers()).stream()
+                                    .filter(peer -> lastSequenceOn(peer, stream) < stream.lastSequence())
+                                    .toList()))
+                    .toList();
+        }
+
+        static Target ofDamage(StreamAssessment stream, ReplicaDamage damage) {
+            return new Target(stream, damage.completeServers().get(0), damage.damaged());
+        }
+    }
+
+    private final List<Target> targets;
     private final List<StreamAssessment> streams;
     private final NavigableSet<ServerName> laggingServers = new TreeSet<>();
 
-    public RefillPlanner(PlanningContext context, Scenario.Refill scenario) {
+    public RefillPlanner(PlanningContext context, Scenario.Refill scenario, List<Target> targets) {
         super(context, scenario, context.hostTags());
-        streams = context.streams(StreamAssessment::isLeaderBehind).toList();
-        for (StreamAssessment stream : streams) {
-            context.filterReachable(stream.peers()).stream()
-                    .filter(peer -> lastSequenceOn(peer, stream) < stream.lastSequence())
-                    .forEach(laggingServers::add);
-        }
+        this.targets = targets;
+        streams = targets.stream().map(Target::stream).toList();
+        targets.forEach(target -> laggingServers.addAll(target.lagging()));
     }
 
     private static long lastSequenceOn(ServerName server, StreamAssessment stream) {
@@ -69,9 +95,19 @@ public final class RefillPlanner extends AbstractScenarioPlanner {
 
     @Override
     protected void decide() {
-        if (!streams.isEmpty()) {
-            checkMetaQuorumRemains();
-            checkNoMessagesAreOnlyOnLaggingServers();
+        checkMetaQuorumRemains();
+        checkNoMessagesAreOnlyOnLaggingServers();
+        if (findings.hasRefusals()) {
+            streams.stream()
+                    .filter(stream -> !stream.isLeaderBehind() && !context.hasCredentialsFor(stream.id()))
+                    .forEach(stream -> findings.refuse(
+                            Reason.REPLICA_DAMAGED,
+                            """
+                        Stream `%s` has a damaged replica: %s. With credentials for its account, no server needs to stop.
+
+                        Pass them with `--account-context`, and run this command again.""",
+                            stream.id(),
+                            stream.state().describeReplicas()));
         }
     }
 
@@ -92,22 +128,21 @@ public final class RefillPlanner extends AbstractScenarioPlanner {
 
     /** No peer that comes back can help here, as after a failover that has left three servers. */
     private void refuseForTooFewPeers(int groupSize) {
-        for (StreamAssessment stream : streams) {
+        for (Target target : targets) {
             findings.refuse(
                     Reason.TOO_FEW_SERVERS, """
                     Stream `%s` cannot be repaired in place: %s must be stopped together, and a meta group of %s peers
                     has no quorum without them.
 
                     Stop its publishers, and extract its messages from a copy of the store of `%s` with `stretchc salvage`.
-                    Then delete the stream, and run `stretchc restore-stream`. That needs no plan.""", stream.id(), laggingServers, groupSize, stream.serverAheadOfLeader());
+                    Then delete the stream, and run `stretchc restore-stream`. That needs no plan.""", target.stream().id(), laggingServers, groupSize, target.source());
         }
     }
 
     /** Emptying a store affects all its streams, not only those that are repaired. */
     private void checkNoMessagesAreOnlyOnLaggingServers() {
         List<String> atRisk = context.snapshot().streams().stream()
-                .filter(stream -> highestSequence(stream, laggingServers::contains)
-                        > highestSequence(stream, server -> !laggingServers.contains(server)))
+                .filter(this::needsLaggingServers)
                 .map(stream -> StreamId.of(stream).path())
                 .toList();
         if (!atRisk.isEmpty()) {
@@ -120,6 +155,23 @@ public final class RefillPlanner extends AbstractScenarioPlanner {
         }
     }
 
+    /** The followers of a busy stream are always some messages behind, and have them once the leader has stopped. */
+    private boolean needsLaggingServers(StreamState stream) {
+        boolean hasCompleteReplicaElsewhere = ReplicaDamage.find(context.snapshot(), stream)
+                .map(damage -> !laggingServers.containsAll(damage.completeServers()))
+                .orElse(true);
+        boolean keepsQuorum = stream.findReplicaAheadOfLeader().isEmpty()
+                && Quorum.isReachedAmong(
+                        stream.members(),
+                        member -> member.keepsUp()
+                                && !member.isAnyOf(laggingServers)
+                                && stream.replicaOn(member.name()).isPresent());
+        boolean endsOnLaggingServer = highestSequence(stream, laggingServers::contains)
+                > highestSequence(stream, server -> !laggingServers.contains(server));
+        boolean isOnLaggingServer = laggingServers.stream().anyMatch(stream::hasMember);
+        return isOnLaggingServer && (!hasCompleteReplicaElsewhere || (endsOnLaggingServer && !keepsQuorum));
+    }
+
     private static long highestSequence(StreamState stream, Predicate<ServerName> servers) {
         return stream.live().replicas().stream()
                 .filter(replica -> servers.test(replica.server()))
@@ -130,17 +182,11 @@ public final class RefillPlanner extends AbstractScenarioPlanner {
 
     @Override
     protected PlanResult buildSteps() {
-        if (streams.isEmpty()) {
-            return new PlanResult.NothingToDo("No stream leader is missing messages that a follower has.");
-        }
         List<ServerName> otherServers = Lists.without(context.reachableServers().keySet(), laggingServers);
         steps.cluster().addPreflightCheck(otherServers);
         steps.cluster()
-                .addStoreCopies(streams.stream()
-                        .map(StreamAssessment::serverAheadOfLeader)
-                        .distinct()
-                        .sorted()
-                        .toList());
+                .addStoreCopies(
+                        targets.stream().map(Target::source).distinct().sorted().toList());
         List<ServerName> otherMembers = Lists.without(context.reachableMembers(), laggingServers);
         steps.cluster()
                 .moveMetaLeader(context.preferredLeaders(otherMembers), "lead-meta")
@@ -151,15 +197,22 @@ public final class RefillPlanner extends AbstractScenarioPlanner {
                 streams.stream(),
                 "The most complete replica becomes the leader and refills the others. The step checks the"
                         + " last sequence, because an empty stream also reports as healthy.");
-        for (StreamAssessment stream : streams) {
-            if (!placements.inPreferredSite(stream.state(), stream.peers()).contains(stream.serverAheadOfLeader())) {
+        for (Target target : targets) {
+            StreamAssessment stream = target.stream();
+            if (!placements.inPreferredSite(stream.state(), stream.peers()).contains(target.source())) {
                 moveLeaderToPreferredSite(stream);
             }
         }
         steps.cluster().verify(null).addWithReason("Runs the checks of `stretchc verify`.");
 
-        streams.forEach(stream -> findings.addLoss(describeLoss(stream)));
         addCommonWarnings();
+        context.snapshot().streams().forEach(this::reportConsumersOnLaggingServers);
+        if (streams.stream().noneMatch(StreamAssessment::isLeaderBehind)) {
+            return finish(new Strategy(null, Messages.format("""
+                    No spare server can take the damaged replicas, and their streams cannot be scaled. %s must therefore
+                    stop and restart empty, and then [copies|copy] all streams from the other servers.""", laggingServers)));
+        }
+        streams.forEach(stream -> findings.addLoss(describeLoss(stream)));
         findings.warn(new DataWarning.RefillDiscardsWrites(
                 streams.stream().map(StreamAssessment::id).toList()));
         if (streams.stream().anyMatch(stream -> !stream.state().consumers().isEmpty())) {
@@ -171,12 +224,29 @@ public final class RefillPlanner extends AbstractScenarioPlanner {
         return finish(new Strategy(null, strategy));
     }
 
+    private void reportConsumersOnLaggingServers(StreamState stream) {
+        List<String> consumers = stream.consumers().stream()
+                .filter(consumer -> consumer.durable() && !consumer.members().isEmpty())
+                .filter(consumer -> consumer.members().stream().allMatch(member -> member.isAnyOf(laggingServers)))
+                .map(ConsumerState::name)
+                .toList();
+        if (!consumers.isEmpty()) {
+            findings.addLoss(new ConsumerLoss(
+                    stream.account(),
+                    stream.name(),
+                    consumers,
+                    ConsumerLoss.Outcome.LOST,
+                    "Acknowledged messages may be redelivered: all replicas of the consumer are on servers that restart"
+                            + " empty. To keep its position, first give it as many replicas as its stream has."));
+        }
+    }
+
     /** The emptiest server stops first, because no server with messages may stop while an empty replica runs. */
     private void stopLaggingServers(List<ServerName> otherServers) {
         var preconditions = new ArrayList<Condition>(List.of(
                 new MetaLeaderElected(), new MetaLeaderAmong(otherServers), new JetStreamEnabled(otherServers)));
-        streams.forEach(stream -> preconditions.add(
-                new ReplicaHasSequence(stream.id(), stream.serverAheadOfLeader(), stream.lastSequence())));
+        targets.forEach(target -> preconditions.add(new ReplicaHasSequence(
+                target.stream().id(), target.source(), target.stream().lastSequence())));
         // An empty server would otherwise take a recently created stream for a new one, and could become its leader.
         if (ServerFact.EMPTY_VOTES_NEED_ALL_MEMBERS.isTrueFor(context.version())) {
             preconditions.add(MetaSnapshotSaved.ofPresentEntries(otherServers, context.snapshot()));
@@ -204,8 +274,8 @@ public final class RefillPlanner extends AbstractScenarioPlanner {
         // Up to 2.11, two empty peers can elect one of themselves, so the right leader must exist before the second
         // starts.
         boolean emptyPeersCanElect = !ServerFact.EMPTY_VOTES_NEED_ALL_MEMBERS.isTrueFor(context.version());
-        List<Condition> ledByCompleteReplicas = streams.stream()
-                .<Condition>map(stream -> new StreamLeaderAmong(stream.id(), List.of(stream.serverAheadOfLeader())))
+        List<Condition> ledByCompleteReplicas = targets.stream()
+                .<Condition>map(target -> new StreamLeaderAmong(target.stream().id(), possibleLeaders(target)))
                 .toList();
         for (ServerName server : laggingServers) {
             List<ServerName> stillStopped = List.copyOf(laggingServers.tailSet(server));
@@ -217,6 +287,12 @@ public final class RefillPlanner extends AbstractScenarioPlanner {
                     .irreversible()
                     .addWithReason("The server replicates all its streams from the other peers.");
         }
+    }
+
+    private List<ServerName> possibleLeaders(Target target) {
+        return target.stream().isLeaderBehind()
+                ? List.of(target.source())
+                : Lists.without(target.stream().peers(), laggingServers);
     }
 
     private static LossEntry describeLoss(StreamAssessment stream) {

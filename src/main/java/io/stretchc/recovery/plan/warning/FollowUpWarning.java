@@ -40,6 +40,15 @@ public sealed interface FollowUpWarning extends PlanWarning {
         }
     }
 
+    record DamageRemains(List<StreamId> streams) implements FollowUpWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                This plan does not repair the damaged replicas of %s, so its verification will fail. Afterwards, run
+                `stretchc plan TOPOLOGY`.""", streams);
+        }
+    }
+
     record ServersStayDrained(List<ServerName> servers) implements FollowUpWarning {
         @Override
         public String text() {

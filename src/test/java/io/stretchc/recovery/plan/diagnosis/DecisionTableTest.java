@@ -98,6 +98,11 @@ class DecisionTableTest {
                         decide(unfinishedRecovery(), "recover", "restore"),
                         "recover --lost us",
                         Kind.STREAMS_WITHOUT_QUORUM);
+            case REPLICA_DAMAGED ->
+                example(
+                        decide(ClusterFixture.healthy().damaged("foo", "us_1", 2), "refill"),
+                        "refill",
+                        Kind.DAMAGED_STREAMS);
             case LOST_HOSTS_UNREACHABLE ->
                 example(decideWithHostsOfUsUnreachable(), "converge", Kind.REMOVED_BY_ASSUMPTION);
             case SERVERS_REMOVED ->

@@ -1,4 +1,4 @@
-package io.stretchc.recovery.run;
+package io.stretchc.recovery.plan;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
@@ -15,10 +15,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds the server that can take over a replica, without changing the stream's placement or reducing its sites. */
-record ReplicaReplacements(ResolvedTopology topology, ClusterSnapshot snapshot) {
+public record ReplicaReplacements(ResolvedTopology topology, ClusterSnapshot snapshot) {
 
     /** Returns the move of a replica, preferably within its site; empty if no server can take it. */
-    Optional<MoveReplica> findMove(StreamState stream, ServerName source) {
+    public Optional<MoveReplica> findMove(StreamState stream, ServerName source) {
         List<ServerName> staying = stream.members().stream()
                 .flatMap(peer -> Stream.ofNullable(peer.name()))
                 .filter(peer -> !peer.equals(source))

@@ -1,0 +1,49 @@
+package io.stretchc.cluster.observe;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Decides from the timestamps in its leader's report whether a consumer makes progress. 2.9 lacks the time of the report. */
+final class ConsumerActivity {
+
+    /** At {@code max_ack_pending}, nothing is delivered until the next acknowledgement. */
+    private static final Duration BLOCKED_TIMEOUT = Duration.ofSeconds(5);
+
+    /** Clients that fetch in batches may stay away for a while. */
+    private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(5);
+
+    private ConsumerActivity() {}
+
+    static boolean isStalled(JsonNode consumer) {
+        long unacknowledged = consumer.path("num_ack_pending").asLong();
+        boolean hasWork = consumer.path("num_pending").asLong() > 0;
+        if (!hasWork || consumer.path("paused").asBoolean()) {
+            return false;
+        }
+        long limit = consumer.path("config").path("max_ack_pending").asLong();
+        Duration timeout = limit > 0 && unacknowledged >= limit ? BLOCKED_TIMEOUT : IDLE_TIMEOUT;
+        return StreamReading.parseTime(consumer.path("ts"))
+                .flatMap(now -> findLastProgress(consumer).map(last -> Duration.between(last, now)))
+                .filter(idle -> idle.compareTo(timeout) > 0)
+                .isPresent();
+    }
+
+    /** A new leader has no times of earlier activity. A redelivery is no progress. */
+    private static Optional<Instant> findLastProgress(JsonNode consumer) {
+        boolean redelivers = consumer.path("num_redelivered").asLong() > 0;
+        return Stream.of(
+                        consumer.path("created"),
+                        consumer.path("cluster").path("leader_since"),
+                        consumer.path("ack_floor").path("last_active"),
+                        redelivers
+                                ? MissingNode.getInstance()
+                                : consumer.path("delivered").path("last_active"))
+                .flatMap(time -> StreamReading.parseTime(time).stream())
+                .max(Comparator.naturalOrder());
+    }
+}

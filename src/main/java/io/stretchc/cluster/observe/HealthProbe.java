@@ -1,0 +1,104 @@
+package io.stretchc.cluster.observe;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ServerHealth;
+import io.stretchc.cluster.snapshot.ServerHealth.Failure;
+import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.release.ServerFact;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
+
+/**
+ * Requests the health check of each server. A stream or consumer fails it for a moment while an application creates or
+ * deletes it, so a server that reports errors is asked a second time.
+ */
+record HealthProbe(ClusterQuery system, Timeouts timeouts) {
+
+    /** A consumer's first election takes about this long. */
+    private static final Duration SECOND_CHECK_DELAY = Duration.ofMillis(300);
+
+    /** HEALTHZ has no code for a write error, only these words (2.14.11, 2.15.4). */
+    private static final Pattern WRITE_ERROR =
+            Pattern.compile("' is not current: (stream|consumer|node) write error: ");
+
+    /** Without a meta leader, servers check nothing else, and an outage must not be prolonged. */
+    ClusterSnapshot probe(ClusterSnapshot snapshot) throws QueryFault {
+        if (snapshot.meta().live().leader() == null && !snapshot.hasNoMetaGroup()) {
+            return snapshot;
+        }
+        boolean isAnyPeerDown = snapshot.voters().size() < snapshot.meta().size();
+        var tasks = new ArrayList<Callable<ServerState>>();
+        for (ServerState server : snapshot.servers()) {
+            boolean isChecked = server.cluster().equals(snapshot.cluster())
+                    && server.jetstream() == ServerState.JetStream.ENABLED
+                    && ServerFact.HEALTH_CHECK_CHANGES_NOTHING.isTrueFor(server.version());
+            if (!isChecked) {
+                tasks.add(() -> server);
+            } else if (isAnyPeerDown) {
+                tasks.add(() -> server.withHealth(withoutGroupErrors(check(server))));
+            } else {
+                tasks.add(() -> server.withHealth(checkAndConfirm(server)));
+            }
+        }
+        return snapshot.with(
+                JetStreamReader.runInParallel(tasks, Math.max(1, tasks.size())), snapshot.meta(), snapshot.streams());
+    }
+
+    /** While a peer is down, its groups fail the check on other servers too. That is no news, and not worth a wait. */
+    private static ServerHealth withoutGroupErrors(ServerHealth health) {
+        return new ServerHealth(
+                health.answered(),
+                health.errors().stream()
+                        .filter(error -> error.stopped() || error.isAboutServer())
+                        .toList());
+    }
+
+    private ServerHealth checkAndConfirm(ServerState server) throws QueryFault {
+        ServerHealth first = check(server);
+        if (first.errors().stream().allMatch(Failure::stopped)) {
+            return first;
+        }
+        system.pause(SECOND_CHECK_DELAY);
+        ServerHealth second = check(server);
+        if (!second.answered()) {
+            return first;
+        }
+        var earlier = Set.copyOf(first.errors());
+        return new ServerHealth(
+                /* answered= */ true,
+                second.errors().stream()
+                        .filter(error -> error.stopped() || error.isAboutServer() || earlier.contains(error))
+                        .toList());
+    }
+
+    private ServerHealth check(ServerState server) throws QueryFault {
+        JsonNode result = ServerReplyParser.request(system, server, "HEALTHZ", "{\"details\":true}", timeouts.request())
+                .tree()
+                .path("data");
+        if (!result.path("status").isTextual()) {
+            return ServerHealth.UNANSWERED;
+        }
+        return new ServerHealth(
+                /* answered= */ true,
+                result.path("errors")
+                        .valueStream()
+                        .map(HealthProbe::parseFailure)
+                        .sorted(Comparator.comparing(Failure::text))
+                        .toList());
+    }
+
+    private static Failure parseFailure(JsonNode error) {
+        String text = error.path("error").asText("");
+        return new Failure(
+                error.path("account").asText(""),
+                error.path("stream").asText(""),
+                error.path("consumer").asText(""),
+                text,
+                WRITE_ERROR.matcher(text).find());
+    }
+}

@@ -1,0 +1,312 @@
+package io.stretchc.cluster.snapshot;
+
+import io.stretchc.cluster.snapshot.ComparedReplicas.Difference;
+import io.stretchc.cluster.snapshot.StreamState.Replica;
+import io.stretchc.language.topology.ServerName;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Consecutive readings of the replicas of one stream, and the rules that compare them while clients write.
+ *
+ * <p>Servers report the first sequence, the last sequence and the message count of a replica, each at another moment.
+ * Healthy replicas pass through the same states, so over several readings the values of one overlap with those of any
+ * other. A replica lacks messages if every one of its readings is worse than every reading of another replica. One
+ * overlap disproves a difference, and {@value #CONCLUSIVE_COUNT} readings without any confirm it.
+ *
+ * <p>No server reports which sequences a follower has deleted. Replicas that lack equally many messages between the same
+ * first and last sequence therefore look alike.
+ */
+public final class ReplicaReadings {
+
+    /** Together with {@link #INTERVAL}, the readings span more time than a replica that keeps up is behind. */
+    public static final int CONCLUSIVE_COUNT = 8;
+
+    /** The least time between two readings that confirm a difference. */
+    public static final Duration INTERVAL = Duration.ofMillis(200);
+
+    /** Each server expires messages by its own clock and timer. */
+    private static final Duration EXPIRY_TOLERANCE = Duration.ofMinutes(1);
+
+    private static final double NEAR_BYTE_LIMIT_FRACTION = 0.9;
+
+    private final ClusterSnapshot snapshot;
+    private final StreamState stream;
+    private final List<List<Replica>> readings;
+
+    private ReplicaReadings(ClusterSnapshot snapshot, StreamState stream, List<List<Replica>> readings) {
+        this.snapshot = snapshot;
+        this.stream = stream;
+        this.readings = List.copyOf(readings.subList(Math.max(0, readings.size() - CONCLUSIVE_COUNT), readings.size()));
+    }
+
+    /** Returns the one reading that a snapshot has. */
+    public static ReplicaReadings of(ClusterSnapshot snapshot, StreamState stream) {
+        return new ReplicaReadings(snapshot, stream, List.of(stream.live().replicas()));
+    }
+
+    /** Compares the replicas of a stream that is known not to change. */
+    public static Optional<ComparedReplicas> compareIdle(ClusterSnapshot snapshot, StreamState stream) {
+        return new ReplicaReadings(
+                        snapshot,
+                        stream,
+                        Collections.nCopies(CONCLUSIVE_COUNT, stream.live().replicas()))
+                .conclude();
+    }
+
+    /** Adds a later reading, which must have the replicas of all the same servers. */
+    public ReplicaReadings followedBy(List<Replica> later) {
+        return new ReplicaReadings(
+                snapshot,
+                stream,
+                Stream.concat(readings.stream(), Stream.of(later)).toList());
+    }
+
+    /** Adds the reading of a later snapshot, or starts again with it if other servers have the replicas now. */
+    public ReplicaReadings followedBy(ClusterSnapshot later, StreamState laterStream) {
+        List<Replica> replicas = laterStream.live().replicas();
+        return serversOf(replicas).equals(serversOf(stream.live().replicas()))
+                ? new ReplicaReadings(later, laterStream, followedBy(replicas).readings)
+                : of(later, laterStream);
+    }
+
+    private static Set<ServerName> serversOf(List<Replica> replicas) {
+        return replicas.stream().map(Replica::server).collect(Collectors.toSet());
+    }
+
+    /** Returns the result of the comparison; empty if it takes more readings. */
+    public Optional<ComparedReplicas> conclude() {
+        List<Pair> differing = findDifferingPairs();
+        if (differing.isEmpty()) {
+            return Optional.of(ComparedReplicas.MATCHING);
+        }
+        // A stream without a leader does not change, and its replicas do not catch up.
+        boolean isFrozen = stream.live().leader() == null;
+        List<Pair> confirmed = differing.stream()
+                .filter(pair -> isFrozen || readings.size() == CONCLUSIVE_COUNT)
+                .filter(Pair::isComparable)
+                .toList();
+        if (confirmed.isEmpty() && !isFrozen) {
+            return Optional.empty();
+        }
+        List<Difference> differences = confirmed.stream()
+                .filter(pair -> !pair.reversed().keepsAcknowledged())
+                .map(pair -> new Difference(pair.own.server(), pair.other.server(), pair.keepsAcknowledged()))
+                .toList();
+        return Optional.of(new ComparedReplicas(differences));
+    }
+
+    /** Returns whether the readings so far do not rule out that the leader lacks messages. */
+    public boolean mayLeaderBeIncomplete() {
+        return findDifferingPairs().stream()
+                .anyMatch(pair -> pair.own.server().equals(stream.live().leader()));
+    }
+
+    private List<Pair> findDifferingPairs() {
+        List<Replica> latest = readings.get(readings.size() - 1);
+        if (latest.stream().allMatch(replica -> replica.hasSameCounts(latest.get(0)))) {
+            return List.of();
+        }
+        List<Series> peers = stream.live().replicas().stream()
+                .filter(replica -> stream.hasMember(replica.server()))
+                .map(this::seriesOf)
+                .toList();
+        List<Series> current = peers.stream().filter(this::keepsUp).toList();
+        // A leader whose followers all lag is not known to be complete either.
+        List<Series> references = current.size() > 1 ? current : peers;
+        ParsedStreamConfig config = stream.config().parsed();
+        return current.stream()
+                .flatMap(own -> references.stream()
+                        .filter(other -> !other.server().equals(own.server()))
+                        .map(other -> new Pair(own, other, config)))
+                .filter(Pair::differs)
+                .toList();
+    }
+
+    private Series seriesOf(Replica observed) {
+        return new Series(
+                observed,
+                readings.stream()
+                        .flatMap(List::stream)
+                        .filter(replica -> replica.server().equals(observed.server()))
+                        .toList());
+    }
+
+    /** Where acknowledgements remove messages, a server does so only as fast as its replicas of the consumers follow. */
+    private boolean keepsUp(Series series) {
+        ServerName server = series.server();
+        if (stream.live().leader() == null || server.equals(stream.live().leader())) {
+            return true;
+        }
+        Stream<Member> consumerPeers = stream.consumers().stream()
+                .filter(consumer -> isConsumedAway() && consumer.live() != null)
+                .flatMap(consumer -> consumer.members().stream());
+        return Stream.concat(stream.members().stream(), consumerPeers)
+                .filter(member -> member.is(server))
+                .allMatch(Member::keepsUp);
+    }
+
+    private boolean isConsumedAway() {
+        return stream.config().isWorkQueue() || stream.config().hasInterestRetention();
+    }
+
+    /** The readings of one replica. {@code observed} is the one that belongs to the snapshot. */
+    private record Series(Replica observed, List<Replica> readings) {
+
+        ServerName server() {
+            return observed.server();
+        }
+
+        long min(ToLongFunction<Replica> value) {
+            return readings.stream().mapToLong(value).min().orElseThrow();
+        }
+
+        long max(ToLongFunction<Replica> value) {
+            return readings.stream().mapToLong(value).max().orElseThrow();
+        }
+
+        boolean isAlwaysAbove(Series other, ToLongFunction<Replica> value) {
+            return min(value) > other.max(value);
+        }
+
+        boolean hasGaps() {
+            return max(Replica::countGaps) > 0;
+        }
+    }
+
+    /** The question whether the {@code own} replica lacks messages that the {@code other} has. */
+    private final class Pair {
+        private final Series own;
+        private final Series other;
+        private final ParsedStreamConfig config;
+
+        Pair(Series own, Series other, ParsedStreamConfig config) {
+            this.own = own;
+            this.other = other;
+            this.config = config;
+        }
+
+        Pair reversed() {
+            return new Pair(other, own, config);
+        }
+
+        boolean differs() {
+            if (other.max(Replica::messages) == 0 || isOtherStillRemovingAcknowledged()) {
+                return false;
+            }
+            if (endsEarlierAlthoughCurrent()) {
+                return true;
+            }
+            boolean startsLater = own.isAlwaysAbove(other, Replica::startSequence);
+            if (startsLater && isStartExplainedByLimits()) {
+                return hasMoreGaps();
+            }
+            return startsLater
+                    || hasMoreGaps()
+                    || own.isAlwaysAbove(other, Replica::countRemoved)
+                    || hasFewerMessages();
+        }
+
+        /** A replica that is behind still has what was removed since, and lacks what was published since. */
+        boolean isComparable() {
+            boolean hasOtherCaughtUp = other.max(Replica::lastSequence) >= own.min(Replica::lastSequence);
+            boolean isOwnNotFarBehind = own.max(Replica::lastSequence) >= other.min(Replica::lastSequence)
+                    || own.isAlwaysAbove(other, Replica::countRemoved)
+                    || endsEarlierAlthoughCurrent();
+            return keepsUp(other) && hasOtherCaughtUp && isOwnNotFarBehind;
+        }
+
+        /** A follower that was seen to catch up is only behind. Snapshots of earlier versions do not show that. */
+        private boolean endsEarlierAlthoughCurrent() {
+            return other.server().equals(stream.live().leader())
+                    && other.isAlwaysAbove(own, Replica::lastSequence)
+                    && stream.members().stream()
+                            .anyMatch(member ->
+                                    member.is(own.server()) && member.live().keepsUp() == null);
+        }
+
+        /** Gaps before the first message of the other replica do not count, unless only this one has any. */
+        private boolean hasMoreGaps() {
+            boolean startsNoEarlier = own.max(Replica::startSequence) >= other.min(Replica::startSequence);
+            boolean isOnlyLarger =
+                    own.min(Replica::messages) > other.max(Replica::messages) && !isAtByteLimit(other.observed());
+            return own.isAlwaysAbove(other, Replica::countGaps)
+                    && (startsNoEarlier || (!other.hasGaps() && !isOnlyLarger));
+        }
+
+        /** In a bucket whose keys are overwritten, all sequences move quickly, but the count does not. */
+        private boolean hasFewerMessages() {
+            return other.hasGaps() && (other.isAlwaysAbove(own, Replica::messages) || hasFewerInEachReading());
+        }
+
+        /** Also holds in a bucket that grows. Each sequence by which the other replica is ahead may be a new message. */
+        private boolean hasFewerInEachReading() {
+            if (isConsumedAway() || config.expiresMessages()) {
+                return false;
+            }
+            boolean shrinks =
+                    other.min(Replica::messages) < other.readings().get(0).messages();
+            return !shrinks
+                    && IntStream.range(0, readings.size()).allMatch(index -> {
+                        Replica ours = own.readings().get(index);
+                        Replica theirs = other.readings().get(index);
+                        long lead = Math.max(0, theirs.lastSequence() - ours.lastSequence());
+                        return ours.messages() + lead < theirs.messages();
+                    });
+        }
+
+        /** A replica that lacks messages in the middle has room for older ones, which the others have discarded. */
+        private boolean isStartExplainedByLimits() {
+            Replica ours = own.observed();
+            Replica theirs = other.observed();
+            boolean isAtMessageLimit = config.maxMessages() > 0 && ours.messages() >= config.maxMessages();
+            long averageSize = theirs.bytes() / Math.max(1, theirs.messages());
+            boolean isAsLarge = isAtByteLimit(theirs) && ours.bytes() + averageSize >= theirs.bytes();
+            return (other.hasGaps() && (isAtMessageLimit || isAsLarge)) || mayExpireSoon(theirs);
+        }
+
+        private boolean isAtByteLimit(Replica replica) {
+            return config.maxBytes() > 0 && replica.bytes() >= config.maxBytes() * NEAR_BYTE_LIMIT_FRACTION;
+        }
+
+        private boolean mayExpireSoon(Replica replica) {
+            Instant stored = replica.firstTime();
+            if (config.allowsMessageTtl()) {
+                return true;
+            }
+            if (config.maxAge().isZero()) {
+                return false;
+            }
+            return stored == null
+                    || snapshot.latestServerTime()
+                            .map(now -> stored.plus(config.maxAge()).isBefore(now.plus(EXPIRY_TOLERANCE)))
+                            .orElse(true);
+        }
+
+        private boolean isOtherStillRemovingAcknowledged() {
+            return keepsAcknowledged() && other.min(Replica::startSequence) < other.max(Replica::startSequence);
+        }
+
+        /** Returns whether the other replica starts with messages that no consumer needs, and that this one has removed. */
+        boolean keepsAcknowledged() {
+            if (!isConsumedAway() || !own.isAlwaysAbove(other, Replica::startSequence)) {
+                return false;
+            }
+            if (stream.consumers().isEmpty()) {
+                return stream.config().hasInterestRetention() || snapshot.keepsCopiedWorkOnFollowers(stream);
+            }
+            long start = other.min(Replica::startSequence);
+            return stream.consumers().stream()
+                    .map(ConsumerState::live)
+                    .allMatch(position -> position != null && position.ackFloor() >= start);
+        }
+    }
+}

@@ -1,0 +1,72 @@
+package io.stretchc.cluster.status;
+
+import static io.stretchc.cluster.status.FindingCollector.SERVERS;
+import static io.stretchc.cluster.status.FindingCollector.text;
+import static io.stretchc.cluster.status.Invariant.IV203;
+
+import io.stretchc.cluster.snapshot.Member;
+import io.stretchc.cluster.snapshot.ServerHealth;
+import io.stretchc.cluster.snapshot.ServerHealth.Failure;
+import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
+import java.util.List;
+
+/** Reports the errors that the servers find in their own health checks. */
+final class ServerHealthChecks {
+
+    private static final int MAX_QUOTED_ERRORS = 3;
+
+    private ServerHealthChecks() {}
+
+    static void checkHealth(CheckContext context, FindingCollector findings) {
+        for (ServerState server : context.membership().responding()) {
+            server.stoppedReplicas().forEach(error -> reportStopped(server.name(), error, findings));
+            List<String> errors = server.healthErrors().stream()
+                    .filter(error -> !error.stopped())
+                    .map(error -> Messages.sanitizeSentence(error.text()))
+                    .toList();
+            if (!errors.isEmpty()) {
+                findings.addClusterProblem(
+                        null,
+                        ProblemKind.HEALTH_CHECK_FAILS,
+                        SERVERS,
+                        List.of(server.name()),
+                        "The health check of `%s` fails: %s.",
+                        server.name(),
+                        Messages.joinAbbreviated(errors, MAX_QUOTED_ERRORS, MAX_QUOTED_ERRORS));
+            }
+        }
+        List<ServerName> unanswered = context.membership()
+                .respondingNames(
+                        server -> ServerHealth.UNANSWERED.equals(server.live().health()));
+        if (!unanswered.isEmpty()) {
+            String sentence = text("""
+                    A replica that has stopped after a write error may be missed: %s did not answer the health check.""", unanswered);
+            findings.addClusterProblem(null, ProblemKind.HEALTH_CHECK_FAILS, SERVERS, unanswered, "%s", sentence);
+            findings.addUnknown(IV203, SERVERS, "%s", sentence);
+        }
+    }
+
+    private static void reportStopped(ServerName server, Failure error, FindingCollector findings) {
+        String replica =
+                error.consumer().isEmpty() ? "The replica" : text("The replica of consumer `%s`", error.consumer());
+        findings.addStreamProblem(
+                IV203,
+                ProblemKind.REPLICA_STOPPED,
+                error.account(),
+                error.stream(),
+                List.of(server),
+                text("""
+                %s on `%s` has stopped after a write error, and stays stopped until that server restarts. Check its disk
+                first. The server reports: %s""", replica, server, Messages.sanitizeSentence(error.text())));
+    }
+
+    /** Returns whether a member's replica of the stream itself has stopped. */
+    static boolean hasStopped(CheckContext context, StreamState stream, Member member) {
+        return context.membership().server(member).stream()
+                .flatMap(server -> server.stoppedReplicas().stream())
+                .anyMatch(error -> error.isAbout(stream) && error.consumer().isEmpty());
+    }
+}

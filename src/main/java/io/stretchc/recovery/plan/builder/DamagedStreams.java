@@ -1,0 +1,139 @@
+package io.stretchc.recovery.plan.builder;
+
+import io.stretchc.cluster.snapshot.ReplicaDamage;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.recovery.plan.LossEntry;
+import io.stretchc.recovery.plan.Refusal;
+import io.stretchc.recovery.plan.Refusal.Reason;
+import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.context.PlanningContext;
+import io.stretchc.recovery.plan.context.StreamAssessment;
+import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.ReplicaEffect;
+import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.recovery.steps.Trait;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Decides what the steps of a plan mean for streams with a damaged or stopped replica. A plan that restores availability,
+ * or that is the repair, lists the stream as data at risk. Any other plan is refused until the stream is repaired.
+ */
+public final class DamagedStreams {
+
+    private static final int MAX_EXPLAINED_STREAMS = 8;
+
+    private final PlanningContext context;
+    private final Scenario scenario;
+    private final List<Action> actions;
+
+    DamagedStreams(PlanningContext context, Scenario scenario, List<Step> steps) {
+        this.context = context;
+        this.scenario = scenario;
+        actions = steps.stream().map(Step::action).toList();
+    }
+
+    List<Refusal> findRefusals() {
+        if (scenario instanceof Scenario.Refill || scenario.lost() != null) {
+            return List.of();
+        }
+        return context.streams(stream -> !stream.isDegraded())
+                .flatMap(stream -> refuseForStoppedReplica(stream).or(() -> refuseForDamage(stream)).stream())
+                .limit(MAX_EXPLAINED_STREAMS)
+                .toList();
+    }
+
+    private Optional<Refusal> refuseForStoppedReplica(StreamAssessment stream) {
+        List<ServerName> stopped = context.snapshot().serversWithStoppedReplicaOf(stream.state());
+        boolean needsThatReplica = !stopped.isEmpty()
+                && (effectOn(stream) != ReplicaEffect.NONE
+                        || actions.stream()
+                                .flatMap(action -> action.restartedServers().stream())
+                                .anyMatch(server -> stream.holders().contains(server) && !stopped.contains(server)));
+        return needsThatReplica
+                ? Optional.of(Refusal.of(Reason.REPLICA_DAMAGED, """
+                        This plan would stall: %s [has|have] stopped stream `%s` after a write error.
+
+                        Repair the stream first: `stretchc plan TOPOLOGY`.""", stopped, stream.id()))
+                : Optional.empty();
+    }
+
+    private Optional<Refusal> refuseForDamage(StreamAssessment stream) {
+        return ReplicaDamage.find(context.snapshot(), stream.state())
+                .filter(damage -> effectOn(stream) != ReplicaEffect.NONE || mayGetDamagedLeader(stream, damage))
+                .map(damage -> damage.completeServers().isEmpty()
+                        ? refuseWithoutCompleteReplica(damage)
+                        : Refusal.of(
+                                Reason.REPLICA_DAMAGED,
+                                """
+                        This plan could lose or hide messages of stream `%s`, because %s [lacks|lack] some: %s.
+
+                        Repair the stream first: `stretchc plan TOPOLOGY`.""",
+                                stream.id(),
+                                damage.damaged(),
+                                stream.state().describeReplicas()));
+    }
+
+    /** Clients cannot read what the leader lacks. */
+    private boolean mayGetDamagedLeader(StreamAssessment stream, ReplicaDamage damage) {
+        return !damage.completeServers().isEmpty()
+                && actions.stream()
+                        .filter(action ->
+                                action.is(Trait.MOVES_LEADER) && stream.id().equals(action.stream()))
+                        .anyMatch(action -> !Collections.disjoint(action.preferredLeaders(), damage.damaged()));
+    }
+
+    public static Refusal refuseWithoutCompleteReplica(ReplicaDamage damage) {
+        return Refusal.of(
+                Reason.REPLICA_DAMAGED,
+                """
+                Stream `%s` cannot be repaired without a loss: no replica is known to have all messages, so none is
+                discarded. %s.
+
+                Stop its publishers, and turn a copy of each of these stores into a backup with `stretchc salvage`. Then
+                delete the stream, and restore the best backup with `stretchc restore-stream`.""",
+                StreamId.of(damage.stream()),
+                damage.stream().describeReplicas());
+    }
+
+    List<LossEntry> findLosses() {
+        return context.streams().stream()
+                .flatMap(stream -> findAffectedDamage(stream).map(damage -> describeLoss(stream, damage)).stream())
+                .toList();
+    }
+
+    private Optional<ReplicaDamage> findAffectedDamage(StreamAssessment stream) {
+        return ReplicaDamage.find(context.snapshot(), stream.state())
+                .filter(damage -> effectOn(stream) != ReplicaEffect.NONE);
+    }
+
+    private ReplicaEffect effectOn(StreamAssessment stream) {
+        return actions.stream()
+                .map(action -> ReplicaEffect.of(action, stream.state()))
+                .max(Comparator.naturalOrder())
+                .orElse(ReplicaEffect.NONE);
+    }
+
+    private LossEntry describeLoss(StreamAssessment stream, ReplicaDamage damage) {
+        List<ServerName> sources = findPossibleSources(stream, damage);
+        long atRisk = effectOn(stream) == ReplicaEffect.DISCARDS ? damage.countAtRiskIfOnlyOneRemainsOf(sources) : 0;
+        return LossReport.forDamagedReplica(stream, damage.damaged(), sources, atRisk);
+    }
+
+    /** Returns the servers of which one decides what the stream has afterwards. */
+    private List<ServerName> findPossibleSources(StreamAssessment stream, ReplicaDamage damage) {
+        if (scenario instanceof Scenario.Refill && !damage.completeServers().isEmpty()) {
+            return damage.completeServers();
+        }
+        boolean mayLoseLeader = actions.stream()
+                .anyMatch(action ->
+                        action.stream() == null && ReplicaEffect.of(action, stream.state()) != ReplicaEffect.NONE);
+        return damage.lacksCompleteLeader() || mayLoseLeader
+                ? damage.damaged()
+                : List.of(Objects.requireNonNull(stream.leader()));
+    }
+}

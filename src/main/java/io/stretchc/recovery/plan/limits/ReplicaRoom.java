@@ -1,0 +1,210 @@
+package io.stretchc.recovery.plan.limits;
+
+import io.stretchc.cluster.snapshot.JetStreamLimits;
+import io.stretchc.cluster.snapshot.ParsedConsumerConfig;
+import io.stretchc.cluster.snapshot.ParsedStreamConfig;
+import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.compiler.compile.StreamEdit;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.Refusal;
+import io.stretchc.recovery.plan.Refusal.Reason;
+import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.recovery.plan.context.PlanningContext;
+import io.stretchc.recovery.plan.context.StreamAssessment;
+import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.ConsumerAction;
+import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.recovery.steps.Trait;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Checks that enough servers have room for the replicas that steps add: storage, and {@code max_ha_assets}. The meta
+ * leader chooses among the servers, so this refuses only what no choice allows. A stream that an earlier step changes
+ * therefore counts only where its new replicas must be.
+ */
+final class ReplicaRoom {
+
+    /**
+     * What one replica of a stream needs.
+     *
+     * @param bytes the stream's {@code max_bytes}, or its size if that is more
+     * @param haAssets the stream and its replicated consumers; 0 for a stream with one replica
+     */
+    private record Need(String storage, long bytes, int haAssets) {}
+
+    /** A stream after the steps so far. {@code holders} are the servers that certainly have a replica. */
+    private record Placed(List<String> tags, int replicas, Need need, List<ServerName> holders) {}
+
+    private record Store(ServerName server, String storage) {}
+
+    private final PlanningContext context;
+    private final ProjectedLimits servers;
+    private final Map<StreamId, Placed> streams = new HashMap<>();
+    private final Map<Store, Long> usedBytes = new HashMap<>();
+    private final Map<ServerName, Integer> haAssets;
+
+    ReplicaRoom(PlanningContext context, ProjectedLimits servers) {
+        this.context = context;
+        this.servers = servers;
+        haAssets = JetStreamLimits.countHaAssets(
+                context.streams().stream().map(StreamAssessment::state).toList());
+        for (StreamAssessment stream : context.streams()) {
+            var placed = new Placed(
+                    stream.tags(), stream.replicas(), needOf(stream.state(), stream.replicas()), stream.holders());
+            streams.put(stream.id(), placed);
+            stream.holders().forEach(holder -> addBytes(holder, placed.need(), 1));
+        }
+    }
+
+    private static Need needOf(StreamState stream, int replicas) {
+        long consumers = stream.consumers().stream()
+                .filter(consumer -> consumer.durable() && (consumer.replicas() == 0 || consumer.replicas() >= replicas))
+                .count();
+        return new Need(
+                stream.config().storage(),
+                Math.max(stream.bytes(), stream.config().parsed().maxBytes()),
+                replicas > 1 ? 1 + (int) consumers : 0);
+    }
+
+    /** Checks the next step. */
+    Optional<Refusal> check(Action action) {
+        StreamId id = action.stream();
+        if (id == null) {
+            return Optional.empty();
+        }
+        Placed before = streams.get(id);
+        if (before == null) {
+            return action.is(Trait.CREATES_STREAM) ? create(id, action) : Optional.empty();
+        }
+        if (action.consumerAction().flatMap(ConsumerAction::createdConfig).isPresent()) {
+            return addConsumer(action.consumerAction().orElseThrow(), before);
+        }
+        if (!action.settingChanges().isEmpty()) {
+            return reserveMore(id, before, action);
+        }
+        return action.is(Trait.CHANGES_REPLICAS) || action.removedStreamPeer() != null
+                ? change(id, before, action)
+                : Optional.empty();
+    }
+
+    private Optional<Refusal> create(StreamId id, Action action) {
+        return context.declaredStreams().find(id.account(), id.name()).flatMap(spec -> {
+            int replicas = action.configuredReplicas().orElse(spec.replicas());
+            var need = new Need(spec.config().storage(), spec.config().maxBytes(), replicas > 1 ? 1 : 0);
+            List<String> tags = context.topology().placementTags(spec);
+            return place(id, new Placed(tags, replicas, need, List.of()), servers.candidates(tags));
+        });
+    }
+
+    private Optional<Refusal> change(StreamId id, Placed before, Action action) {
+        before.holders().forEach(holder -> add(holder, before.need(), -1));
+        int replicas = action.configuredReplicas().orElse(before.replicas());
+        List<String> tags = action.destinationTags().orElse(before.tags());
+        Need need =
+                id.in(context.snapshot()).map(state -> needOf(state, replicas)).orElse(before.need());
+        if (replicas < before.replicas()) {
+            streams.put(id, new Placed(tags, replicas, need, List.of()));
+            return Optional.empty();
+        }
+        List<ServerName> candidates = servers.candidates(tags);
+        // Servers that have a replica keep it, whatever their limits are now.
+        List<ServerName> staying =
+                before.holders().stream().filter(candidates::contains).toList();
+        boolean replacesOne =
+                replicas == before.replicas() && action.destinationTags().isEmpty();
+        if (replacesOne) {
+            streams.put(id, new Placed(tags, replicas, need, List.of()));
+            return refuseUnlessRoom(id, need, Lists.without(candidates, before.holders()), 1);
+        }
+        return place(id, new Placed(tags, replicas, need, staying), candidates);
+    }
+
+    private Optional<Refusal> place(StreamId id, Placed stream, List<ServerName> candidates) {
+        List<ServerName> others = Lists.without(candidates, stream.holders());
+        int missing = stream.replicas() - stream.holders().size();
+        Optional<Refusal> refusal = refuseUnlessRoom(id, stream.need(), others, missing);
+        List<ServerName> withRoom = others.stream()
+                .filter(server -> explainShortage(server, stream.need()).isEmpty())
+                .toList();
+        List<ServerName> certain =
+                withRoom.size() == missing ? Lists.concat(stream.holders(), withRoom) : stream.holders();
+        certain.forEach(server -> add(server, stream.need(), 1));
+        streams.put(id, new Placed(stream.tags(), stream.replicas(), stream.need(), certain));
+        return refusal;
+    }
+
+    private Optional<Refusal> reserveMore(StreamId id, Placed stream, Action edit) {
+        long maxBytes = ParsedStreamConfig.parse(StreamEdit.apply("{}", edit.settingChanges()))
+                .maxBytes();
+        if (maxBytes == 0) {
+            return Optional.empty();
+        }
+        Need before = stream.need();
+        var further = new Need(before.storage(), maxBytes - before.bytes(), 0);
+        Optional<Refusal> refusal =
+                refuseUnlessRoom(id, further, stream.holders(), stream.holders().size());
+        stream.holders().forEach(holder -> add(holder, further, 1));
+        var need = new Need(before.storage(), maxBytes, before.haAssets());
+        streams.put(id, new Placed(stream.tags(), stream.replicas(), need, stream.holders()));
+        return refusal;
+    }
+
+    private Optional<Refusal> addConsumer(ConsumerAction action, Placed stream) {
+        int configured =
+                ParsedConsumerConfig.parse(action.createdConfig().orElseThrow()).replicas();
+        int replicas = configured == 0 ? stream.replicas() : configured;
+        if (replicas < 2) {
+            return Optional.empty();
+        }
+        var need = new Need(stream.need().storage(), 0, 1);
+        Optional<Refusal> refusal = refuseUnlessRoom(action.stream(), need, stream.holders(), replicas);
+        if (replicas == stream.holders().size()) {
+            stream.holders().forEach(holder -> add(holder, need, 1));
+        }
+        return refusal;
+    }
+
+    /** That too few servers match a placement at all is for the planners to say. */
+    private Optional<Refusal> refuseUnlessRoom(StreamId id, Need need, List<ServerName> candidates, int wanted) {
+        List<String> shortages = candidates.stream()
+                .flatMap(server -> explainShortage(server, need).stream())
+                .toList();
+        if (candidates.size() < wanted || candidates.size() - shortages.size() >= wanted) {
+            return Optional.empty();
+        }
+        return Optional.of(Refusal.of(Reason.SERVER_LIMIT, """
+                A change of stream `%s` would be rejected, because too few servers have room for it: %s.
+
+                Raise these limits in the topology, or add servers, and apply that first. Or delete unused streams and
+                consumers.""", id, String.join("; ", shortages)));
+    }
+
+    private Optional<String> explainShortage(ServerName server, Need need) {
+        long maxAssets = servers.of(server).maxHaAssets();
+        long assets = haAssets.getOrDefault(server, 0) + need.haAssets();
+        if (need.haAssets() > 0 && maxAssets > 0 && assets > maxAssets) {
+            return Optional.of(Messages.format(
+                    "`%s` would have %s replicated streams and consumers, and `max_ha_assets` is %s",
+                    server, assets, maxAssets));
+        }
+        long maxBytes = servers.storage(server, need.storage());
+        long bytes = usedBytes.getOrDefault(new Store(server, need.storage()), 0L) + need.bytes();
+        return need.bytes() > 0 && maxBytes > 0 && bytes > maxBytes
+                ? Optional.of(Messages.format(
+                        "`%s` would need %s bytes, and `max_%s_store` is %s", server, bytes, need.storage(), maxBytes))
+                : Optional.empty();
+    }
+
+    private void add(ServerName server, Need need, int replicas) {
+        addBytes(server, need, replicas);
+        haAssets.merge(server, replicas * need.haAssets(), Integer::sum);
+    }
+
+    private void addBytes(ServerName server, Need need, int replicas) {
+        usedBytes.merge(new Store(server, need.storage()), replicas * need.bytes(), Long::sum);
+    }
+}

@@ -1,0 +1,217 @@
+package io.stretchc.recovery.plan.maintenance;
+
+import io.stretchc.cluster.snapshot.ConsumerState;
+import io.stretchc.cluster.snapshot.ReplicaDamage;
+import io.stretchc.compiler.compile.ConsumerEdit;
+import io.stretchc.compiler.compile.StreamSettingChange;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.platform.text.StreamPath;
+import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.ReplicaReplacements;
+import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
+import io.stretchc.recovery.plan.builder.DamagedStreams;
+import io.stretchc.recovery.plan.builder.RollingRestart;
+import io.stretchc.recovery.plan.context.PlanningContext;
+import io.stretchc.recovery.plan.context.StreamAssessment;
+import io.stretchc.recovery.plan.warning.FollowUpWarning;
+import io.stretchc.recovery.steps.MoveReplica;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Plans the repair of replicas while their streams accept writes.
+ *
+ * <ul>
+ *   <li>A replica that has stopped after a write error needs a restart of its server. These come first, in a plan of
+ *       their own, because such a replica cannot be compared yet.
+ *   <li>A damaged follower moves to a spare server, which keeps the fault tolerance and needs no credentials.
+ *   <li>Otherwise the stream is scaled down to a complete replica, and up again.
+ * </ul>
+ *
+ * <p>If neither is possible for any stream, {@link RefillPlanner} empties the stores of the damaged servers.
+ */
+public final class RepairPlanner extends AbstractScenarioPlanner {
+
+    private static final String NOTHING_TO_DO = "No replica is known to lack messages, or to have stopped.";
+
+    private final Scenario.Refill scenario;
+    private final List<ServerName> serversToRestart;
+    private final Map<StreamAssessment, MoveReplica> movedReplicas = new LinkedHashMap<>();
+    private final Map<StreamAssessment, ReplicaDamage> scaledStreams = new LinkedHashMap<>();
+    private final Map<StreamAssessment, ReplicaDamage> remaining = new LinkedHashMap<>();
+
+    public RepairPlanner(PlanningContext context, Scenario.Refill scenario) {
+        super(context, scenario, context.hostTags());
+        this.scenario = scenario;
+        serversToRestart =
+                context.findRunning(server -> !server.stoppedReplicas().isEmpty());
+    }
+
+    @Override
+    protected void decide() {
+        for (StreamAssessment stream : context.streams()) {
+            if (!stream.isDegraded() && !stream.isMoving() && stream.leader() != null) {
+                ReplicaDamage.find(context.snapshot(), stream.state()).ifPresent(damage -> choose(stream, damage));
+            }
+        }
+        if (!hasOwnRepair() && findRefillable().isEmpty()) {
+            remaining
+                    .values()
+                    .forEach(damage -> findings.addRefusal(DamagedStreams.refuseWithoutCompleteReplica(damage)));
+        }
+    }
+
+    private boolean hasOwnRepair() {
+        return !serversToRestart.isEmpty() || !movedReplicas.isEmpty() || !scaledStreams.isEmpty();
+    }
+
+    private List<RefillPlanner.Target> findRefillable() {
+        return remaining.entrySet().stream()
+                .filter(entry -> !entry.getValue().completeServers().isEmpty())
+                .map(entry -> RefillPlanner.Target.ofDamage(entry.getKey(), entry.getValue()))
+                .toList();
+    }
+
+    private void choose(StreamAssessment stream, ReplicaDamage damage) {
+        if (!serversToRestart.isEmpty() || damage.completeServers().isEmpty()) {
+            remaining.put(stream, damage);
+            return;
+        }
+        Optional<MoveReplica> move = findMove(stream, damage);
+        boolean prefersScaling = move.isEmpty() || isMoveRisky(stream);
+        if (prefersScaling && limits.tryReserveScaling(stream, 1)) {
+            scaledStreams.put(stream, damage);
+        } else if (move.isPresent()) {
+            movedReplicas.put(stream, move.get());
+        } else {
+            remaining.put(stream, damage);
+        }
+    }
+
+    /** A move copies from the leader, and begins only when all replicas are current. */
+    private Optional<MoveReplica> findMove(StreamAssessment stream, ReplicaDamage damage) {
+        if (damage.damaged().size() > 1
+                || damage.lacksCompleteLeader()
+                || !stream.state().findRenumberedServers().isEmpty()) {
+            return Optional.empty();
+        }
+        return new ReplicaReplacements(context.input().topology(), context.snapshot())
+                .findMove(stream.state(), damage.damaged().get(0));
+    }
+
+    /** The new replica of an interest stream can be {@linkplain IncompleteReplicas incomplete} too. */
+    private boolean isMoveRisky(StreamAssessment stream) {
+        boolean canResetConsumers = context.isMoveUnreliable(1)
+                && stream.state().consumers().stream()
+                        .anyMatch(consumer -> consumer.durable() && consumer.replicas() == 1);
+        return stream.state().config().hasInterestRetention() || canResetConsumers;
+    }
+
+    @Override
+    protected PlanResult buildSteps() {
+        if (!hasOwnRepair() && !remaining.isEmpty()) {
+            return new RefillPlanner(context, scenario, findRefillable()).plan();
+        }
+        steps.cluster().addPreflightCheck(List.copyOf(context.reachableServers().keySet()));
+        restartServers();
+        movedReplicas.forEach(this::moveReplica);
+        scaledStreams.forEach(this::scaleDownAndUp);
+        context.streams(this::isLeftScaledDown)
+                .forEach(stream -> moves.scale(
+                        stream, placements.homeReplicas(stream), "The stream has one replica, but should have more."));
+        leaveUnrecoveredStreamsToOwners();
+        if (!remaining.isEmpty()) {
+            findings.warn(new FollowUpWarning.DamageRemains(
+                    remaining.keySet().stream().map(StreamAssessment::id).toList()));
+        }
+        String strategy = serversToRestart.isEmpty()
+                ? "Each damaged replica is discarded, and copied again from a complete one. Consumers keep their positions."
+                : "A replica that has stopped after a write error continues only when its server restarts.";
+        return finishWithLeadersAndVerification(LeaderScope.INVOLVED_STREAMS, strategy, NOTHING_TO_DO);
+    }
+
+    /** The rest of an interrupted repair no longer finds the damage. */
+    private boolean isLeftScaledDown(StreamAssessment stream) {
+        int replicas = placements.homeReplicas(stream);
+        return stream.replicas() == 1
+                && replicas > 1
+                && !stream.isDegraded()
+                && !stream.isMoving()
+                && placements.canHold(stream.tags(), replicas)
+                && limits.tryReserveScaling(stream, replicas);
+    }
+
+    private void restartServers() {
+        new RollingRestart(context, steps, context.reachableMembers())
+                .restart(
+                        serversToRestart,
+                        (server, others) -> steps.servers()
+                                .restartBeforeOthersRecover(server, others)
+                                .addWithReason(describeStoppedReplicas(server)));
+        awaitStreams(
+                context.streams(stream -> !stream.isDegraded()
+                        && !context.snapshot()
+                                .serversWithStoppedReplicaOf(stream.state())
+                                .isEmpty()),
+                "The replicas that had stopped must catch up.");
+    }
+
+    private String describeStoppedReplicas(ServerName server) {
+        List<String> streams = context.snapshot().server(server).orElseThrow().stoppedReplicas().stream()
+                .map(error -> StreamPath.of(error.account(), error.stream()))
+                .distinct()
+                .toList();
+        return Messages.format(
+                "The server has stopped %s after a write error. Make sure that its disk works and has room.", streams);
+    }
+
+    private void moveReplica(StreamAssessment stream, MoveReplica move) {
+        moves.moveReplica(
+                stream, move, "The replica lacks messages. Another server copies the stream from the leader.");
+        steps.projected().recordSitesKept(stream);
+    }
+
+    /**
+     * A consumer with its own number of replicas would lose that number, and with too few of them also its position. It
+     * therefore follows the stream for the time of the repair.
+     */
+    private void scaleDownAndUp(StreamAssessment stream, ReplicaDamage damage) {
+        List<ConsumerState> consumers = stream.state().consumers().stream()
+                .filter(consumer -> consumer.durable() && consumer.replicas() != ConsumerEdit.AS_MANY_AS_STREAM)
+                .toList();
+        consumers.forEach(consumer -> scaleConsumer(
+                stream,
+                consumer,
+                ConsumerEdit.scaling(consumer.replicas(), ConsumerEdit.AS_MANY_AS_STREAM),
+                "The consumer follows its stream during the repair, so that the remaining server has its position."));
+        boolean addsConsumerReplicas = consumers.stream().anyMatch(consumer -> consumer.replicas() < stream.replicas());
+        if (addsConsumerReplicas && stream.state().findRenumberedServers().isEmpty()) {
+            awaitStreams(Stream.of(stream), "The new replicas of the consumers must be current.");
+        }
+        moves.copyAgainFrom(
+                stream,
+                damage.completeServers(),
+                Messages.format("%s [lacks|lack] messages. Only a complete replica is kept.", damage.damaged()));
+        consumers.forEach(consumer -> scaleConsumer(
+                stream,
+                consumer,
+                ConsumerEdit.scaling(ConsumerEdit.AS_MANY_AS_STREAM, consumer.replicas()),
+                "Restores the consumer's own number of replicas."));
+        if (placements.candidates(stream.tags()).size() == stream.replicas()) {
+            steps.projected().recordSitesKept(stream);
+        }
+    }
+
+    private void scaleConsumer(
+            StreamAssessment stream, ConsumerState consumer, StreamSettingChange change, String reason) {
+        steps.consumers()
+                .edit(stream.id(), consumer.name(), List.of(change))
+                .disruptive("restore the previous value")
+                .addWithReason(reason);
+    }
+}

@@ -1,0 +1,217 @@
+package io.stretchc.cluster.snapshot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stretchc.cluster.snapshot.StreamState.Replica;
+import io.stretchc.cluster.status.ClusterFixture;
+import io.stretchc.language.topology.ServerName;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Compares replicas that replay one log of publishes and acknowledgements, and that are read at different positions. */
+final class ReplicaReadingsTest {
+
+    private static final List<ServerName> SERVERS =
+            Stream.of("emea_1", "us_1", "us_2").map(ServerName::new).toList();
+    private static final int OLD_MESSAGES = 300;
+    private static final int MESSAGE_LIMIT = 2000;
+
+    private enum Workload {
+        LOG("limits", ""),
+        BUCKET("limits", ",\"max_msgs_per_subject\":1"),
+        GROWING_BUCKET("limits", ",\"max_msgs_per_subject\":1"),
+        AT_LIMIT("limits", ",\"max_msgs\":" + MESSAGE_LIMIT),
+        WORK_QUEUE("workqueue", "");
+
+        final String retention;
+        final String settings;
+
+        Workload(String retention, String settings) {
+            this.retention = retention;
+            this.settings = settings;
+        }
+    }
+
+    /** One replica, which applies the same seeded events as the others. */
+    private static final class Store {
+        private final Workload workload;
+        private final Random events;
+        private final TreeSet<Long> sequences = new TreeSet<>();
+        private final Map<Integer, Long> lastByKey = new HashMap<>();
+        private long last;
+        private int applied;
+
+        Store(Workload workload, long seed) {
+            this.workload = workload;
+            events = new Random(seed);
+            while (last < OLD_MESSAGES) {
+                sequences.add(++last);
+            }
+            if (workload == Workload.AT_LIMIT) {
+                applyUpTo(MESSAGE_LIMIT - OLD_MESSAGES);
+                applied = 0;
+            }
+        }
+
+        void applyUpTo(int position) {
+            for (; applied < position; applied++) {
+                int draw = events.nextInt(100);
+                if (workload == Workload.WORK_QUEUE && draw < 50) {
+                    // Workers take recent messages out of order, and leave the old ones.
+                    Optional.ofNullable(sequences.ceiling(Math.max(OLD_MESSAGES + 1, last - draw)))
+                            .ifPresent(sequences::remove);
+                    continue;
+                }
+                sequences.add(++last);
+                boolean overwrites = workload == Workload.BUCKET || (workload == Workload.GROWING_BUCKET && draw < 50);
+                if (overwrites) {
+                    Optional.ofNullable(lastByKey.put(draw % 20, last)).ifPresent(sequences::remove);
+                }
+                if (workload == Workload.AT_LIMIT && sequences.size() > MESSAGE_LIMIT) {
+                    sequences.pollFirst();
+                }
+            }
+        }
+
+        void loseBlock() {
+            long from = workload == Workload.AT_LIMIT ? last - 200 : 100;
+            sequences.subSet(from, from + 83).clear();
+        }
+
+        Replica read(ServerName server) {
+            return new Replica(server, sequences.size(), sequences.size() * 10L, sequences.first(), last);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void healthyReplicasMatchAtAnyRate(Workload workload) {
+        for (int seed = 0; seed < 60; seed++) {
+            assertThat(compare(workload, seed, 1 + seed * 10, List.of()))
+                    .as("seed %s", seed)
+                    .isEqualTo(ComparedReplicas.MATCHING);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aLostBlockIsFoundOnExactlyThatServerWhileClientsWrite(Workload workload) {
+        // Where acknowledgements remove messages, the block must be larger than what the readings span.
+        int maxEventsPerReading = workload == Workload.WORK_QUEUE ? 10 : 100;
+        for (int seed = 0; seed < 60; seed++) {
+            List<ServerName> damaged = List.of(SERVERS.get(seed % SERVERS.size()));
+            assertThat(compare(workload, seed, 1 + seed * 7 % maxEventsPerReading, damaged)
+                            .incompleteServers())
+                    .as("seed %s", seed)
+                    .isEqualTo(damaged);
+        }
+    }
+
+    private static ComparedReplicas compare(
+            Workload workload, int seed, int eventsPerReading, List<ServerName> damaged) {
+        var lags = new Random(seed);
+        var stores = new LinkedHashMap<ServerName, Store>();
+        SERVERS.forEach(server -> stores.put(server, new Store(workload, seed)));
+        stores.values().forEach(store -> store.applyUpTo(200));
+        damaged.forEach(server -> Objects.requireNonNull(stores.get(server)).loseBlock());
+        ReplicaReadings readings = null;
+        for (int round = 1; round <= ReplicaReadings.CONCLUSIVE_COUNT; round++) {
+            var reading = new ArrayList<Replica>();
+            for (Map.Entry<ServerName, Store> entry : stores.entrySet()) {
+                Store store = entry.getValue();
+                store.applyUpTo(200 + round * eventsPerReading - lags.nextInt(1 + eventsPerReading / 2));
+                reading.add(store.read(entry.getKey()));
+            }
+            readings = readings == null
+                    ? firstReading(workload.retention, workload.settings, reading)
+                    : readings.followedBy(reading);
+            if (readings.conclude().isPresent()) {
+                return readings.conclude().get();
+            }
+        }
+        throw new AssertionError("no result for seed " + seed);
+    }
+
+    @Test
+    void aStreamThatOnlyAppendsNeedsOneReading() {
+        assertThat(firstReading(
+                                "limits",
+                                "",
+                                List.of(replica(0, 900, 1, 900), replica(1, 880, 1, 880), replica(2, 870, 1, 870)))
+                        .conclude())
+                .contains(ComparedReplicas.MATCHING);
+    }
+
+    @Test
+    void oneReadingOfADifferenceIsUnknown() {
+        assertThat(firstReading(
+                                "limits",
+                                "",
+                                List.of(replica(0, 97, 1, 180), replica(1, 180, 1, 180), replica(2, 180, 1, 180)))
+                        .conclude())
+                .isEmpty();
+    }
+
+    @Test
+    void replicasThatLackDifferentBlocksAreAllIncomplete() {
+        ComparedReplicas comparison =
+                compareIdle("limits", "", replica(0, 97, 84, 180), replica(1, 97, 1, 180), replica(2, 97, 1, 180));
+
+        assertThat(comparison.incompleteServers()).isEqualTo(SERVERS);
+    }
+
+    @Test
+    void aReplicaThatKeepsAcknowledgedMessagesMakesNoOtherIncomplete() {
+        ComparedReplicas comparison =
+                compareIdle("workqueue", "", replica(0, 30, 1, 180), replica(1, 6, 175, 180), replica(2, 6, 175, 180));
+
+        assertThat(comparison.incompleteServers()).isEmpty();
+        assertThat(comparison.serversWithAcknowledgedMessages()).containsExactly(SERVERS.get(0));
+    }
+
+    @Test
+    void messagesThatAreAboutToExpireAreNoDifference() {
+        Replica[] replicas = {replica(0, 97, 84, 180), replica(1, 180, 1, 180), replica(2, 180, 1, 180)};
+
+        assertThat(compareIdle("limits", ",\"max_age\":1000000000", replicas)).isEqualTo(ComparedReplicas.MATCHING);
+        assertThat(compareIdle("limits", "", replicas).incompleteServers()).containsExactly(SERVERS.get(0));
+    }
+
+    private static Replica replica(int server, long messages, long first, long last) {
+        return new Replica(SERVERS.get(server), messages, messages * 10, first, last);
+    }
+
+    private static ComparedReplicas compareIdle(String retention, String settings, Replica... replicas) {
+        ClusterSnapshot snapshot = snapshotOf(retention, settings, List.of(replicas));
+        return ReplicaReadings.compareIdle(snapshot, snapshot.streams().get(0)).orElseThrow();
+    }
+
+    private static ReplicaReadings firstReading(String retention, String settings, List<Replica> replicas) {
+        ClusterSnapshot snapshot = snapshotOf(retention, settings, replicas);
+        return ReplicaReadings.of(snapshot, snapshot.streams().get(0));
+    }
+
+    /** The consumer of the stream has acknowledged up to sequence 3. */
+    private static ClusterSnapshot snapshotOf(String retention, String settings, List<Replica> replicas) {
+        ClusterFixture world = ClusterFixture.healthy();
+        world.stream("foo").retention = retention;
+        world.stream("foo").more = settings;
+        world.stream("foo").following.addAll(List.of("us_1", "us_2"));
+        ClusterSnapshot snapshot = world.snapshot();
+        StreamState stream = snapshot.streams().get(0);
+        var live = new StreamState.Live(stream.live().leader(), replicas);
+        return snapshot.with(
+                snapshot.servers(), snapshot.meta(), List.of(stream.with(stream.members(), stream.consumers(), live)));
+    }
+}
