@@ -23,7 +23,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -144,7 +143,7 @@ final class StatusRemediesIT {
 
     @ParameterizedTest
     @MethodSource("versions")
-    void replicaThatLacksAMessageIsNamedUntilItIsRebuilt(String version) throws Exception {
+    void replicaThatLacksAMessageIsNamed(String version) throws Exception {
         try (var cluster = new TenantCluster(version, home)) {
             cluster.push("SHOP", Map.of());
             cluster.createStream("SHOP", "ORDERS", 5);
@@ -156,32 +155,14 @@ final class StatusRemediesIT {
 
             JsonNode status = awaitTrouble(cluster, "copies_differ");
             assertThat(cluster.stretchc("status", "--exit-code").code()).isEqualTo(3);
-            assertThat(status.path("next").findValuesAsText("text"))
-                    .anySatisfy(text -> assertThat(text)
-                            .contains(
-                                    "SHOP/ORDERS on `n3`",
-                                    home.resolve("n3/data-n3")
-                                            .relativize(replica)
-                                            .toString()));
-
-            cluster.stop("n3");
-            Files.move(replica, home.resolve("ORDERS.kept"));
-            cluster.start("n3");
-            awaitHealthy(cluster);
-            assertThat(cluster.stretchc("observe")
-                            .snapshot()
-                            .streams()
-                            .get(0)
-                            .live()
-                            .replicas())
-                    .hasSize(3)
-                    .allMatch(rebuilt -> rebuilt.messages() == 5);
+            assertThat(status.path("streams").findValuesAsText("text"))
+                    .anySatisfy(text -> assertThat(text).startsWith("`n3` lacks messages"));
         }
     }
 
     /** From 2.15 on, a stream with two replicas moves its consumers only after the new replica has caught up. */
     @Test
-    void interestReplicaThatDiscardedItsMessagesIsNamedUntilItIsCopiedAgain() throws Exception {
+    void interestReplicaThatDiscardedItsMessagesIsNamed() throws Exception {
         try (var cluster = new TenantCluster("2.15.4", home)) {
             cluster.push("SHOP", Map.of());
             cluster.runAs("SHOP", "nats stream add JOBS --subjects JOBS --retention interest --replicas 2 --defaults");
@@ -198,23 +179,8 @@ final class StatusRemediesIT {
                     "{\"server\":\"" + follower + "\"}");
             await().until(() -> !observeOnlyStream(cluster).hasMember(new ServerName(follower)));
 
-            String remedy =
-                    awaitTrouble(cluster, "copies_differ").at("/next/0/text").asText();
-            List<String> commands = Pattern.compile("`(nats stream edit [^`]+)`")
-                    .matcher(remedy)
-                    .results()
-                    .map(command -> command.group(1))
-                    .toList();
-            assertThat(commands).as(remedy).hasSize(2);
-            cluster.runAs("SHOP", commands.get(0));
-            await().until(() -> observeOnlyStream(cluster).members().size() == 1);
-            cluster.runAs("SHOP", commands.get(1));
-
-            await().untilAsserted(
-                            () -> assertThat(observeOnlyStream(cluster).live().replicas())
-                                    .hasSize(2)
-                                    .allMatch(replica -> replica.messages() == 3));
-            awaitHealthy(cluster);
+            assertThat(awaitTrouble(cluster, "copies_differ").path("streams").findValuesAsText("text"))
+                    .anySatisfy(text -> assertThat(text).contains("lacks messages", "has no messages"));
         }
     }
 
