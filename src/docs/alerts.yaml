@@ -74,7 +74,7 @@ groups:
           description: Starting a lost server now can cause split-brain. Finish the failover that started the rescue.
 
       - alert: JetStreamStreamsUnavailable
-        expr: sum by (cluster) (stretchc_streams_in_trouble{trouble=~"no_copy|not_served|out_of_reach|no_leader|no_raft_group"}) > 0
+        expr: sum by (cluster) (stretchc_streams_in_trouble{trouble=~"no_copy|not_served|out_of_reach|no_leader|no_raft_group|account_full"}) > 0
         for: 1m
         labels: { severity: critical }
         annotations:
@@ -88,7 +88,7 @@ groups:
           description: Do not restart or remove servers. Run `stretchc status` for the affected replicas and the next step.
 
       - alert: JetStreamStreamsUnderReplicated
-        expr: sum by (cluster) (stretchc_streams_in_trouble{trouble=~"replicas_missing|too_few_servers|replica_silent"}) > 0
+        expr: sum by (cluster) (stretchc_streams_in_trouble{trouble=~"replicas_missing|too_few_servers|replica_silent|replica_stopped"}) > 0
         for: 10m
         labels: { severity: warning }
         annotations:
@@ -99,7 +99,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "The replicas of {{ $value }} streams of {{ $labels.cluster }} hold different messages"
-          description: Reads give different results, and a leader change can lose messages. Run `stretchc status` for the replica to rebuild.
+          description: Reads give different results, and a leader change can lose messages. Run `stretchc plan` for the repair.
 
       - alert: JetStreamConsumersDamaged
         expr: sum by (cluster) (stretchc_streams_in_trouble{trouble=~"consumer_away|consumer_not_intact"}) > 0 unless on (cluster) min by (cluster) (stretchc_server_up) == 0
