@@ -590,7 +590,7 @@
       <properties>
         <skipTests>true</skipTests>
         <skipITs>true</skipITs>
-        <!-- or io.stretchc.bench.BackupBench, FailoverBench or SwitchoverBench, which need the nats CLI -->
+        <!-- or ObservationBench; or BackupBench, FailoverBench or SwitchoverBench, which need the nats CLI -->
         <bench.main>io.stretchc.bench.Benchmark</bench.main>
       </properties>
       <build>

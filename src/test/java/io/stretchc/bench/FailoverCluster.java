@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * two replicas in site us and one in site emea. All leaders are in site us, which is the site to be lost.
  */
 final class FailoverCluster implements AutoCloseable {
-    private static final String VERSION = "2.10.27";
+    private static final String VERSION = System.getProperty("bench.version", "2.10.27");
     private static final String PASSWORD = "benchmark";
     private static final int MESSAGES = 5;
     private static final int SETUP_THREADS = 32;
@@ -137,6 +137,24 @@ final class FailoverCluster implements AutoCloseable {
         }
         Connection system = connect("sys");
         soon("the meta leader is still in site us").until(() -> moveMetaLeader(system));
+    }
+
+    /** Gives every stream some consumers, each with one replica. */
+    void createConsumers(int countPerStream) {
+        Connection application = connect("app");
+        streams.parallelStream().forEach(stream -> {
+            for (int number = 0; number < countPerStream; number++) {
+                createConsumer(application, stream, "c" + number);
+            }
+        });
+    }
+
+    private static void createConsumer(Connection application, String stream, String name) {
+        String creation = """
+                {"stream_name":"%s","config":{"durable_name":"%s","ack_policy":"explicit","num_replicas":1}}""".formatted(stream, name);
+        soon(name + " of " + stream + " exists")
+                .until(() -> request(application, "$JS.API.CONSUMER.CREATE." + stream + "." + name, creation)
+                        .has("config"));
     }
 
     /** Kills the servers of site us. */
