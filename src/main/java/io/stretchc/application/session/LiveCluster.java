@@ -15,12 +15,14 @@ import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.nats.ClusterConnectionSettings;
 import io.stretchc.nats.Greetings;
 import io.stretchc.nats.JnatsQuery;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.Clock;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -148,7 +150,14 @@ public final class LiveCluster implements AutoCloseable {
         for (ServerModel server : cluster.servers()) {
             sites.put(server.name(), server.site() == null ? new SiteName(cluster.name()) : server.site());
         }
-        return new ExpectedCluster(cluster.isStandalone() ? null : cluster.name(), sites);
+        var subjects = new TreeMap<String, List<String>>();
+        if (cluster.gateway() != null) {
+            for (StreamSpec stream : topology.source().streams()) {
+                subjects.computeIfAbsent(stream.account().text(), account -> new ArrayList<>())
+                        .addAll(stream.storedSubjects());
+            }
+        }
+        return new ExpectedCluster(cluster.isStandalone() ? null : cluster.name(), sites, subjects);
     }
 
     @Override

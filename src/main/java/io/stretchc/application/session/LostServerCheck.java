@@ -1,6 +1,8 @@
 package io.stretchc.application.session;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.compiler.resolve.FailureScope;
+import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.driver.process.LocalServer;
@@ -15,6 +17,7 @@ import io.stretchc.recovery.plan.Plan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -28,6 +31,7 @@ public final class LostServerCheck {
     private final List<ProbeTarget> addresses;
     private final Greetings probes;
     private final Tunnels tunnels;
+    private final LiveTopology topology;
 
     private record ProbeTarget(String url, ServerName server, SiteName site) {}
 
@@ -37,6 +41,7 @@ public final class LostServerCheck {
      * @param credentials the credentials for the cluster; the servers at their addresses may advertise further addresses
      */
     public LostServerCheck(LiveTopology topology, ClusterConnectionSettings credentials) {
+        this.topology = topology;
         this.addresses = addresses(topology);
         var urls = new TreeSet<String>();
         addresses.forEach(p -> urls.add(p.url()));
@@ -61,7 +66,8 @@ public final class LostServerCheck {
     public Optional<String> findRefusal(SortedSet<SiteName> sites, String cluster, ClusterSnapshot snapshot) {
         List<ProbeTarget> lost =
                 addresses.stream().filter(p -> sites.contains(p.site())).toList();
-        if (lost.isEmpty()) {
+        Set<String> undeclared = findUndeclaredServers(sites);
+        if (lost.isEmpty() && undeclared.isEmpty()) {
             return Optional.empty();
         }
         var reachable = new ArrayList<String>();
@@ -78,10 +84,28 @@ public final class LostServerCheck {
                     .findFirst()
                     .ifPresent(target -> hanging.add(Messages.quote(target.server()) + " at " + greeting.displayUrl()));
         }
+        if (!undeclared.isEmpty()) {
+            var gateways = new GatewayProbe(topology, tunnels);
+            reachable.addAll(gateways.findResponding(undeclared));
+            hanging.addAll(gateways.findHanging(snapshot));
+        }
         if (reachable.isEmpty() && hanging.isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(describeRefusal(sites, reachable, hanging));
+    }
+
+    /** Returns the lost servers that may belong to a connected cluster. */
+    private Set<String> findUndeclaredServers(SortedSet<SiteName> sites) {
+        ResolvedTopology resolved = topology.topology();
+        if (resolved.backbone().gateway() == null) {
+            return Set.of();
+        }
+        return sites.stream()
+                .flatMap(site -> FailureScope.regroup(resolved, site).backbone().servers().stream())
+                .filter(server -> !server.isDeclared())
+                .map(server -> server.name().text())
+                .collect(Collectors.toSet());
     }
 
     private static String describeRefusal(SortedSet<SiteName> sites, List<String> reachable, List<String> hanging) {

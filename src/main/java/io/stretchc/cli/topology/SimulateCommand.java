@@ -22,7 +22,11 @@ import io.stretchc.cli.common.ReportFormat;
 import io.stretchc.cli.common.UsageException;
 import io.stretchc.cli.common.VersionConverter;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.snapshot.Census;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.Member;
+import io.stretchc.cluster.status.ConnectedClusters;
+import io.stretchc.cluster.status.ReachabilityText;
 import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
@@ -128,6 +132,14 @@ public final class SimulateCommand extends AbstractCommand {
         ResolvedTopology topology = snapshot == null
                 ? loaded.topology()
                 : loaded.withCurrentNames(snapshot).topology();
+        if (snapshot != null) {
+            Census census = Census.of(snapshot, Census.ExpectedServers.of(topology));
+            if (census.isClusterDown()) {
+                ReachabilityText.describe(census).forEach(console::say);
+                return ExitCode.REFUSED;
+            }
+            warnAboutUnobservedPeers(console, new ConnectedClusters(topology, snapshot));
+        }
         checkFeasible(topology.backbone());
         List<RaftGroup> groups =
                 snapshot == null ? RaftGroups.declared(topology) : RaftGroups.observed(snapshot, topology);
@@ -145,6 +157,16 @@ public final class SimulateCommand extends AbstractCommand {
                     case json -> JsonSurvival.render(table);
                 });
         return ExitCode.OK;
+    }
+
+    private static void warnAboutUnobservedPeers(Console console, ConnectedClusters connected) {
+        List<String> peers =
+                connected.unobservedPeers().stream().map(Member::label).toList();
+        if (!peers.isEmpty()) {
+            console.say(Messages.format("""
+                    Warning: the meta group now tolerates fewer failures than shown. %s [is|are] unreachable, but
+                    [counts|count] as up below. Streams of connected clusters are not covered.""", peers));
+        }
     }
 
     private String simulateMirrored(Console console, MirroredTopology declared)

@@ -3,6 +3,7 @@ package io.stretchc.cluster.codec;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.cluster.snapshot.AccountState;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ConnectedStream;
 import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.snapshot.MetaGroup;
 import io.stretchc.cluster.snapshot.ServerState;
@@ -30,6 +31,9 @@ public record SnapshotDocument(
         @JsonProperty("accounts") @Stored(isVolatile = true, optional = true)
         List<AccountState> accounts,
 
+        @JsonProperty("connected_streams") @Stored(isVolatile = true, optional = true)
+        List<ConnectedStream> connectedStreams,
+
         @JsonProperty("checksum") @Nullable String checksum) {
 
     /** Prepares a snapshot for writing, with its secrets redacted. */
@@ -44,10 +48,11 @@ public record SnapshotDocument(
                 snapshot.streams().stream().map(StreamState::redacted).toList(),
                 snapshot.gaps(),
                 snapshot.accounts(),
+                snapshot.connectedStreams(),
                 null);
     }
 
     ClusterSnapshot toSnapshot() {
-        return new ClusterSnapshot(cluster, domain, servers, meta, streams, gaps, accounts);
+        return new ClusterSnapshot(cluster, domain, servers, meta, streams, gaps, accounts, connectedStreams);
     }
 }

@@ -1,8 +1,10 @@
 package io.stretchc.cluster.observe;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.stretchc.cluster.observe.JetStreamList.ListingException;
 import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.snapshot.MetaGroup;
+import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.system.Threads;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.release.Quorum;
@@ -130,6 +132,27 @@ final class AccountLister {
             names.removeIf(name -> !withReplica.contains(name) && !listedEarlier.contains(name));
             names.addAll(listedEarlier.stream().filter(withReplica::contains).toList());
         });
+    }
+
+    /** Returns the streams that overlap each subject. The meta leader also knows those without a reachable replica. */
+    SortedMap<String, List<String>> findStreamsBySubject(
+            String account, Collection<String> subjects, Collection<Gap> gaps) {
+        SortedMap<String, List<String>> streams = requestForEach(account, subjects, (query, subject) -> {
+            String filter =
+                    JsonText.toLine(JsonNodeFactory.instance.objectNode().put("subject", subject));
+            return readNames(query.ask("$JS.API.STREAM.NAMES", filter, requestTimeout));
+        });
+        if (!streams.keySet().containsAll(subjects)) {
+            gaps.add(Gap.ofAccount(account, "cannot determine which subjects the streams of connected clusters have"));
+        }
+        return streams;
+    }
+
+    private static List<String> readNames(ClusterQuery.Reply reply) throws QueryFault {
+        if (!reply.tree().has("total") || reply.error().isPresent()) {
+            throw QueryFault.lost("The meta leader did not list the streams of a subject.");
+        }
+        return JsonText.texts(reply.tree().path("streams"));
     }
 
     private interface StreamRequester<T> {

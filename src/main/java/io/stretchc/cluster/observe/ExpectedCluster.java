@@ -6,6 +6,7 @@ import io.stretchc.language.topology.SiteName;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -16,13 +17,20 @@ import org.jspecify.annotations.Nullable;
  *
  * @param cluster name of the cluster; null without a topology
  * @param sites the site of each expected server
+ * @param subjects in a super-cluster, the subjects of the declared streams by account; otherwise empty
  */
-public record ExpectedCluster(@Nullable String cluster, SortedMap<ServerName, SiteName> sites) {
+public record ExpectedCluster(
+        @Nullable String cluster, SortedMap<ServerName, SiteName> sites, Map<String, List<String>> subjects) {
     /** For an observation without a topology. */
     public static final ExpectedCluster NONE = new ExpectedCluster(null, Collections.emptySortedMap());
 
     public ExpectedCluster {
         sites = Collections.unmodifiableSortedMap(new TreeMap<>(sites));
+    }
+
+    /** Expects a cluster that shares its subjects with no other. */
+    public ExpectedCluster(@Nullable String cluster, SortedMap<ServerName, SiteName> sites) {
+        this(cluster, sites, Map.of());
     }
 
     /** Returns the expected servers that are not among the given ones. */

@@ -193,6 +193,7 @@ public final class Observer {
                 .map(ServerReport::state)
                 .filter(s -> s.cluster().equals(cluster) && s.jetstream() == ServerState.JetStream.ENABLED)
                 .toList();
+        var lister = new AccountLister(accounts, timeouts, meta, responding.size());
         AccountLister.Result result;
         List<AccountState> accountStates;
         ExecutorService background = Threads.pool("accounts", 1);
@@ -200,8 +201,7 @@ public final class Observer {
             Future<List<AccountState>> reading =
                     background.submit(() -> new AccountReader(system, timeouts, accountServers, gaps)
                             .read(hasMetaLeader, firstReading.findMembersWithoutReplica()));
-            result = new AccountLister(accounts, timeouts, meta, responding.size())
-                    .read(firstReading, hasMetaLeader && readsConfigurations ? peers : null, gaps, readAgain);
+            result = lister.read(firstReading, hasMetaLeader && readsConfigurations ? peers : null, gaps, readAgain);
             accountStates = Threads.await(
                     reading, QueryFault.class, () -> QueryFault.lost("Interrupted while querying the servers."));
         } finally {
@@ -211,14 +211,18 @@ public final class Observer {
             result.replicas().discardClaimsWithoutAssignment();
         }
         gaps.addAll(result.replicas().gaps());
-        StreamListing listed = result.listed();
-        if (listed.hasStreamsMissingFrom(result.replicas())) {
-            listed = listed.without(reader.readConnectedClusters(responding));
-        }
+        // A polling observer reads connected clusters only when a failover or a listing depends on them.
+        boolean readsConnectedClusters =
+                readsConfigurations || !hasMetaLeader || result.listed().hasStreamsMissingFrom(result.replicas());
+        StreamCollector connectedReplicas =
+                readsConnectedClusters ? reader.readConnectedClusters(responding) : new StreamCollector();
 
         var servers = new ArrayList<>(reports.stream().map(ServerReport::state).toList());
         servers.addAll(recordUnreachable(findUnanswered(greetings, responding), expected, gaps));
-        List<StreamState> streams = result.replicas().toStates(listed);
+        List<StreamState> streams = result.replicas().toStates(result.listed().without(connectedReplicas));
+        var connected = new ConnectedStreamReader(lister, result.listed(), streams);
+        connected.addReported(connectedReplicas, responding);
+        expected.subjects().forEach((account, subjects) -> connected.addOverlaps(account, subjects, gaps));
         var snapshot = new ClusterSnapshot(
                 cluster,
                 domain,
@@ -226,7 +230,8 @@ public final class Observer {
                 RaftGroupParser.assembleMetaGroup(reports, domain),
                 streams,
                 List.copyOf(gaps),
-                withUsage(accountStates, streams));
+                withUsage(accountStates, streams),
+                connected.streams());
         ClusterSnapshot probed = RestartedPeers.markUnconfirmed(new CatchUpProbe(system, timeouts).probe(snapshot));
         if (readsHealth) {
             probed = new HealthProbe(system, timeouts).probe(probed);

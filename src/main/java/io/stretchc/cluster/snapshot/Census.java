@@ -3,6 +3,7 @@ package io.stretchc.cluster.snapshot;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.language.topology.GatewaySpec;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.text.Messages;
@@ -10,6 +11,7 @@ import io.stretchc.release.ServerFact;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  * @param partitioned servers of this cluster that accept connections but are not reachable through it
  * @param metaLeaderClaims all servers that claim to be the meta leader
  * @param versions the distinct versions of this cluster's servers, oldest first
+ * @param presence whether the cluster is missing from its super-cluster
+ * @param oldestConnectedVersion the oldest version of any server that responded
  */
 public record Census(
         String cluster,
@@ -36,14 +40,33 @@ public record Census(
         List<String> connectedClusters,
         List<ServerName> partitioned,
         List<ServerName> metaLeaderClaims,
-        List<ServerVersion> versions) {
+        List<ServerVersion> versions,
+        Presence presence,
+        ServerVersion oldestConnectedVersion) {
+
+    /** Whether a cluster is missing from its super-cluster. */
+    public enum Presence {
+        /** Servers of the cluster respond, or those that respond are not connected to it. */
+        NOT_MISSING,
+        /** Only connected clusters respond, and the servers are still peers of the meta group, or may be. */
+        UNREACHABLE,
+        /** Only connected clusters respond, and the servers were removed from the meta group or never joined it. */
+        NOT_IN_META_GROUP
+    }
     /**
      * The servers that a topology expects.
      *
      * @param servers the regular servers, which must run
      * @param standbys arbiters, stand-ins and replacements, which may run
+     * @param gateways the clusters to which it declares gateways
      */
-    public record ExpectedServers(String cluster, List<ServerName> servers, List<ServerName> standbys) {
+    public record ExpectedServers(
+            String cluster, List<ServerName> servers, List<ServerName> standbys, List<String> gateways) {
+
+        /** Expects a cluster without gateways. */
+        public ExpectedServers(String cluster, List<ServerName> servers, List<ServerName> standbys) {
+            this(cluster, servers, standbys, List.of());
+        }
         /** Returns null for a topology of one standalone server. */
         public static @Nullable ExpectedServers of(ResolvedTopology topology) {
             ClusterModel backbone = topology.backbone();
@@ -52,7 +75,11 @@ public record Census(
                     : new ExpectedServers(
                             backbone.name(),
                             ServerModel.names(backbone.servers()),
-                            ServerModel.names(backbone.standbys()));
+                            ServerModel.names(backbone.standbys()),
+                            Stream.ofNullable(backbone.gateway())
+                                    .flatMap(gateway -> gateway.remotesExcept(backbone.name()).stream())
+                                    .map(GatewaySpec.Remote::name)
+                                    .toList());
         }
     }
 
@@ -105,7 +132,29 @@ public record Census(
                 List.copyOf(connected),
                 List.copyOf(partitioned),
                 snapshot.meta().live().claims(),
-                List.copyOf(versions));
+                List.copyOf(versions),
+                expectedServers == null || !names.isEmpty()
+                        ? Presence.NOT_MISSING
+                        : findPresence(snapshot, expectedServers),
+                snapshot.oldestVersion().orElse(ServerFact.SUPPORTED.since()));
+    }
+
+    /** The servers of a renamed cluster respond under their expected names. Those of a connected cluster do not. */
+    private static Presence findPresence(ClusterSnapshot snapshot, ExpectedServers expected) {
+        boolean isPeer = expected.servers().stream().anyMatch(snapshot.meta()::hasMember);
+        boolean isConnected = isPeer || expected.gateways().contains(snapshot.cluster());
+        if (!isConnected
+                || snapshot.servers().isEmpty()
+                || expected.servers().stream()
+                        .anyMatch(name -> snapshot.server(name).isPresent())) {
+            return Presence.NOT_MISSING;
+        }
+        return isPeer || snapshot.meta().live().leader() == null ? Presence.UNREACHABLE : Presence.NOT_IN_META_GROUP;
+    }
+
+    /** Returns whether only other clusters of the super-cluster responded. */
+    public boolean isClusterDown() {
+        return presence != Presence.NOT_MISSING;
     }
 
     /** Returns whether the addresses lead to more than one cluster, or to a cluster other than the topology's. */
@@ -132,6 +181,10 @@ public record Census(
         String others = describeClusters(foreignClusters);
         if (!versions.isEmpty()) {
             return Messages.format("The server addresses lead to more than one cluster: `%s` and %s.", cluster, others);
+        }
+        if (isClusterDown()) {
+            return Messages.format("""
+                    No server of cluster `%s` is up, and its streams cannot fail over to a connected cluster (%s).""", cluster, foreignClusters);
         }
         String joinRemedy = Messages.format("""
                 To add one of them to the cluster, run `stretchc plan`, which explains what happens to its streams.""");

@@ -12,6 +12,7 @@ import io.stretchc.release.ServerFact;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -36,6 +37,8 @@ import org.jspecify.annotations.Nullable;
  * @param gaps what could not be observed, and why
  * @param accounts in operator mode, the accounts that have JetStream or streams, sorted by id; otherwise empty. Their
  *     owners renew and change them at any time, so fingerprints leave them out
+ * @param connectedStreams in a super-cluster, the streams that run in other clusters, and the streams without a
+ *     reachable replica whose subjects the topology needs
  */
 public record ClusterSnapshot(
         @JsonProperty("cluster") String cluster,
@@ -46,9 +49,15 @@ public record ClusterSnapshot(
         @JsonProperty("gaps") @Stored(isVolatile = true) List<Gap> gaps,
 
         @JsonProperty("accounts") @Stored(isVolatile = true, optional = true)
-        List<AccountState> accounts) {
+        List<AccountState> accounts,
+
+        @JsonProperty("connected_streams") @Stored(isVolatile = true, optional = true)
+        List<ConnectedStream> connectedStreams) {
     /** As many characters of an account's id as tell accounts with the same name apart. */
     private static final int SHORT_ID_LENGTH = 8;
+
+    private static final Comparator<ConnectedStream> BY_ACCOUNT_AND_NAME =
+            Comparator.comparing(ConnectedStream::account).thenComparing(ConnectedStream::name);
 
     public ClusterSnapshot {
         servers = servers.stream()
@@ -61,6 +70,19 @@ public record ClusterSnapshot(
         gaps = gaps.stream().sorted().distinct().toList();
         accounts =
                 accounts.stream().sorted(Comparator.comparing(AccountState::id)).toList();
+        connectedStreams = connectedStreams.stream().sorted(BY_ACCOUNT_AND_NAME).toList();
+    }
+
+    /** Creates a snapshot without streams of connected clusters. */
+    public ClusterSnapshot(
+            String cluster,
+            @Nullable String domain,
+            List<ServerState> servers,
+            MetaGroup meta,
+            List<StreamState> streams,
+            List<Gap> gaps,
+            List<AccountState> accounts) {
+        this(cluster, domain, servers, meta, streams, gaps, accounts, List.of());
     }
 
     /** Creates a snapshot without accounts. */
@@ -104,12 +126,30 @@ public record ClusterSnapshot(
 
     /** Returns a copy with the given accounts. */
     public ClusterSnapshot withAccounts(List<AccountState> newAccounts) {
-        return new ClusterSnapshot(cluster, domain, servers, meta, streams, gaps, newAccounts);
+        return new ClusterSnapshot(cluster, domain, servers, meta, streams, gaps, newAccounts, connectedStreams);
     }
 
     /** Returns a copy with the given gaps. */
     public ClusterSnapshot withGaps(List<Gap> newGaps) {
-        return new ClusterSnapshot(cluster, domain, servers, meta, streams, newGaps, accounts);
+        return new ClusterSnapshot(cluster, domain, servers, meta, streams, newGaps, accounts, connectedStreams);
+    }
+
+    /** Returns a copy with the given streams of connected clusters. */
+    public ClusterSnapshot withConnectedStreams(List<ConnectedStream> others) {
+        return new ClusterSnapshot(cluster, domain, servers, meta, streams, gaps, accounts, others);
+    }
+
+    /** Finds one of the {@link #connectedStreams}. */
+    public Optional<ConnectedStream> connectedStream(String account, String name) {
+        int index = Collections.binarySearch(
+                connectedStreams, ConnectedStream.withoutReplica(account, name), BY_ACCOUNT_AND_NAME);
+        return index < 0 ? Optional.empty() : Optional.of(connectedStreams.get(index));
+    }
+
+    /** Returns whether a stream is known to exist, in this cluster or in a connected one. */
+    public boolean knowsStream(String account, String name) {
+        return stream(account, name).isPresent()
+                || connectedStream(account, name).isPresent();
     }
 
     /**
@@ -144,7 +184,7 @@ public record ClusterSnapshot(
 
     /** Returns a copy with the given servers, meta group and streams. */
     public ClusterSnapshot with(List<ServerState> newServers, MetaGroup newMeta, List<StreamState> newStreams) {
-        return new ClusterSnapshot(cluster, domain, newServers, newMeta, newStreams, gaps, accounts);
+        return new ClusterSnapshot(cluster, domain, newServers, newMeta, newStreams, gaps, accounts, connectedStreams);
     }
 
     private static StreamState mapMembers(StreamState stream, BiFunction<Group, Member, Member> mapper) {

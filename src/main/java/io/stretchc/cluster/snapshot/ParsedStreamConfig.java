@@ -47,7 +47,7 @@ public final class ParsedStreamConfig {
     }
 
     /** Returns whether the origins of this name are all in other accounts or domains, whatever local stream has it. */
-    boolean isExternalOrigin(String name) {
+    public boolean isExternalOrigin(String name) {
         List<StreamSource> named = Stream.concat(mirror().stream(), sources().stream())
                 .filter(origin -> origin.name().equals(name))
                 .toList();

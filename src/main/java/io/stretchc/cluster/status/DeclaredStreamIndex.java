@@ -104,15 +104,17 @@ public final class DeclaredStreamIndex {
                 .filter(stream -> Boolean.TRUE.equals(stream.live().listed()))
                 .map(StreamState::account)
                 .collect(Collectors.toCollection(HashSet::new));
+        snapshot.connectedStreams().stream()
+                .filter(stream -> !stream.hasReachableReplica())
+                .forEach(stream -> listedAccounts.add(stream.account()));
         snapshot.gaps().forEach(gap -> gap.account().ifPresent(listedAccounts::remove));
         boolean hasLeader = snapshot.meta().live().leader() != null;
         if (snapshot.hasNoMetaGroup() || (hasLeader && areAllPeersUp(snapshot))) {
             return List.of();
         }
         return all().stream()
-                .filter(spec -> snapshot.stream(
-                                spec.account().text(), spec.name().text())
-                        .isEmpty())
+                .filter(spec ->
+                        !snapshot.knowsStream(spec.account().text(), spec.name().text()))
                 .filter(spec ->
                         !hasLeader || !listedAccounts.contains(spec.account().text()))
                 .toList();

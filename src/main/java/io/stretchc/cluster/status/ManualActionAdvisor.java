@@ -34,6 +34,7 @@ record ManualActionAdvisor(StatusInputs inputs, String commandSuffix, List<NextS
                     + " yet. While the quorum is lowered (at most 5 minutes), that can cause split-brain."
                     + " `stretchc apply` starts servers when it is safe.");
         }
+        addConnectedClusterStep();
         addStreamRemedies();
         steps.addAll(new DamageAdvisor(inputs).steps());
         boolean hasMetaLeader = inputs.meta().size() == 0 || inputs.meta().leader() != null;
@@ -106,6 +107,19 @@ record ManualActionAdvisor(StatusInputs inputs, String commandSuffix, List<NextS
                 .filter(invariant -> invariant != Invariant.IV409) // AccountAdvisor has the exact commands
                 .filter(invariant -> hasNoOtherStep || !invariant.isEstablishedByPlans())
                 .forEach(this::addRemedy);
+    }
+
+    /** Without a quorum, the planner's refusal has this advice. */
+    private void addConnectedClusterStep() {
+        var connected = new ConnectedClusters(
+                inputs.context().topology(), inputs.context().snapshot());
+        if (connected.unobservedPeers().isEmpty() || !inputs.meta().hasQuorum()) {
+            return;
+        }
+        var remedy = new Remedy(ConnectedClusterAdvice.describeUnreachablePeers(connected));
+        if (steps.stream().noneMatch(step -> remedy.equals(step.remedy()))) {
+            steps.add(NextStep.manual(remedy.render(commandSuffix), remedy));
+        }
     }
 
     private void addStreamRemedies() {

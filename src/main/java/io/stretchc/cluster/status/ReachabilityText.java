@@ -36,6 +36,9 @@ public final class ReachabilityText {
         if (census.hasForeignClusters()) {
             sentences.add(census.describeForeignClusters());
         }
+        if (census.isClusterDown()) {
+            sentences.add(ConnectedClusterAdvice.describeOwnClusterDown(census));
+        }
         addIfAny(sentences, census.duplicates(), DUPLICATES);
         addIfAny(sentences, census.partitioned(), PARTITIONED);
         addIfAny(sentences, census.undeclared(), UNDECLARED);

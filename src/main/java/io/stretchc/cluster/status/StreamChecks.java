@@ -31,6 +31,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
 
+import io.stretchc.cluster.snapshot.ConnectedStream;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.ParsedStreamConfig;
@@ -66,7 +67,19 @@ final class StreamChecks {
             if (context.snapshot().stream(account, name).isPresent()) {
                 continue;
             }
-            if (context.isPartiallyObserved()) {
+            String otherCluster = context.snapshot()
+                    .connectedStream(account, name)
+                    .map(ConnectedStream::cluster)
+                    .orElse(null);
+            if (otherCluster != null) {
+                findings.addStreamProblem(
+                        IV201,
+                        STREAM_MISSING,
+                        account,
+                        name,
+                        List.of(),
+                        text("The stream is declared here, but runs in cluster `%s`.", otherCluster));
+            } else if (context.isPartiallyObserved()) {
                 findings.addStreamProblem(
                         IV201,
                         PARTIALLY_OBSERVED,
@@ -104,11 +117,7 @@ final class StreamChecks {
         String offlineReason = stream.live().offlineReason();
         List<ServerName> jetStreamOff = possibleHolders(context.snapshot().metaMembersWithJetStreamDisabled(), members);
         List<ServerName> partitioned = possibleHolders(context.census().partitioned(), members);
-        boolean mayBelongToConnectedCluster = members.isEmpty()
-                && context.declaredCluster().gateway() != null
-                && context.declaredStreams().find(stream).isEmpty()
-                && context.snapshot().meta().members().stream()
-                        .anyMatch(m -> !context.membership().isKnownPeer(m.peer()));
+        var connected = new ConnectedClusters(context.topology(), context.snapshot());
         if (runsWithoutRaftGroup(stream)) {
             List<ServerName> servers = stream.live().replicas().stream()
                     .map(StreamState.Replica::server)
@@ -121,10 +130,10 @@ final class StreamChecks {
             findings.addStreamProblem(
                     IV201, PARTIALLY_OBSERVED, stream.account(), stream.name(), unobserved, text("""
                     The leader may be on %s, which did not report [its|their] streams.""", unobserved));
-        } else if (offlineReason == null && mayBelongToConnectedCluster) {
+        } else if (connected.mayBeIntact(stream)) {
             findings.addStreamProblem(IV201, PARTIALLY_OBSERVED, stream, members, """
-                    The stream is undeclared and has no replica in this cluster. It may belong to a connected
-                    cluster that is unreachable.""");
+                    No reachable server has a replica. The stream may be intact in a connected cluster that is
+                    unreachable.""");
         } else if (offlineReason != null) {
             findings.addStreamProblem(
                     IV212,

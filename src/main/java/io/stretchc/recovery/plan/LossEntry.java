@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param reason the explanation, in sentences
  * @param backup the backup from which the plan restores the stream; null if there is none
  * @param deleted the messages that the plan deletes; null for every other entry
+ * @param possibleHolders unreachable peers of connected clusters that are not declared lost, and may have the stream
  */
 public record LossEntry(
         @JsonProperty("account") String account,
@@ -36,7 +37,13 @@ public record LossEntry(
         Backup backup,
 
         @JsonProperty("deleted") @Stored(optional = true) @Nullable
-        Deletion deleted) {
+        Deletion deleted,
+
+        @JsonProperty("possible_holders") @Stored(optional = true)
+        List<String> possibleHolders) {
+
+    /** Stands for the streams of connected clusters that a plan cannot list. No stream can have this name. */
+    public static final StreamId UNLISTED_STREAMS = new StreamId("*", "*");
     /**
      * Orders the loss report: streams without a surviving replica, other streams with messages at risk, and then the
      * rest. Within each group, the stream with the most messages at risk comes first.
@@ -46,6 +53,20 @@ public record LossEntry(
             .thenComparing(loss -> loss.impact.keepsAllMessages())
             .thenComparing(LossEntry::affectedMessages, Comparator.reverseOrder())
             .thenComparing(LossEntry::id);
+
+    /** An entry for a stream that is known to belong to this cluster, or to be lost. */
+    public LossEntry(
+            String account,
+            String stream,
+            Impact impact,
+            List<ServerName> survivors,
+            long messages,
+            long lastSequence,
+            String reason,
+            @Nullable Backup backup,
+            @Nullable Deletion deleted) {
+        this(account, stream, impact, survivors, messages, lastSequence, reason, backup, deleted, List.of());
+    }
 
     /** An entry for a stream of which the plan itself deletes no message. */
     public LossEntry(
@@ -74,6 +95,21 @@ public record LossEntry(
         return new LossEntry(stream.account(), stream.name(), Impact.of(0, replicas), List.of(), 0, 0, why, null);
     }
 
+    /** Creates the entry for a stream that is either on the lost servers, or intact on other unreachable ones. */
+    public static LossEntry withUnknownLocation(StreamId stream, List<String> possibleHolders, String reason) {
+        return new LossEntry(
+                stream.account(),
+                stream.name(),
+                Impact.NONE_ALIVE,
+                List.of(),
+                0,
+                0,
+                reason,
+                null,
+                null,
+                possibleHolders);
+    }
+
     public StreamId id() {
         return new StreamId(account, stream);
     }
@@ -98,7 +134,8 @@ public record LossEntry(
     }
 
     private LossEntry with(String reason, @Nullable Backup from) {
-        return new LossEntry(account, stream, impact, survivors, messages, lastSequence, reason, from, deleted);
+        return new LossEntry(
+                account, stream, impact, survivors, messages, lastSequence, reason, from, deleted, possibleHolders);
     }
 
     /** The impact on a stream's data. */

@@ -3,6 +3,7 @@ package io.stretchc.recovery.plan;
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
+import io.stretchc.recovery.plan.builder.ConnectedClusterLosses;
 import io.stretchc.recovery.plan.context.PlanPreconditions;
 import io.stretchc.recovery.plan.context.PlanPreconditions.Purpose;
 import io.stretchc.recovery.plan.context.PlanningContext;
@@ -84,6 +85,7 @@ public final class Planner implements Scenario.Visitor<PlanResult> {
         ReturningServers returningServers = ReturningServers.underNewNames(context);
         Purpose purpose = returningServers.isSiteIntact(context) ? Purpose.NO_STREAM_MOVES : Purpose.RESTORE;
         return planUnlessRefused(
+                context,
                 PlanPreconditions.refusalsForRejoin(purpose, context, returningServers),
                 () -> new RestorePlanner(context, scenario, returningServers));
     }
@@ -93,6 +95,7 @@ public final class Planner implements Scenario.Visitor<PlanResult> {
         PlanningContext context = contextForSite(scenario.site());
         ReturningServers returningServers = ReturningServers.underOwnNames(context);
         return planUnlessRefused(
+                context,
                 PlanPreconditions.refusalsForRejoin(Purpose.RETURN, context, returningServers),
                 () -> new ReturnPlanner(context, scenario, returningServers));
     }
@@ -105,6 +108,7 @@ public final class Planner implements Scenario.Visitor<PlanResult> {
 
     private static PlanResult planReadmission(Scenario scenario, PlanningContext context, Readmission readmission) {
         return planUnlessRefused(
+                context,
                 PlanPreconditions.refusalsForReadmission(context, readmission),
                 () -> new ReadmitPlanner(context, scenario, readmission));
     }
@@ -138,10 +142,12 @@ public final class Planner implements Scenario.Visitor<PlanResult> {
         PlanningContext context = contextForCluster();
         if (scenario.undo()) {
             return planUnlessRefused(
+                    context,
                     PlanPreconditions.refusalsForStreams(Purpose.HOME, context, scenario.streams()),
                     () -> HomePlanner.undoingFallback(context, scenario));
         }
         return planUnlessRefused(
+                context,
                 PlanPreconditions.refusalsForStreams(Purpose.FALLBACK, context, scenario.streams()),
                 () -> new FallbackPlanner(context, scenario));
     }
@@ -225,11 +231,14 @@ public final class Planner implements Scenario.Visitor<PlanResult> {
 
     private static PlanResult planIfAllowed(
             Purpose purpose, PlanningContext context, Supplier<AbstractScenarioPlanner> planner) {
-        return planUnlessRefused(PlanPreconditions.refusals(purpose, context), planner);
+        return planUnlessRefused(context, PlanPreconditions.refusals(purpose, context), planner);
     }
 
     /** The planner is created only if there are no refusals, because its constructor may rely on the preconditions. */
-    private static PlanResult planUnlessRefused(List<Refusal> refusals, Supplier<AbstractScenarioPlanner> planner) {
-        return refusals.isEmpty() ? planner.get().plan() : new PlanResult.Refused(refusals);
+    private static PlanResult planUnlessRefused(
+            PlanningContext context, List<Refusal> refusals, Supplier<AbstractScenarioPlanner> planner) {
+        return refusals.isEmpty()
+                ? ConnectedClusterLosses.addTo(planner.get().plan(), context)
+                : new PlanResult.Refused(refusals);
     }
 }

@@ -77,6 +77,10 @@ public record Refusal(Reason reason, String problem, Remedy suggestedRemedy, Lis
         UNKNOWN_SITE,
         /** The snapshot is of another cluster, or of more than one. */
         OTHER_CLUSTER,
+        /** Only the topology of another cluster of the super-cluster can do this safely. */
+        NEEDS_OTHER_TOPOLOGY,
+        /** The cluster runs, but a connected cluster has removed all its servers from the meta group. */
+        REMOVED_CLUSTER_RUNNING,
         /** More than one server claims to be the leader. */
         SPLIT_BRAIN,
         /** A server that was declared lost is running. */

@@ -6,6 +6,7 @@ import static io.stretchc.recovery.steps.Trait.RECREATES_STREAM;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.cluster.status.ConnectedClusters;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.platform.text.StreamPath;
@@ -70,8 +71,13 @@ final class UnplannedLosses {
                     Create a new plan. It lists this data at risk, restores backups where it finds them, and
                     continues from the current state.""", unreported.size(), unreported);
         }
+        var connected = new ConnectedClusters(session.setup.topology(), snapshot);
         for (StreamState stream : withoutReplica.streams()) {
-            if (mayBeAbandoned(stream, snapshot)) {
+            if (connected.mayBeIntact(stream)) {
+                session.note(removal, Messages.format("""
+                        Warning: stream `%s` has no reachable replica. Do not delete it: it may be intact in a
+                        connected cluster that is unreachable.""", StreamId.of(stream)));
+            } else if (mayBeAbandoned(stream, snapshot)) {
                 session.abandonedStreams.add(removal, StreamId.of(stream));
             }
         }

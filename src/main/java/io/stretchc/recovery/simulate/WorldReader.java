@@ -5,6 +5,7 @@ import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.ServerState.JetStream;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.cluster.status.ConnectedClusters;
 import io.stretchc.cluster.status.DeclaredStreamIndex;
 import io.stretchc.cluster.status.MembershipView;
 import io.stretchc.compiler.resolve.ResolvedTopology;
@@ -43,7 +44,7 @@ final class WorldReader {
     private final TreeMap<ServerName, Node> nodes = new TreeMap<>();
 
     WorldReader(ClusterSnapshot snapshot, ResolvedTopology topology) {
-        this.snapshot = snapshot.withMemberNames(topology.everyName());
+        this.snapshot = new ConnectedClusters(topology, snapshot).ownSnapshot().withMemberNames(topology.everyName());
         this.topology = topology;
         membership = new MembershipView(topology.backbone(), this.snapshot);
         declared = new DeclaredStreamIndex(topology);

@@ -42,8 +42,8 @@ record LossRow(String name, Severity severity, String messages, String atRisk, S
         boolean siteRejoins = plan.scenario() instanceof Scenario.Bridge || plan.scenario() instanceof Scenario.Return;
         Stream<LossRow> losses = plan.losses().stream()
                 .sorted(Comparator.comparingLong(LossRow::messagesAtStake).reversed())
-                .map(loss -> (siteRejoins ? ofTemporaryOutage(loss) : ofPermanentChange(loss))
-                        .withName(plan.displayName(loss.id())));
+                .map(loss ->
+                        (siteRejoins ? ofTemporaryOutage(loss) : ofPermanentChange(loss)).withName(nameOf(loss, plan)));
         Stream<LossRow> effects = plan.messageEffects().stream()
                 .filter(effect -> effect.consumer() == null)
                 .map(effect -> ofEffect(effect, plan.displayName(effect.stream())));
@@ -97,6 +97,9 @@ record LossRow(String name, Severity severity, String messages, String atRisk, S
         Backup backup = loss.backup();
         if (backup != null) {
             return row(loss, Severity.PARTIAL_LOSS, messagesAfter(backup.lastSequence()), "restored from backup");
+        }
+        if (!loss.possibleHolders().isEmpty()) {
+            return row(loss, Severity.PARTIAL_LOSS, "unknown", "may be in another cluster");
         }
         return switch (loss.impact()) {
             case NONE_ALIVE, SINGLE_LOST -> row(loss, Severity.TOTAL_LOSS, "all messages", "no replica left");
@@ -154,6 +157,10 @@ record LossRow(String name, Severity severity, String messages, String atRisk, S
 
     private static LossRow row(ConsumerLoss loss, Severity severity, String atRisk, String cause) {
         return new LossRow(loss.stream(), severity, "", atRisk, cause, loss.reason());
+    }
+
+    private static String nameOf(LossEntry loss, Plan plan) {
+        return loss.id().equals(LossEntry.UNLISTED_STREAMS) ? "unlisted streams" : plan.displayName(loss.id());
     }
 
     private static String nameOf(ConsumerLoss loss, Plan plan) {

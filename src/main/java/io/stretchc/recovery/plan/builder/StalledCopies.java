@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan.builder;
 
+import io.stretchc.cluster.snapshot.ConnectedStream;
 import io.stretchc.cluster.snapshot.ParsedStreamConfig;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.recovery.plan.OwnerTask;
@@ -32,10 +33,21 @@ public record StalledCopies(PlanningContext context) {
 
     private boolean isLost(StreamId id, StreamAssessment copy) {
         StreamState origin = id.in(context.snapshot()).orElse(null);
+        if (origin == null && mayBeIntactInConnectedCluster(id)) {
+            return false;
+        }
         if (origin == null || origin.live().replicas().isEmpty()) {
             return !context.input().backups().containsKey(id);
         }
         return copy.state().config().mirror().isPresent() && isFarAhead(copy, origin);
+    }
+
+    private boolean mayBeIntactInConnectedCluster(StreamId origin) {
+        return !context.connectedClusters().unobservedPeers().isEmpty()
+                || context.snapshot()
+                        .connectedStream(origin.account(), origin.name())
+                        .filter(ConnectedStream::hasReachableReplica)
+                        .isPresent();
     }
 
     /** Under load, a mirror that is queried later seems ahead, but not by more than its origin has ever stored. */

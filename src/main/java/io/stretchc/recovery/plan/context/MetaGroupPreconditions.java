@@ -1,6 +1,6 @@
 package io.stretchc.recovery.plan.context;
 
-import io.stretchc.compiler.resolve.FailureScope;
+import io.stretchc.cluster.status.ConnectedClusterAdvice;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Site;
@@ -181,12 +181,12 @@ final class MetaGroupPreconditions {
         if (missing.isEmpty()) {
             return List.of();
         }
-        boolean mayBelongToOtherCluster = context.sharesMetaGroup()
-                && missing.stream().allMatch(server -> context.model(server).isEmpty());
+        boolean mayBelongToOtherCluster =
+                !context.connectedClusters().unobservedPeers().isEmpty()
+                        && missing.stream()
+                                .allMatch(server -> context.model(server).isEmpty());
         String remedy = mayBelongToOtherCluster
-                ? "These servers are not in this topology, and may belong to a connected cluster. Start"
-                        + " them, or declare them lost with that cluster's topology. If no topology has them, run "
-                        + SuggestedCommands.plan("--lost", List.of(FailureScope.encode(missing))) + "."
+                ? ConnectedClusterAdvice.describeUnreachablePeers(context.connectedClusters())
                 : Messages.format("Start %s with JetStream enabled, then run this command again.", missing);
         return List.of(Refusal.of(
                 Reason.SURVIVORS_MISSING,
@@ -210,15 +210,17 @@ final class MetaGroupPreconditions {
     }
 
     /**
-     * An upgrade or a shared meta group tolerates dead undeclared members, if a quorum is left while one more is down.
+     * An upgrade or a shared meta group tolerates dead undeclared members, if a quorum is left while one more is down. A
+     * change that stops no server needs only the quorum.
      */
     private SortedSet<ServerName> requiredMembers() {
-        boolean hasSpareVote = Quorum.margin(
-                        context.reachableMembers().size(), context.metaMembers().size())
-                > 0;
+        boolean stopsNoServer =
+                purpose == Purpose.CONVERGE && context.census().undeclared().isEmpty();
+        int votesLeft = context.countVotes(context.reachableMembers()) - (stopsNoServer ? 0 : 1);
+        boolean keepsQuorum = Quorum.isReached(votesLeft, context.countVotes(context.metaMembers()));
         boolean toleratesUndeclared = purpose == Purpose.UPGRADE || context.sharesMetaGroup();
         return new TreeSet<>(
-                toleratesUndeclared && hasSpareVote
+                toleratesUndeclared && keepsQuorum
                         ? Lists.without(context.declaredVoters(), context.absentServers())
                         : context.metaMembers());
     }

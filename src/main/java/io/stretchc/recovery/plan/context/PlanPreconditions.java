@@ -68,6 +68,7 @@ public final class PlanPreconditions {
     private final MetaGroupPreconditions metaGroup;
     private final StreamPreconditions streams;
     private final RejoinPreconditions rejoin;
+    private final ConnectedClusterPreconditions connected;
 
     private PlanPreconditions(
             Purpose purpose,
@@ -80,6 +81,7 @@ public final class PlanPreconditions {
         metaGroup = new MetaGroupPreconditions(purpose, context, returningServers);
         streams = new StreamPreconditions(context, selectedStreams);
         rejoin = new RejoinPreconditions(purpose, context, returningServers, readmission);
+        connected = new ConnectedClusterPreconditions(context);
     }
 
     /** Returns the reasons why there can be no plan of this kind; empty if planning can proceed. */
@@ -136,6 +138,7 @@ public final class PlanPreconditions {
     private List<List<Check>> stages() {
         List<Check> siteExists = List.of(always(snapshot::checkSiteIsKnown));
         List<Check> rightCluster = List.of(always(snapshot::checkClusterName));
+        List<Check> clusterIsMember = List.of(always(connected::checkClusterWasNotRemoved));
         List<Check> snapshotIsUsable = List.of(
                 always(snapshot::checkSingleMetaLeader),
                 always(snapshot::checkNoDuplicateNames),
@@ -214,17 +217,22 @@ public final class PlanPreconditions {
                         CONVERGE,
                         CONVERGE_WITH_RESTARTS,
                         EVACUATE));
+        List<Check> rightTopology = List.of(
+                onlyFor(connected::checkNoConnectedStreamNeedsRecovery, RECOVER),
+                onlyFor(connected::checkQuorumNeedsNoStandIns, RECOVER, BRIDGE));
         List<Check> techniqueExists = List.of(
                 onlyFor(rejoin::checkFollowerCanRestart, READMIT),
                 onlyFor(metaGroup::checkQuorumCanBeRestored, RECOVER, BRIDGE));
         return List.of(
                 siteExists,
                 rightCluster,
+                clusterIsMember,
                 snapshotIsUsable,
                 streamLeadersAreSound,
                 serverNamesMatch,
                 stateFitsScenario,
                 streamsAreSettled,
+                rightTopology,
                 techniqueExists);
     }
 

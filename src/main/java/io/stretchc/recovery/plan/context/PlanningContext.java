@@ -2,7 +2,9 @@ package io.stretchc.recovery.plan.context;
 
 import io.stretchc.cluster.snapshot.Census;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ConnectedStream;
 import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.cluster.status.ConnectedClusters;
 import io.stretchc.cluster.status.DeclaredStreamIndex;
 import io.stretchc.cluster.status.MembershipView;
 import io.stretchc.compiler.resolve.ClusterModel;
@@ -70,6 +72,7 @@ public final class PlanningContext {
     private final List<ServerName> connectedClusterMembers;
 
     private final boolean sharesMetaGroup;
+    private final ConnectedClusters connectedClusters;
 
     private final ClusterSnapshot snapshot;
     private final Topology topology;
@@ -85,11 +88,15 @@ public final class PlanningContext {
      * @param site the site that the plan is about; null if it is about servers, streams or the entire cluster
      */
     public PlanningContext(PlanInput input, @Nullable SiteName site) {
-        this.input = input;
+        this.input = withoutBackupsOfRunningConnectedStreams(input);
         this.failureScope = site;
         topology = input.topology().source();
         declaredStreams = new DeclaredStreamIndex(input.topology());
-        snapshot = input.snapshot().withMemberNames(input.topology().everyName());
+        connectedClusters = new ConnectedClusters(input.topology(), input.snapshot());
+        snapshot = connectedClusters
+                .ownSnapshot(stream -> input.backups().containsKey(StreamId.of(stream)))
+                .withMemberNames(input.topology().everyName());
+        sharesMetaGroup = new MembershipView(cluster(), snapshot).sharesMetaGroup();
         version = snapshot.oldestVersion()
                 .or(() -> Optional.ofNullable(cluster().version()))
                 .orElse(ServerFact.SUPPORTED.since());
@@ -119,14 +126,33 @@ public final class PlanningContext {
 
         List<ServerName> joinedVoters = ServerModel.names(
                 input.withoutUnjoinedServers(site).topology().backbone().voters());
-        Optional<SortedSet<ServerName>> knownMembers = snapshot.metaMembers(joinedVoters);
+        Optional<SortedSet<ServerName>> knownMembers =
+                snapshot.metaMembers(joinedVoters).or(this::findSharedMembersByLabel);
         membershipKnown = knownMembers.isPresent();
         connectedClusterMembers = snapshot.connectedClusterVoters().stream()
                 .map(ServerState::name)
                 .toList();
         metaMembers = knownMembers.orElse(new TreeSet<>());
         metaMembers.removeAll(connectedClusterMembers);
-        sharesMetaGroup = new MembershipView(cluster(), snapshot).sharesMetaGroup();
+    }
+
+    /** A restore would delete the stream that runs in the other cluster. */
+    private static PlanInput withoutBackupsOfRunningConnectedStreams(PlanInput input) {
+        var backups = new TreeMap<>(input.backups());
+        input.snapshot().connectedStreams().stream()
+                .filter(ConnectedStream::hasReachableReplica)
+                .forEach(stream -> backups.remove(new StreamId(stream.account(), stream.name())));
+        return input.withBackups(backups, input.unusableBackupReasons());
+    }
+
+    /** A meta leader that has restarted since another cluster went down knows its peers only by their ids. */
+    private Optional<SortedSet<ServerName>> findSharedMembersByLabel() {
+        if (!sharesMetaGroup || snapshot.meta().live().leader() == null) {
+            return Optional.empty();
+        }
+        return Optional.of(snapshot.meta().members().stream()
+                .map(member -> new ServerName(member.label()))
+                .collect(Collectors.toCollection(TreeSet::new)));
     }
 
     // Inputs
@@ -135,6 +161,7 @@ public final class PlanningContext {
         return input;
     }
 
+    /** Returns the snapshot, in which streams that may belong to another cluster are only connected streams. */
     public ClusterSnapshot snapshot() {
         return snapshot;
     }
@@ -555,6 +582,10 @@ public final class PlanningContext {
         return sharesMetaGroup;
     }
 
+    public ConnectedClusters connectedClusters() {
+        return connectedClusters;
+    }
+
     /** Returns whether a reachable server has a lowered quorum ({@code META.RESCUE}). */
     public boolean isRescueActive() {
         return reachableServers.values().stream()
@@ -631,10 +662,11 @@ public final class PlanningContext {
         return declarationOf(stream).map(StreamSpec::placement).isPresent();
     }
 
-    /** Returns the declared streams that the snapshot does not show, ordered by account and name. */
+    /** Returns the declared streams that the snapshot shows in no cluster, ordered by account and name. */
     public List<StreamSpec> missingStreams() {
         return declaredStreams.all().stream()
-                .filter(spec -> StreamId.of(spec).in(snapshot).isEmpty())
+                .filter(spec ->
+                        !snapshot.knowsStream(spec.account().text(), spec.name().text()))
                 .toList();
     }
 

@@ -3,6 +3,7 @@ package io.stretchc.recovery.plan.context;
 import io.stretchc.cluster.snapshot.Census;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.cluster.status.ConnectedClusterAdvice;
 import io.stretchc.cluster.status.ReachabilityText;
 import io.stretchc.cluster.status.ReplacementResolver;
 import io.stretchc.compiler.resolve.FailureScope;
@@ -76,6 +77,12 @@ final class SnapshotPreconditions {
         boolean standalone = context.cluster().isStandalone() && observedName.isEmpty();
         if (!census.hasForeignClusters() && (standalone || observedName.equals(declaredName))) {
             return List.of();
+        }
+        if (census.isClusterDown()) {
+            return List.of(new Refusal(
+                    Reason.NEEDS_OTHER_TOPOLOGY,
+                    census.describeForeignClusters(),
+                    ConnectedClusterAdvice.describeOwnClusterDown(census)));
         }
         String problem = census.hasForeignClusters()
                 ? census.describeForeignClusters()

@@ -186,6 +186,10 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         context.streams().forEach(this::checkPartialChangeHasEnoughServers);
         streamEdits.forEach(edit -> edit.findRefusals().forEach(findings::addRefusal));
         consumerChanges.forEach(consumers -> consumers.findRefusals().forEach(findings::addRefusal));
+        var connected = new ConnectedStreamConflicts(context);
+        context.declaredStreams().all().stream()
+                .filter(spec -> change.changes(StreamId.of(spec)))
+                .forEach(spec -> connected.refuseName(spec).ifPresent(findings::addRefusal));
         new SubjectClaims(context, streamEdits)
                 .findRefusals(findMissingStreams())
                 .forEach(findings::addRefusal);

@@ -44,6 +44,9 @@ public final class SubjectClaims {
         if (claims.isEmpty()) {
             return refusals;
         }
+        var connected = new ConnectedStreamConflicts(context);
+        claims.forEach(
+                (stream, subjects) -> connected.refuseSubjects(stream, subjects).ifPresent(refusals::add));
         var unedited = new Holders(stream -> !editedSubjects.containsKey(stream));
         claims.forEach((stream, subjects) -> unedited.findOther(stream, subjects)
                 .ifPresent(holder -> refusals.add(Refusal.of(Refusal.Reason.UNSUPPORTED_CHANGE, """

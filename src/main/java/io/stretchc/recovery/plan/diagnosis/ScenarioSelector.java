@@ -480,8 +480,10 @@ public final class ScenarioSelector {
                 only %s of its %s peers are reachable. All servers of this cluster are up, and existing streams keep
                 working.
 
-                Start the servers of the other clusters, or repair the gateways. If those servers are permanently
-                lost, list all of them: `stretchc plan --lost %s TOPOLOGY`.""", voters, size, names);
+                First check the other clusters with `status` and their own topologies. If they have declared this
+                cluster lost, that is a split-brain: stop its servers before the gateways reconnect, or they delete
+                their replicas. Otherwise start the other servers, or repair the gateways. If those servers are
+                permanently lost, list all of them: `stretchc plan --lost %s TOPOLOGY`.""", voters, size, names);
     }
 
     private static Refusal noMetaLeader() {

@@ -53,8 +53,28 @@ public sealed interface ObservationWarning extends PlanWarning {
         @Override
         public String text() {
             return Messages.format("""
-                %s [is|are] not in this topology. If [it belongs|they belong] to a connected cluster, use that
-                cluster's topology instead: this plan cannot see its streams or their data at risk.""", servers);
+                %s [is|are] not in this topology, so stretchc can probe only the gateway addresses, and cannot fence
+                [it|them]. A cluster that is partitioned keeps acknowledging writes. Before you attest the loss, confirm
+                with that cluster's topology that `status` does not reach [this server|these servers].""", servers);
+        }
+    }
+
+    record ConnectedClusterFailover() implements ObservationWarning {
+        @Override
+        public String text() {
+            return Messages.joinLines("""
+                To restore writes to a lost stream of another cluster after this plan, give its subjects to a stream
+                in this topology, such as its mirror without the `mirror` key. The next plan then says how to release
+                them.""");
+        }
+    }
+
+    record StreamsMayBeInUnreachableCluster(List<StreamId> streams, List<String> peers) implements ObservationWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                This plan leaves %s as [it is|they are]. No reachable server has a replica, but %s may: do not delete
+                or restore anything.""", streams, peers);
         }
     }
 
