@@ -24,6 +24,9 @@ record Kubectl(KubectlProcess process, Target target) {
 
     private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(30);
 
+    /** How kubectl prints the reason of a Kubernetes status. It has the same exit code for every reason. */
+    private static final String NOT_FOUND = "(NotFound): ";
+
     /** Runs a command. Secrets belong in the input, since other processes can read the arguments. */
     ProcessResult attempt(List<String> arguments, String input, Duration timeout) {
         return process.run(target.kubectl(arguments), input, timeout);
@@ -48,27 +51,63 @@ record Kubectl(KubectlProcess process, Target target) {
 
     /** Reads objects by {@code KIND/NAME}, and leaves out those that do not exist. */
     List<JsonNode> get(Collection<String> objects) throws HostException {
-        var arguments = new ArrayList<>(List.of("get", "--ignore-not-found", "--output=json"));
+        var arguments = new ArrayList<>(List.of("get", "--output=json"));
         arguments.addAll(objects);
-        return readObjects(arguments);
+        var tolerant = new ArrayList<>(arguments);
+        tolerant.add(1, "--ignore-not-found");
+        String output = run(tolerant, "", READ_TIMEOUT);
+        return output.isBlank() ? confirmAbsence(arguments, objects.size()) : parseObjects(output);
+    }
+
+    /**
+     * kubectl prints nothing if none of the objects exists, but so does a wrapper that loses the output. Without {@code
+     * --ignore-not-found}, it prints the status of the API for each missing object.
+     *
+     * @return no object, unless the second request finds them all
+     */
+    private List<JsonNode> confirmAbsence(List<String> arguments, int objectCount) throws HostException {
+        ProcessResult result = attempt(arguments, "", READ_TIMEOUT);
+        if (result.isSuccess()) {
+            return parseObjects(result.out());
+        }
+        long missing = (result.err() + "\n" + result.out())
+                .lines()
+                .filter(line -> line.contains(NOT_FOUND))
+                .count();
+        if (missing < objectCount) {
+            throw missing == 0 ? failure("get", result) : missingOutput("get");
+        }
+        return List.of();
     }
 
     /** Reads the objects of some kinds, separated by commas, in all namespaces. */
     List<JsonNode> listEverywhere(String kinds) throws HostException {
-        return readObjects(List.of("get", kinds, "--all-namespaces", "--output=json"));
+        return parseObjects(run(List.of("get", kinds, "--all-namespaces", "--output=json"), "", READ_TIMEOUT));
     }
 
-    private List<JsonNode> readObjects(List<String> arguments) throws HostException {
-        String output = run(arguments, "", READ_TIMEOUT);
+    /** Lists the kinds of resources of all API groups, as {@code NAME.GROUP}. Every cluster has some. */
+    List<String> listResourceKinds() throws HostException {
+        String output = run(List.of("api-resources", "--output=name"), "", READ_TIMEOUT);
+        if (output.isBlank()) {
+            throw missingOutput("api-resources");
+        }
+        return output.lines().toList();
+    }
+
+    private List<JsonNode> parseObjects(String output) throws HostException {
+        if (output.isBlank()) {
+            throw missingOutput("get");
+        }
         JsonNode result = JsonText.parseOrMissing(output);
-        if (!output.isBlank() && !result.isObject()) {
+        if (!result.isObject()) {
             throw new HostException(
                     describe("get") + " printed something other than JSON. Check its wrappers and plug-ins.");
         }
-        if (result.has("items")) {
-            return result.path("items").valueStream().toList();
-        }
-        return result.isObject() ? List.of(result) : List.of();
+        return result.has("items") ? result.path("items").valueStream().toList() : List.of(result);
+    }
+
+    private HostException missingOutput(String verb) {
+        return new HostException(describe(verb) + " succeeded, but printed nothing. Check its wrappers and plug-ins.");
     }
 
     Optional<JsonNode> find(String object) throws HostException {

@@ -32,10 +32,8 @@ record NackCheck(Kubectl kubectl) {
 
     /** Returns the conflict and its remedy; empty if there is none. */
     Optional<String> findConflict(List<Action> actions) throws HostException {
-        List<String> installed = kubectl.run(
-                        List.of("api-resources", "--api-group=" + API_GROUP, "--output=name"), "", Kubectl.READ_TIMEOUT)
-                .lines()
-                .filter(name -> RESOURCES.contains(name.replace("." + API_GROUP, "")))
+        List<String> installed = kubectl.listResourceKinds().stream()
+                .filter(name -> RESOURCES.stream().anyMatch(kind -> name.equals(kind + "." + API_GROUP)))
                 .toList();
         if (installed.isEmpty()) {
             return Optional.empty();

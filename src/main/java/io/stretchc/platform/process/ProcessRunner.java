@@ -24,6 +24,10 @@ public record ProcessRunner(Map<String, String> environment) {
     private static final Logger LOG = LoggerFactory.getLogger(ProcessRunner.class);
     private static final Duration OUTPUT_POLL_INTERVAL = Duration.ofMillis(5);
 
+
+    /** How long descendants may keep a response open after the program has exited. One that runs on never closes it. */
+    private static final Duration LATE_OUTPUT_TIMEOUT = Duration.ofSeconds(2);
+
     private static final int MAX_MESSAGE_BYTES = 64 * 1024;
     private static final int MAX_RESPONSE_BYTES = 16 * 1024 * 1024;
 
@@ -44,39 +48,54 @@ public record ProcessRunner(Map<String, String> environment) {
 
     /** Runs a program with empty standard input, and waits until it exits or times out. */
     public ProcessResult run(List<String> command, Path directory, Duration timeout) {
-        return run(command, directory, InputStream.nullInputStream(), MAX_MESSAGE_BYTES, timeout);
+        return run(List.of(command), directory, InputStream.nullInputStream(), MAX_MESSAGE_BYTES, timeout);
     }
 
-    /** Sends a request to the standard input of a program, and keeps up to 16 MiB of its response. */
+    /**
+     * Sends a request to the standard input of a program, and keeps up to 16 MiB of its response.
+     *
+     * <p>A wrapper with {@code exec > >(tee log)} exits before its output has arrived, and Java closes the pipes of a
+     * process that has exited. The response therefore passes through {@code cat}, which exits at its real end.
+     */
     public ProcessResult exchange(List<String> command, InputStream request, Duration timeout) {
-        return run(command, Path.of("").toAbsolutePath(), request, MAX_RESPONSE_BYTES, timeout);
+        return run(
+                List.of(command, List.of("cat")), Path.of("").toAbsolutePath(), request, MAX_RESPONSE_BYTES, timeout);
     }
 
+    /** The result has the exit code and the errors of the first program, and the output of the last. */
     private ProcessResult run(
-            List<String> command, Path directory, InputStream input, int maxOutput, Duration timeout) {
+            List<List<String>> pipeline, Path directory, InputStream input, int maxOutput, Duration timeout) {
         long startNanos = System.nanoTime();
-        ProcessResult result = startAndAwait(command, directory, input, maxOutput, timeout);
+        ProcessResult result = startAndAwait(pipeline, directory, input, maxOutput, timeout);
         long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
         // Only the program is logged: its arguments and its output may contain secrets.
-        LOG.debug("{}: {} with code {} after {} ms", command.get(0), result.ending(), result.exitCode(), millis);
+        LOG.debug("{}: {} with code {} after {} ms", pipeline.get(0).get(0), result.ending(), result.exitCode(), millis);
         return result;
     }
 
-    private ProcessResult startAndAwait(
-            List<String> command, Path directory, InputStream input, int maxOutput, Duration timeout) {
+    private ProcessBuilder prepare(List<String> command, Path directory) {
         var builder = new ProcessBuilder(command).directory(directory.toFile());
         builder.environment().clear();
         builder.environment().putAll(environment);
-        Process process;
+        return builder;
+    }
+
+    private ProcessResult startAndAwait(
+            List<List<String>> pipeline, Path directory, InputStream input, int maxOutput, Duration timeout) {
+        List<Process> processes;
         try {
-            process = builder.start();
+            processes = ProcessBuilder.startPipeline(pipeline.stream()
+                    .map(command -> prepare(command, directory))
+                    .toList());
         } catch (IOException e) {
             return new ProcessResult(Ending.NOT_STARTED, -1, "", osError(e));
         }
+        Process process = processes.get(0);
+        Process last = processes.get(processes.size() - 1);
         var onExit = new ShutdownHook(() -> kill(process.toHandle()));
         try {
             Threads.start("process-input", () -> send(input, process));
-            return await(process, maxOutput, timeout);
+            return await(process, last, maxOutput, timeout);
         } catch (InterruptedException e) {
             kill(process.toHandle());
             Thread.currentThread().interrupt();
@@ -85,6 +104,7 @@ public record ProcessRunner(Map<String, String> environment) {
             kill(process.toHandle());
             return new ProcessResult(Ending.EXITED, -1, "", "cannot read its output: " + e.getMessage());
         } finally {
+            last.destroyForcibly();
             onExit.close();
         }
     }
@@ -97,19 +117,14 @@ public record ProcessRunner(Map<String, String> environment) {
         }
     }
 
-    private static ProcessResult await(Process process, int maxOutput, Duration timeout)
+    private static ProcessResult await(Process process, Process last, int maxOutput, Duration timeout)
             throws InterruptedException, IOException {
-        var out = new OutputTail(process.getInputStream(), maxOutput);
+        var out = new OutputTail(last.getInputStream(), maxOutput);
         var err = new OutputTail(process.getErrorStream(), MAX_MESSAGE_BYTES);
-        long deadline = System.nanoTime() + timeout.toNanos();
-        // A program blocks when its pipe is full, so it is read from while it runs.
-        while (process.isAlive() && System.nanoTime() - deadline < 0) {
-            if (out.readAvailable() + err.readAvailable() == 0) {
-                process.waitFor(OUTPUT_POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
-            }
-        }
-        boolean hasExited = !process.isAlive();
-        if (!hasExited) {
+        boolean hasExited = readUntilExit(process, out, err, timeout);
+        if (hasExited) {
+            readUntilExit(last, out, err, LATE_OUTPUT_TIMEOUT);
+        } else {
             kill(process.toHandle());
         }
         out.readAvailable();
@@ -117,6 +132,18 @@ public record ProcessRunner(Map<String, String> environment) {
         return hasExited
                 ? new ProcessResult(Ending.EXITED, process.exitValue(), out.text(), err.text())
                 : new ProcessResult(Ending.TIMED_OUT, -1, out.text(), err.text());
+    }
+
+    /** A program blocks when its pipe is full, so it is read from while it runs. Returns whether it has exited. */
+    private static boolean readUntilExit(Process process, OutputTail out, OutputTail err, Duration timeout)
+            throws InterruptedException, IOException {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        while (process.isAlive() && System.nanoTime() - deadline < 0) {
+            if (out.readAvailable() + err.readAvailable() == 0) {
+                process.waitFor(OUTPUT_POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+            }
+        }
+        return !process.isAlive();
     }
 
     /** Extracts the operating system's error from the end of Java's message: {@code error=13, Permission denied}. */

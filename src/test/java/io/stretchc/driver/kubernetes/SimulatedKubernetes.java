@@ -25,6 +25,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** The API and the kubelets of the manual's examples, behind a {@code kubectl} that can fail at a chosen call. */
@@ -118,9 +120,18 @@ final class SimulatedKubernetes implements KubectlProcess, Clock {
         }
         List<String> words =
                 command.stream().skip(1).filter(word -> !word.startsWith("--")).toList();
-        return Thread.currentThread().equals(testThread)
-                ? faults.call(() -> execute(words, input))
-                : execute(words, input);
+        Supplier<ProcessResult> call = words.get(0).equals("get") && !command.contains("--ignore-not-found")
+                ? () -> getOrReportMissing(words.subList(1, words.size()))
+                : () -> execute(words, input);
+        return Thread.currentThread().equals(testThread) ? faults.call(call::get) : call.get();
+    }
+
+    private ProcessResult getOrReportMissing(List<String> names) {
+        String errors = names.stream()
+                .filter(name -> get(List.of(name)).out().isEmpty())
+                .map(name -> "Error from server (NotFound): " + name + " not found\n")
+                .collect(Collectors.joining());
+        return errors.isEmpty() ? get(names) : failure(errors);
     }
 
     private ProcessResult execute(List<String> words, String input) {

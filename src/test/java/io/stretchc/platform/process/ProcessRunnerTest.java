@@ -7,6 +7,7 @@ import io.stretchc.binary.Script;
 import io.stretchc.golden.GoldenFile;
 import io.stretchc.platform.process.ProcessResult.Ending;
 import java.io.ByteArrayInputStream;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,6 +72,26 @@ class ProcessRunnerTest {
                 List.of("cat"), new ByteArrayInputStream(request.getBytes(StandardCharsets.UTF_8)), GENEROUS_TIMEOUT);
 
         assertThat(result.out()).hasSameSizeAs(request);
+    }
+
+    @Test
+    void aResponseThatADescendantWritesAfterTheProgramHasExitedIsRead() {
+        String wrapper = "exec > >(while kill -0 $$ 2>/dev/null; do :; done; cat); echo late; exit 3";
+
+        ProcessResult result =
+                runner.exchange(List.of("bash", "-c", wrapper), InputStream.nullInputStream(), GENEROUS_TIMEOUT);
+
+        assertThat(result).isEqualTo(new ProcessResult(Ending.EXITED, 3, "late\n", ""));
+    }
+
+    @Test
+    void aResponseEndsAlthoughADescendantKeepsItOpen() {
+        ProcessResult result = runner.exchange(
+                List.of("sh", "-c", "sleep 600 & echo $!"), InputStream.nullInputStream(), GENEROUS_TIMEOUT);
+
+        assertThat(result.isSuccess()).isTrue();
+        assertThat(ProcessHandle.of(Long.parseLong(result.out().strip())).map(ProcessHandle::destroyForcibly))
+                .contains(true);
     }
 
     @Test
