@@ -32,8 +32,8 @@ class ScenarioReadersTest {
                 .containsExactlyInAnyOrder(
                         "PlanGoal",
                         // These plan again, and compare the result with the approved plan.
-                        "StalePlanCheck",
-                        "Staleness",
+                        "PlanSelection",
+                        "PlanDifferences",
                         "SuccessorPlanner",
                         // This prints the command that plans again.
                         "ReplanCommand",

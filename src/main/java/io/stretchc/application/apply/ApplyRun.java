@@ -1,6 +1,6 @@
 package io.stretchc.application.apply;
 
-import io.stretchc.application.apply.StalePlanCheck.Decision;
+import io.stretchc.application.apply.PlanSelection.Decision;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.LiveAccounts;
@@ -23,6 +23,7 @@ import io.stretchc.platform.system.Threads;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
+import io.stretchc.recovery.plan.ApprovalLimits;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.Scenario;
@@ -32,12 +33,10 @@ import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.run.Consent;
 import io.stretchc.recovery.run.Driver;
 import io.stretchc.recovery.run.Engine;
-import io.stretchc.recovery.run.MessageEffectCheck;
 import io.stretchc.recovery.run.ObservedProgress;
 import io.stretchc.recovery.run.PlanGoal;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.run.ReplanningEngine;
-import io.stretchc.recovery.run.StreamSettingConflicts;
 import io.stretchc.recovery.run.SuccessorJournal;
 import io.stretchc.recovery.steps.StepId;
 import java.time.Duration;
@@ -90,7 +89,7 @@ public final class ApplyRun {
         this.comparison = comparison;
         this.console = console;
         this.options = options;
-        this.approved = options.exact() ? plan.withLimits(null) : plan;
+        this.approved = options.exact() && plan.limits() != null ? plan.withLimits(ApprovalLimits.EXACT) : plan;
         this.plan = approved;
         this.planId = planId;
         this.backups = new ApplyBackups(plan, options.backups());
@@ -301,29 +300,29 @@ public final class ApplyRun {
         }
         boolean resumesFromJournal = mayHaveChangedCluster(progress);
         PlanInput input = replanner.inputFor(snapshot);
-        var staleness = new StalePlanCheck(
+        var selection = new PlanSelection(
                 comparison,
                 plan,
                 topology,
                 input,
                 new StalePlanRefusal(plan, snapshot, options.commandArguments(source.file())));
-        StreamSettingConflicts.check(plan, progress, snapshot);
         var forecast = new MessageForecast(
                 input, LiveStreamContents.provider(replanner.cluster().accounts()));
-        new MessageEffectCheck(plan, forecast).check(progress);
+        selection.checkStreams(progress, forecast);
         if (!resumesFromJournal) {
             reconstructed = reconstructProgress(replanner, snapshot);
         }
         LOG.debug("Resumes from the journal: {}; reconstructed entries: {}", resumesFromJournal, reconstructed.size());
-        staleness.checkConfigurations(progress, Progress.of(reconstructed));
+        selection.checkConfigurations(progress, Progress.of(reconstructed));
         if (resumesFromJournal) {
+            selection.checkResumedRun(progress);
             return new Decision.Apply();
         }
         if (reconstructed.isEmpty()) {
-            return staleness.checkNewRun(progress, pauseAfter());
+            return selection.checkNewRun(progress, pauseAfter());
         }
-        staleness.checkResumedRun();
         reconstructed.forEach(progress::add);
+        selection.checkResumedRun(progress);
         console.say("This plan is partly applied, but its journal is missing. Resuming from the state of the cluster.");
         return new Decision.Apply();
     }

@@ -6,7 +6,7 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.Plan;
-import io.stretchc.recovery.run.MessageEffectCheck;
+import io.stretchc.recovery.run.Risks;
 import io.stretchc.recovery.run.StepLabels;
 import io.stretchc.render.plan.PlanSummary;
 import java.util.List;
@@ -25,6 +25,11 @@ public interface Approvable {
 
     /** Describes the stored messages that the steps skip or deliver again. */
     default List<String> messageEffects() {
+        return List.of();
+    }
+
+    /** Returns the streams whose messages or consumer positions may be lost, as {@code ACCOUNT/STREAM}. */
+    default List<String> streamsWithDataAtRisk() {
         return List.of();
     }
 
@@ -60,8 +65,13 @@ public interface Approvable {
 
         @Override
         public List<String> messageEffects() {
-            return plan.messageEffects().stream()
-                    .map(MessageEffectCheck::describe)
+            return plan.messageEffects().stream().map(Risks::describe).toList();
+        }
+
+        @Override
+        public List<String> streamsWithDataAtRisk() {
+            return plan.findStreamsWithDataAtRisk().stream()
+                    .map(stream -> Messages.quote(plan.displayName(stream)))
                     .toList();
         }
 

@@ -201,13 +201,19 @@ public record Approval(
     }
 
     private String nameRisks() {
-        return plan.irreversibleSteps().isEmpty() ? "steps that skip or repeat messages" : "irreversible steps";
+        if (!plan.irreversibleSteps().isEmpty()) {
+            return "irreversible steps";
+        }
+        return plan.messageEffects().isEmpty() ? "data at risk" : "steps that skip or repeat messages";
     }
 
     private String listRisks() {
-        return plan.irreversibleSteps().isEmpty()
-                ? "Affected messages:" + ApplyFailure.formatList(plan.messageEffects())
-                : listIrreversibleSteps();
+        if (!plan.irreversibleSteps().isEmpty()) {
+            return listIrreversibleSteps();
+        }
+        return plan.messageEffects().isEmpty()
+                ? "Streams with messages or consumers at risk:" + ApplyFailure.formatList(plan.streamsWithDataAtRisk())
+                : "Affected messages:" + ApplyFailure.formatList(plan.messageEffects());
     }
 
     private String listIrreversibleSteps() {

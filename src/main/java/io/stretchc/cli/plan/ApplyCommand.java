@@ -87,7 +87,7 @@ public final class ApplyCommand extends AbstractCommand {
     @Option(
             names = "--yes",
             description =
-                    "Approve the plan without a prompt, unless it has irreversible steps, or skips or repeats messages.")
+                    "Approve the plan without a prompt, unless it has irreversible steps, or may lose, skip or repeat messages.")
     private boolean yes;
 
     @Option(

@@ -210,6 +210,7 @@ final class StreamCollector {
         private final TreeMap<String, ConsumerReport> consumersWithAssignment = new TreeMap<>();
         private final SortedSet<ServerName> serversWithoutAssignment = new TreeSet<>();
         private final TreeSet<Instant> creationTimes = new TreeSet<>();
+        private final Map<String, Instant> consumerCreationTimes = new HashMap<>();
         private StreamReport bestReport;
         private @Nullable StreamReport bestReportWithAssignment;
         private boolean unassigned;
@@ -227,6 +228,7 @@ final class StreamCollector {
             Optional.ofNullable(report.lastMessageTime())
                     .ifPresent(time -> lastMessageTimes.put(report.replica(), time));
             Optional.ofNullable(report.created()).ifPresent(creationTimes::add);
+            report.consumers().forEach(consumer -> addCreationTime(consumer.state()));
             if (report.isLeader()) {
                 leaders.add(report.server());
             }
@@ -246,6 +248,13 @@ final class StreamCollector {
             if (hasLeaderWithAssignment()) {
                 discardClaimsWithoutAssignment();
             }
+        }
+
+        /** A replica can report a later time after a restart, so the leader's would change with each election. */
+        private void addCreationTime(ConsumerState consumer) {
+            Optional.ofNullable(consumer.created())
+                    .ifPresent(time -> consumerCreationTimes.merge(
+                            consumer.name(), time, BinaryOperator.minBy(Comparator.naturalOrder())));
         }
 
         private static void addConsumers(StreamReport report, Map<String, ConsumerReport> merged) {
@@ -283,7 +292,7 @@ final class StreamCollector {
         }
 
         private @Nullable Instant findLatestCreation() {
-            return creationTimes.size() > 1 ? creationTimes.last() : null;
+            return creationTimes.isEmpty() ? null : creationTimes.last();
         }
 
         boolean containsSecret() {
@@ -321,6 +330,7 @@ final class StreamCollector {
             ServerName leader = leaders.size() == 1 ? leaders.first() : null;
             Stream<ConsumerState> unobserved = listed.unobservedConsumers(account, name, consumers).stream();
             List<ConsumerState> all = Stream.concat(consumers.values().stream().map(ConsumerReport::state), unobserved)
+                    .map(consumer -> consumer.createdAt(consumerCreationTimes.get(consumer.name())))
                     .toList();
             List<StreamState.Origin> leaderOrigins = leader == null ? List.of() : reportedOrigins;
             var live = new StreamState.Live(

@@ -8,6 +8,7 @@ import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.JsonText;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -102,7 +103,8 @@ final class StreamDetailParser {
         boolean durable = config.path("durable_name").isTextual();
         List<Member> members = parseMembers(group, server, replicas == 0 ? streamReplicas : replicas);
         ConsumerState.Live live = isLeader(group, server) ? position : null;
-        var state = new ConsumerState(name, durable, replicas, CanonicalJson.of(config), members, live);
+        Instant created = StreamReading.parseTime(consumer.path("created")).orElse(null);
+        var state = new ConsumerState(name, durable, replicas, CanonicalJson.of(config), members, live, created);
         return new StreamReport.ConsumerReport(state, position);
     }
 

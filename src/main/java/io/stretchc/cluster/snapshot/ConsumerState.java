@@ -5,6 +5,7 @@ import io.stretchc.compiler.compile.JsonRedaction;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.Stored;
 import io.stretchc.release.Quorum;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param json the configuration as canonical JSON; unredacted if it comes from a server
  * @param members the members of its Raft group; empty if no reachable server has a replica
  * @param live null if the consumer has no leader
+ * @param created the earliest time of creation that a replica reports; null if none does
  */
 public record ConsumerState(
         @JsonProperty("name") String name,
@@ -25,9 +27,18 @@ public record ConsumerState(
         @JsonProperty("members") List<Member> members,
 
         @JsonProperty("now") @Stored(isVolatile = true) @Nullable
-        Live live) {
+        Live live,
+
+        @JsonProperty("created") @Stored(isVolatile = true, optional = true) @Nullable
+        Instant created) {
     public ConsumerState {
         members = members.stream().sorted(Member.BY_PEER).toList();
+    }
+
+    /** Creates a consumer whose time of creation is unknown. */
+    public ConsumerState(
+            String name, boolean durable, int replicas, String json, List<Member> members, @Nullable Live live) {
+        this(name, durable, replicas, json, members, live, null);
     }
 
     /** Parses {@link #json}. Keep the result if you need several settings. */
@@ -36,7 +47,7 @@ public record ConsumerState(
     }
 
     ConsumerState redacted() {
-        return new ConsumerState(name, durable, replicas, JsonRedaction.redact(json), members, live);
+        return new ConsumerState(name, durable, replicas, JsonRedaction.redact(json), members, live, created);
     }
 
     /** Creates a consumer that the meta leader lists, but whose configuration and replicas no server reports. */
@@ -45,7 +56,11 @@ public record ConsumerState(
     }
 
     public ConsumerState with(List<Member> newMembers, @Nullable Live position) {
-        return new ConsumerState(name, durable, replicas, json, newMembers, position);
+        return new ConsumerState(name, durable, replicas, json, newMembers, position, created);
+    }
+
+    public ConsumerState createdAt(@Nullable Instant time) {
+        return new ConsumerState(name, durable, replicas, json, members, live, time);
     }
 
     /** Returns whether the meta leader lists the consumer, but no reachable server has a replica. */

@@ -47,6 +47,11 @@ public final class ParsedConsumerConfig {
         return fields.path("max_batch").asLong();
     }
 
+    /** Returns whether the position is kept only in memory, even if the stream is stored in files. */
+    public boolean hasMemoryStorage() {
+        return fields.path("mem_storage").asBoolean();
+    }
+
     /** Returns whether the consumer has a subject filter. */
     public boolean isFiltered() {
         return fields.has("filter_subject") || fields.has("filter_subjects");

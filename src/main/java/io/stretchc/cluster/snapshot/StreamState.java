@@ -162,7 +162,7 @@ public record StreamState(
      *     with a replica. A server that is killed forgets that the last entry of its meta log was committed, unless it
      *     had written a Raft snapshot since. If that entry created the stream, the server applies it again only when
      *     there is a meta leader (2.10.27, 2.12.15, 2.14.11)
-     * @param latestCreation the latest time of creation that a replica reports; null if all report the same. The replica
+     * @param latestCreation the latest time of creation that a replica reports; null if none does. The replica
      *     that received a backup has the time from that backup, and the others that of the restore (2.10.27, 2.12.15)
      * @param flow null if it was not observed, or if the stream has no origin and is no work queue
      * @param comparison the result of further readings of the replicas; null if one was enough, or if there is no result

@@ -24,7 +24,6 @@ public record ProcessRunner(Map<String, String> environment) {
     private static final Logger LOG = LoggerFactory.getLogger(ProcessRunner.class);
     private static final Duration OUTPUT_POLL_INTERVAL = Duration.ofMillis(5);
 
-
     /** How long descendants may keep a response open after the program has exited. One that runs on never closes it. */
     private static final Duration LATE_OUTPUT_TIMEOUT = Duration.ofSeconds(2);
 
@@ -69,7 +68,8 @@ public record ProcessRunner(Map<String, String> environment) {
         ProcessResult result = startAndAwait(pipeline, directory, input, maxOutput, timeout);
         long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
         // Only the program is logged: its arguments and its output may contain secrets.
-        LOG.debug("{}: {} with code {} after {} ms", pipeline.get(0).get(0), result.ending(), result.exitCode(), millis);
+        LOG.debug(
+                "{}: {} with code {} after {} ms", pipeline.get(0).get(0), result.ending(), result.exitCode(), millis);
         return result;
     }
 

@@ -24,6 +24,9 @@ public record ApprovalLimits(
 
         @JsonProperty("allowances") @Stored(mayBeEmpty = true)
         List<Allowance> allowances) {
+    /** The limits of {@code apply --exact}: only the listed steps, with only the listed risks. */
+    public static final ApprovalLimits EXACT = new ApprovalLimits(0, List.of());
+
     private static final int MAX_SUCCESSORS = 10;
 
     /** Something that {@code apply} may do although the plan cannot list it. */

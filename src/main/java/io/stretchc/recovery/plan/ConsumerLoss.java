@@ -1,6 +1,9 @@
 package io.stretchc.recovery.plan;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.stretchc.cluster.snapshot.ConsumerState;
+import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 
 /**
@@ -14,6 +17,15 @@ public record ConsumerLoss(
         @JsonProperty("consumers") List<String> consumers,
         @JsonProperty("fate") Outcome outcome,
         @JsonProperty("why") String reason) {
+
+    public static ConsumerLoss of(StreamState stream, List<ConsumerState> consumers, Outcome outcome, String reason) {
+        List<String> names = consumers.stream().map(ConsumerState::name).toList();
+        return new ConsumerLoss(stream.account(), stream.name(), names, outcome, reason);
+    }
+
+    public StreamId streamId() {
+        return new StreamId(account, stream);
+    }
 
     /** What happens to a consumer's position. */
     public enum Outcome {
@@ -34,6 +46,11 @@ public record ConsumerLoss(
         MAY_SKIP,
         /** The consumer keeps its position, but delivers nothing until its servers are back. */
         @JsonProperty("waits")
-        WAITS
+        WAITS;
+
+        /** Returns whether the consumer continues where it was, and misses no message. */
+        public boolean keepsPosition() {
+            return this == KEPT || this == WAITS;
+        }
     }
 }

@@ -335,7 +335,26 @@ public record Plan(
 
     /** Returns whether an approval must name the plan's id, so that {@code --yes} is not enough. */
     public boolean needsApprovalById() {
-        return !irreversible().isEmpty() || messageEffects.stream().anyMatch(MessageEffect::needsApproval);
+        return !irreversible().isEmpty()
+                || messageEffects.stream().anyMatch(MessageEffect::needsApproval)
+                || !findStreamsWithDataAtRisk().isEmpty();
+    }
+
+    /** Returns the streams whose messages or consumer positions may be lost, even if every unreachable server rejoins. */
+    public List<StreamId> findStreamsWithDataAtRisk() {
+        Stream<StreamId> messages = losses.stream()
+                .filter(loss -> loss.deleted() != null
+                        || loss.impact() == LossEntry.Impact.REPLICA_DISCARDED
+                        || (!expectsSiteToRejoin() && !loss.impact().keepsAllMessages()))
+                .map(LossEntry::id);
+        Stream<StreamId> positions = consumers.stream()
+                .filter(loss -> !loss.outcome().keepsPosition())
+                .map(ConsumerLoss::streamId);
+        return Stream.concat(messages, positions).distinct().toList();
+    }
+
+    private boolean expectsSiteToRejoin() {
+        return scenario instanceof Scenario.Bridge || scenario instanceof Scenario.Return;
     }
 
     /** Returns the sites whose loss the operator must confirm. */

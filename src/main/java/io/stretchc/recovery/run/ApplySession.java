@@ -44,8 +44,8 @@ final class ApplySession {
     /** One sentence for each invariant that is still violated at the end of the plan. */
     final List<String> brokenInvariants = new ArrayList<>();
 
-    final UnplannedLosses unplannedLosses;
-    final UnplannedStreams unplannedStreams;
+    final DependentStreams unplannedStreams;
+    final ApprovalGuard approvalGuard;
     final AbandonedStreams abandonedStreams;
     final DeletedStreams deletedStreams;
     final ConsumerRepairs consumerRepairs;
@@ -84,8 +84,9 @@ final class ApplySession {
         this.threads = threads;
         this.poller = new ClusterPoller(this);
         this.abandonedStreams = new AbandonedStreams(this);
-        this.unplannedLosses = new UnplannedLosses(this);
-        this.unplannedStreams = new UnplannedStreams(setup.plan());
+        var approval = ApprovalCheck.of(setup.plan(), setup.topology());
+        this.unplannedStreams = new DependentStreams(setup.plan(), approval);
+        this.approvalGuard = new ApprovalGuard(this, approval);
         this.deletedStreams =
                 new DeletedStreams(setup.plan(), setup.cluster(), setup.clock(), permanentlyLostServers());
         this.consumerRepairs = new ConsumerRepairs(setup.cluster(), setup.recorder(), setup.clock(), progress);

@@ -66,8 +66,8 @@ public final class Engine {
     /** How often the operator is told what the run is waiting for. */
     static final Duration WAIT_REPORT_INTERVAL = Duration.ofSeconds(2);
 
-    /** If more chains than this time out, the cause is probably not in their streams, and no others should start. */
-    private static final int MAX_TIMED_OUT_CHAINS = 3;
+    /** If more chains than this fail, the cause is probably not in their streams, and no others should start. */
+    private static final int MAX_CHAINS_SET_ASIDE = 3;
 
     private final Setup setup;
     private final ElapsedTimer sinceStart;
@@ -77,8 +77,8 @@ public final class Engine {
     /** The chains of the current group that have started and are not done. */
     private final List<StepChain> running = new ArrayList<>();
 
-    /** The failures of the chains that have timed out. The first ends the run once the others of its group are done. */
-    private final List<ApplyFailure> timeouts = new ArrayList<>();
+    /** The failures of the chains that are set aside. The first ends the run once the others of its group are done. */
+    private final List<ApplyFailure> setAside = new ArrayList<>();
 
     private final PlanRepairs planRepairs;
     private Duration pollingOverhead = Duration.ZERO;
@@ -323,8 +323,8 @@ public final class Engine {
                     .filter(StepChain::isDone)
                     .forEach(chain ->
                             overhead.recordEnd(chain, sinceGroupStart.elapsed().toNanos()));
-            if (running.isEmpty() && !timeouts.isEmpty()) {
-                throw timeouts.get(0);
+            if (running.isEmpty() && !setAside.isEmpty()) {
+                throw setAside.get(0);
             }
             if (running.isEmpty()) {
                 pollingOverhead = pollingOverhead.plusNanos(overhead.overheadNanos());
@@ -366,18 +366,22 @@ public final class Engine {
         return advanced;
     }
 
-    /** Advances a running chain. One that times out is set aside, so that it does not stop other streams. */
+    /** Advances a running chain. One that times out, or has a new risk, is set aside, so that other streams finish. */
     private boolean advance(StepChain chain, ClusterSnapshot snapshot) throws ApplyFailure, RecorderFault {
         try {
             return chain.advance(snapshot, poller.previous());
         } catch (ApplyFailure e) {
-            if (!e.hasReason(ApplyFailure.Reason.STEP_TIMED_OUT)) {
+            boolean isRiskToOneStream = e.hasReason(ApplyFailure.Reason.UNPLANNED_LOSS)
+                    && Optional.ofNullable(e.step())
+                            .map(step -> step.action().stream())
+                            .isPresent();
+            if (!e.hasReason(ApplyFailure.Reason.STEP_TIMED_OUT) && !isRiskToOneStream) {
                 throw e;
             }
             running.remove(chain);
-            timeouts.add(e);
-            if (timeouts.size() > MAX_TIMED_OUT_CHAINS) {
-                throw timeouts.get(0);
+            setAside.add(e);
+            if (setAside.size() > MAX_CHAINS_SET_ASIDE) {
+                throw setAside.get(0);
             }
             return false;
         }
@@ -397,10 +401,11 @@ public final class Engine {
                 return started;
             }
             var chain = new StepChain(session, next.get());
-            chain.advance(snapshot, poller.previous());
+            running.add(chain);
+            advance(chain, snapshot);
             started.add(chain);
-            if (!chain.isDone()) {
-                running.add(chain);
+            if (chain.isDone()) {
+                running.remove(chain);
             }
         }
     }

@@ -8,9 +8,6 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Entry.How;
-import io.stretchc.recovery.plan.MessageEffect;
-import io.stretchc.recovery.plan.flow.MessageForecast;
-import io.stretchc.recovery.plan.flow.StreamContents;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.steps.Action;
@@ -44,14 +41,6 @@ import org.slf4j.LoggerFactory;
 final class StepExecution {
     private static final Logger LOG = LoggerFactory.getLogger(StepExecution.class);
 
-    /**
-     * How long an account may fail to list its streams, as it does right after an election, before the step continues.
-     */
-    private static final Duration STREAM_LISTING_TIMEOUT = Duration.ofSeconds(10);
-
-    /** How long a step waits for an exact count of messages. Streams cannot be read during an election. */
-    private static final Duration MESSAGE_COUNT_TIMEOUT = Duration.ofSeconds(10);
-
     /** How long the final verification waits while the same invariants stay violated. */
     private static final Duration UNCHANGED_VIOLATIONS_TIMEOUT = Duration.ofSeconds(30);
 
@@ -74,9 +63,6 @@ final class StepExecution {
     private ExecutionState state = ExecutionState.NEW;
     private List<String> violations = List.of();
     private int fewestViolations = Integer.MAX_VALUE;
-
-    /** Null until the step is found to have effects on messages that the plan does not show. */
-    private @Nullable ElapsedTimer sinceUnapprovedEffects;
 
     /** Whether this run or an earlier one has begun to send the step's backup. The thread of the call sets it. */
     private volatile boolean hasSentBackup;
@@ -211,10 +197,7 @@ final class StepExecution {
         if (state != ExecutionState.CALLING) {
             repairs.startDueRepair(snapshot);
         }
-        if (isReadyToCall(snapshot)
-                && checkReplicas(snapshot)
-                && checkUnplannedLosses(snapshot)
-                && checkMessageEffects(snapshot)) {
+        if (isReadyToCall(snapshot) && checkReplicas(snapshot) && isStillApproved(snapshot)) {
             call(snapshot);
         }
         session.deletedStreams.detect(conditions.awaited(snapshot, callStatus()), snapshot);
@@ -388,79 +371,13 @@ final class StepExecution {
                 : Optional.of(Messages.format("the replicas of %s are not known to match", undecided));
     }
 
-    /**
-     * Runs the {@link UnplannedLosses} check before the plan's first removal. After that it would prove nothing,
-     * because a lost stream may have come back empty.
-     *
-     * @return whether the call may be made; false if the streams could not be listed yet
-     */
-    private boolean checkUnplannedLosses(ClusterSnapshot snapshot) throws ApplyFailure, RecorderFault {
-        if (!isFirstRemoval()) {
-            return true;
-        }
+    private boolean isStillApproved(ClusterSnapshot snapshot) throws ApplyFailure, RecorderFault {
         try {
-            List<String> unlistedAccounts = session.unplannedLosses.check(step, snapshot);
-            if (!unlistedAccounts.isEmpty() && watchdog.elapsed().compareTo(STREAM_LISTING_TIMEOUT) < 0) {
-                return false;
-            }
-            for (String account : unlistedAccounts) {
-                session.note(step, "Warning: streams that lost all replicas could not be listed in " + account);
-            }
-            return true;
+            return session.approvalGuard.permitsCall(step, calls.hasCalled(), watchdog, snapshot);
         } catch (QueryFault e) {
             calls.recordObstacle(e);
             return false;
         }
-    }
-
-    /**
-     * Runs the {@link MessageEffectCheck} before the step's first call. After that, the messages may already show the
-     * change while the snapshot does not.
-     *
-     * @return whether the call may be made; false if the messages could not be counted exactly yet
-     */
-    private boolean checkMessageEffects(ClusterSnapshot snapshot) throws ApplyFailure {
-        if (calls.hasCalled() || !MessageForecast.mayHaveEffects(session.plan(), step.action())) {
-            return true;
-        }
-        try {
-            Optional<StreamContents.Provider> contents = session.setup.cluster().streamContents();
-            if (contents.isEmpty()) {
-                return true;
-            }
-            var check = new MessageEffectCheck(
-                    session.plan(), new MessageForecast(session.setup.topology(), snapshot, contents.get()));
-            List<MessageEffect> unapproved = check.findUnapproved(List.of(step));
-            if (unapproved.isEmpty()) {
-                watchdog.restartTimeout(); // It limits the change, not the count.
-                return true;
-            }
-            if (mayBeRuledOut(unapproved)) {
-                return false;
-            }
-            throw check.stopBefore(step, unapproved, session.progress);
-        } catch (QueryFault e) {
-            calls.recordObstacle(e);
-            return false;
-        } finally {
-            session.poller.recordActivity();
-        }
-    }
-
-    /** An upper bound may only mean that a stream did not respond, or that a consumer has no leader. */
-    private boolean mayBeRuledOut(List<MessageEffect> unapproved) {
-        if (sinceUnapprovedEffects == null) {
-            sinceUnapprovedEffects = new ElapsedTimer(session.clock());
-        }
-        return !sinceUnapprovedEffects.exceeds(MESSAGE_COUNT_TIMEOUT)
-                && unapproved.stream().allMatch(effect -> effect.count().upperBound());
-    }
-
-    private boolean isFirstRemoval() {
-        return step.action().removedMetaPeer() != null
-                && session.plan().steps().stream()
-                        .filter(other -> other.action().removedMetaPeer() != null)
-                        .noneMatch(removal -> session.progress.wasCalled(removal.id()));
     }
 
     private Optional<Call> findConsumerCreation() {
@@ -533,7 +450,8 @@ final class StepExecution {
     /** A lost stream that is back with too few replicas gets a successor plan. If there is none, it is only a warning. */
     private void finishVerification(ClusterSnapshot snapshot) throws ApplyFailure, RecorderFault {
         var warnings = new ArrayList<String>();
-        List<String> underReplicated = session.unplannedLosses.findUnderReplicatedRecreations(snapshot).stream()
+        var recreated = new RecreatedStreams(session.plan());
+        List<String> underReplicated = recreated.findUnderReplicated(snapshot).stream()
                 .map(session.plan()::displayName)
                 .toList();
         if (!underReplicated.isEmpty()) {
@@ -545,7 +463,7 @@ final class StepExecution {
         incompleteReplicas.describeRemainingDamage().ifPresent(warnings::add);
         StalledMirrors.in(session.plan(), snapshot).describe().ifPresent(warnings::add);
         warnings.addAll(session.copies.describeWarnings(snapshot));
-        warnings.addAll(session.unplannedLosses.describeEmptyRecreations(snapshot));
+        warnings.addAll(recreated.describeEmpty(snapshot));
         warnings.addAll(session.abandonedStreams.saveConfigurations(snapshot));
         for (String warning : warnings) {
             session.note(step, warning);

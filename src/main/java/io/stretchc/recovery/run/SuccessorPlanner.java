@@ -39,13 +39,13 @@ import java.util.stream.Stream;
  * <ol>
  *   <li>Stop if a server has failed that the plan relies on.
  *   <li>Plan the same scenario, without the restarts and reloads that are done, and simulate the result.
- *   <li>Compare it with the limits of the approval ({@link LimitCheck}).
+ *   <li>Compare it with the limits of the approval ({@link ApprovalCheck}).
  *   <li>Add the pending steps that no snapshot can show, such as fencing.
  * </ol>
  */
 public final class SuccessorPlanner {
     private final Plan approved;
-    private final LimitCheck limits;
+    private final ApprovalCheck approval;
 
     /** The result of planning again. */
     public sealed interface Result {
@@ -61,7 +61,7 @@ public final class SuccessorPlanner {
 
     public SuccessorPlanner(Plan approved, ResolvedTopology topology) {
         this.approved = approved;
-        this.limits = new LimitCheck(approved, topology);
+        this.approval = ApprovalCheck.of(approved, topology);
     }
 
     /**
@@ -76,7 +76,7 @@ public final class SuccessorPlanner {
                 .filter(step -> !progress.isDone(step.id()))
                 .toList();
         var excesses = new ArrayList<>(describeFailedServers(current, progress, snapshot));
-        excesses.addAll(StreamSettingConflicts.findConflicts(current, progress, snapshot));
+        excesses.addAll(approval.findChangedTargets(pending, snapshot));
         if (!excesses.isEmpty()) {
             return new Result.BeyondApproval(excesses);
         }
@@ -88,7 +88,7 @@ public final class SuccessorPlanner {
                 || leavesServerStopped(rest, current, progress)) {
             return new Result.None();
         }
-        excesses.addAll(limits.findExcesses(rest, pending, snapshot));
+        excesses.addAll(approval.findExcesses(Risks.ofNewPlan(rest), pending, snapshot));
         return excesses.isEmpty()
                 ? new Result.Found(complete(rest, current, pending))
                 : new Result.BeyondApproval(excesses);

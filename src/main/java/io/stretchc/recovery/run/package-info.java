@@ -6,8 +6,8 @@
  *       {@code CallTracker} journals and retries its calls.
  *   <li>Calls: {@code ActionCalls} maps actions to JetStream requests and driver operations.
  *   <li>Repairs: {@code RepairRule} states their contract.
- *   <li>Guards during a run: {@code SplitBrainGuard}, {@code UnplannedLosses}, {@code ReloadVerifier}.
- *   <li>Checks before a run: {@code Staleness}, {@code StreamSettingConflicts}, {@code ObservedProgress}.
+ *   <li>Guards during a run: {@code SplitBrainGuard}, {@code ApprovalGuard}, {@code ReloadVerifier}.
+ *   <li>Checks before a run: {@code ApprovalCheck}, {@code PlanDifferences}, {@code ObservedProgress}.
  *   <li>Interfaces that the caller implements: {@code Cluster}, {@code Driver}, {@code Recorder}, {@code Clock},
  *       {@code EndCheck}, {@code ProgressListener}.
  * </ul>

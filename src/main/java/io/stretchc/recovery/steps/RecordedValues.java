@@ -1,21 +1,66 @@
 package io.stretchc.recovery.steps;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.steps.StreamAction.EditStream;
 import io.stretchc.recovery.steps.StreamCondition.StreamScaled;
 import io.stretchc.recovery.steps.StreamCondition.StreamTagged;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Compares the old and new stream settings that the steps of a plan record with another plan or with the cluster. */
+/** Compares what the steps of a plan record about their streams and consumers with another plan or with the cluster. */
 public final class RecordedValues {
+    /** After a restart, a server can report when it created the files of a replica, which is slightly later. */
+    private static final Duration CREATION_TIME_TOLERANCE = Duration.ofMillis(250);
+
     private RecordedValues() {}
+
+    /** Binds an irreversible step to the stream or consumer that it deletes or edits. Returns other steps as they are. */
+    public static Step recordTarget(Step step, ClusterSnapshot snapshot) {
+        return step.risk() == Risk.IRREVERSIBLE
+                ? findTargetCreation(step.action(), snapshot)
+                        .map(step::withTargetCreated)
+                        .orElse(step)
+                : step;
+    }
+
+    /** Returns when a step's target was created, if that is later than for the one that it was planned for. */
+    public static Optional<Instant> findLaterCreation(Step step, ClusterSnapshot snapshot) {
+        return Optional.ofNullable(step.targetCreated())
+                .flatMap(recorded -> findTargetCreation(step.action(), snapshot)
+                        .filter(created -> created.isAfter(recorded.plus(CREATION_TIME_TOLERANCE))));
+    }
+
+    /** A target that already has the new values does not count, because the action may have created it. */
+    private static Optional<Instant> findTargetCreation(Action action, ClusterSnapshot snapshot) {
+        Optional<StreamState> stream = Optional.ofNullable(action.stream()).flatMap(id -> id.in(snapshot));
+        if (action instanceof ConsumerAction change) {
+            return stream.flatMap(state -> state.consumer(change.consumer()))
+                    .filter(consumer -> change.deletesConsumer() || lacksAny(change.changes(), consumer.json()))
+                    .map(ConsumerState::created);
+        }
+        return stream.filter(state -> action.is(Trait.DELETES_STREAM)
+                        || lacksAny(action.settingChanges(), state.config().json()))
+                .map(state -> state.live().latestCreation());
+    }
+
+    private static boolean lacksAny(List<StreamSettingChange> changes, String config) {
+        return changes.stream().anyMatch(change -> !change.isAppliedIn(config));
+    }
+
+    /** Returns whether the process that a step is to restart has ended, and another one runs. */
+    public static boolean hasRestarted(Step step, ClusterSnapshot snapshot) {
+        return step.after().stream()
+                .anyMatch(condition -> condition instanceof ServerCondition.Restarted && condition.holds(snapshot));
+    }
 
     /** Returns whether the step edits the settings of a stream. */
     public static boolean isEdit(Step step) {

@@ -3,6 +3,7 @@ package io.stretchc.recovery.steps;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.platform.json.Stored;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param reason why the plan has the step at this position
  * @param previousValue the placement or the replica count that the step replaces, as a plan's summary shows
  *     them; null for other steps, and in plans of earlier versions
+ * @param targetCreated when the stream or consumer was created that the step deletes or changes irreversibly, which tells
+ *     it from a later one of the same name; null for other steps, and if it is unknown
  */
 public record Step(
         @JsonProperty("id") @Stored(pattern = "[A-Za-z0-9_.~-]+")
@@ -36,7 +39,10 @@ public record Step(
         @JsonProperty("reason") @Stored(mayBeEmpty = true) String reason,
 
         @JsonProperty("previous_value") @Stored(optional = true) @Nullable
-        String previousValue) {
+        String previousValue,
+
+        @JsonProperty("target_created") @Stored(optional = true) @Nullable
+        Instant targetCreated) {
     public Step {
         // Which changes of a stream have a command depends on the version of stretchc that made the plan.
         int count = byHand.commands().size();
@@ -45,6 +51,21 @@ public record Step(
                 : count != action.commands().size()) {
             throw new IllegalArgumentException("a step lacks the commands for doing it by hand");
         }
+    }
+
+    /** Creates a step for whichever stream or consumer has the name of its target. */
+    public Step(
+            StepId id,
+            Action action,
+            List<Condition> before,
+            List<Condition> after,
+            Duration within,
+            Risk risk,
+            @Nullable String undo,
+            ByHand byHand,
+            String reason,
+            @Nullable String previousValue) {
+        this(id, action, before, after, within, risk, undo, byHand, reason, previousValue, null);
     }
 
     /** Creates a step that replaces no value. */
@@ -59,6 +80,26 @@ public record Step(
             ByHand byHand,
             String reason) {
         this(id, action, before, after, within, risk, undo, byHand, reason, null);
+    }
+
+    /** Returns this step as one that cannot be undone, with a sentence that says why. */
+    public Step asIrreversible(String why) {
+        return new Step(
+                id,
+                action,
+                before,
+                after,
+                within,
+                Risk.IRREVERSIBLE,
+                null,
+                byHand,
+                reason + " " + why,
+                previousValue,
+                targetCreated);
+    }
+
+    Step withTargetCreated(Instant time) {
+        return new Step(id, action, before, after, within, risk, undo, byHand, reason, previousValue, time);
     }
 
     /** Returns the command line with the given purpose, which must be one of the action's {@link Action#commands()}. */

@@ -123,7 +123,7 @@ final class SimulatedKubernetes implements KubectlProcess, Clock {
         Supplier<ProcessResult> call = words.get(0).equals("get") && !command.contains("--ignore-not-found")
                 ? () -> getOrReportMissing(words.subList(1, words.size()))
                 : () -> execute(words, input);
-        return Thread.currentThread().equals(testThread) ? faults.call(call::get) : call.get();
+        return Thread.currentThread().equals(testThread) ? faults.call(call) : call.get();
     }
 
     private ProcessResult getOrReportMissing(List<String> names) {

@@ -79,7 +79,7 @@ class ReplanningEngineTest {
         assertThat(peersOf(drain, NEW_STREAM)).containsExactly("emea_1", "emea_2", "emea_3");
     }
 
-    /** {@code apply --exact} removes the limits. */
+    /** Plans of formats 1 and 2 have no limits. */
     @Test
     void aPlanWithoutLimitsRunsOnlyItsSteps() throws Exception {
         createStream(drain, NEW_STREAM, "us_1", "us_2", "us_3");

@@ -183,7 +183,9 @@ final class SeededRun {
                     || engine.currentPlan().steps().stream()
                             .anyMatch(step -> !step.action().changesOnlyHosts() && progress.wasCalled(step.id()))
                     || (progress.successors() > 0 && progress.hasAnyCall());
-            if (!hasBegun && !StartChecks.checkNewRun(engine, progress, replanner.observe())) {
+            if (hasBegun) {
+                StartChecks.checkResumedRun(engine.currentPlan(), progress, replanner.observe());
+            } else if (!StartChecks.checkNewRun(engine, progress, replanner.observe())) {
                 return Optional.empty();
             }
             return describeFailedChecks(((Engine.End.Finished) engine.run(null)).broken());

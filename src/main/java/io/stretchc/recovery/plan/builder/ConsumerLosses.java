@@ -1,27 +1,24 @@
 package io.stretchc.recovery.plan.builder;
 
-import static io.stretchc.recovery.steps.Trait.CHANGES_REPLICAS;
 import static io.stretchc.recovery.steps.Trait.RECREATES_STREAM;
 import static io.stretchc.recovery.steps.Trait.WAITS;
 
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.compiler.compile.ConsumerEdit;
+import io.stretchc.compiler.compile.StreamRequest;
+import io.stretchc.language.topology.ConsumerSpec;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.ConsumerLoss;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
+import io.stretchc.recovery.plan.risk.ConsumerResets;
 import io.stretchc.recovery.plan.warning.ConsumerWarning;
 import io.stretchc.recovery.plan.warning.PlanWarning;
-import io.stretchc.recovery.steps.Action;
-import io.stretchc.recovery.steps.Peer;
-import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
-import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -38,64 +35,26 @@ import java.util.stream.Stream;
  * <p>A consumer can have fewer replicas than its stream, so it can lose its quorum or all its replicas while the stream
  * survives. When the stream gets other servers, a consumer without a surviving replica is reset to its deliver policy,
  * and one with a surviving replica keeps its position (2.10.27, 2.12.15 and 2.15.3).
- *
- * <p>A consumer with one replica can also be reset when the peers of its stream change. If a peer is removed, or a joining
- * server fills a gap, the meta leader assigns the consumer to all peers, and an empty one can win the election (2.10.27,
- * 2.12.15).
+ * {@link ConsumerResets} has the risks to healthy consumers.
  */
 final class ConsumerLosses {
     private final PlanningContext context;
     private final boolean isLossPermanent;
     private final Set<String> reachablePeerIds = new HashSet<>();
 
-    // What the steps of the plan do
-    private final Set<StreamId> streamsWithNewPeers = new HashSet<>();
-    private final Set<StreamId> streamsLosingRunningPeer = new HashSet<>();
-    private final Set<StreamId> scaledStreams = new HashSet<>();
-    private final Set<StreamId> streamsMovedUnscaled = new HashSet<>();
+    private final ConsumerResets resets;
     private final Set<StreamId> recreatedStreams = new HashSet<>();
     private final Set<StreamId> restoredStreams = new HashSet<>();
-    private final Set<ServerName> removedServers = new HashSet<>();
-    private final Set<Map.Entry<StreamId, String>> consumersScaledFirst = new HashSet<>();
-    private boolean addsServers;
 
     ConsumerLosses(PlanningContext context, Scenario scenario, List<Step> steps) {
         this.context = context;
         isLossPermanent = scenario.recovers();
+        resets = new ConsumerResets(context.version(), steps);
         context.reachableServers().values().forEach(server -> reachablePeerIds.add(server.peer()));
-        steps.forEach(step -> recordEffects(step.action()));
-    }
-
-    private void recordEffects(Action action) {
-        Peer removedMember = action.removedMetaPeer();
-        if (removedMember != null && removedMember.name() != null) {
-            removedServers.add(removedMember.name());
-        }
-        addsServers |= action.startedServer() != null;
-        StreamId stream = action.stream();
-        if (stream == null) {
-            return;
-        }
-        action.consumerAction()
-                .filter(edit -> !streamsWithNewPeers.contains(stream))
-                .filter(edit -> edit.changes().contains(ConsumerEdit.scaling(1, ConsumerEdit.AS_MANY_AS_STREAM)))
-                .ifPresent(edit -> consumersScaledFirst.add(Map.entry(stream, edit.consumer())));
-        Peer removedPeer = action.removedStreamPeer();
-        if (action.is(RECREATES_STREAM) && action.backup() != null) {
-            restoredStreams.add(stream);
-        } else if (action.is(RECREATES_STREAM)) {
-            recreatedStreams.add(stream);
-        } else if (action.is(CHANGES_REPLICAS) || removedPeer != null) {
-            streamsWithNewPeers.add(stream);
-        }
-        if (action.configuredReplicas().isPresent()) {
-            scaledStreams.add(stream);
-        } else if (action.is(CHANGES_REPLICAS) && !scaledStreams.contains(stream)) {
-            streamsMovedUnscaled.add(stream);
-        }
-        if (removedPeer != null && reachablePeerIds.contains(removedPeer.id())) {
-            streamsLosingRunningPeer.add(stream);
-        }
+        steps.stream()
+                .map(Step::action)
+                .filter(action -> action.is(RECREATES_STREAM))
+                .forEach(action -> (action.backup() == null ? recreatedStreams : restoredStreams).add(action.stream()));
     }
 
     /** Returns the consumer part of the loss report, ordered by account and stream. */
@@ -103,8 +62,8 @@ final class ConsumerLosses {
         var losses = new ArrayList<ConsumerLoss>();
         for (StreamState stream : context.snapshot().streams()) {
             if (stream.members().stream().anyMatch(this::isReachable) || isRecreatedOrRestored(stream)) {
-                findReassignedConsumers(stream).ifPresent(losses::add);
-                findConsumersAtRiskInMove(stream).ifPresent(losses::add);
+                losses.addAll(resets.find(stream, context.snapshot()));
+                findUnseenDeclaredConsumers(stream).ifPresent(losses::add);
                 losses.addAll(findUnavailableConsumers(stream));
             }
         }
@@ -116,7 +75,7 @@ final class ConsumerLosses {
      */
     Optional<PlanWarning> describeUnlistedConsumers() {
         List<StreamId> streams = context.streams(stream -> stream.isDegraded() && !stream.hasNoSurvivor())
-                .filter(stream -> isLossPermanent || streamsWithNewPeers.contains(stream.id()))
+                .filter(stream -> isLossPermanent || resets.changesPeersOf(stream.id()))
                 .filter(stream ->
                         context.snapshot().gaps().stream().anyMatch(gap -> gap.isAboutAccount(stream.account())))
                 .map(StreamAssessment::id)
@@ -127,60 +86,29 @@ final class ConsumerLosses {
         return Optional.of(new ConsumerWarning.ConsumersUnlisted(streams));
     }
 
-    /** Finds the healthy single-replica consumers that are at risk because the peers of their stream change. */
-    private Optional<ConsumerLoss> findReassignedConsumers(StreamState stream) {
-        int replicas = stream.config().replicas();
-        if (replicas < 2 || !reassignsConsumers(stream)) {
+    /** A declared consumer with fewer replicas than its stream may have been only on the lost servers. */
+    private Optional<ConsumerLoss> findUnseenDeclaredConsumers(StreamState stream) {
+        if (!isLossPermanent || stream.members().stream().allMatch(this::isReachable)) {
             return Optional.empty();
         }
-        List<ConsumerState> consumers = stream.consumers().stream()
-                .filter(consumer ->
-                        consumer.durable() && consumer.replicas() == 1 && !consumer.hasLostQuorum(this::isReachable))
-                .filter(consumer -> !consumersScaledFirst.contains(Map.entry(StreamId.of(stream), consumer.name())))
+        List<String> names = context.declaredStreams().find(stream.account(), stream.name()).stream()
+                .flatMap(spec -> spec.presentConsumers().stream())
+                .filter(consumer -> hasFewerReplicas(consumer, stream))
+                .map(ConsumerSpec::name)
+                .filter(name -> stream.consumer(name).isEmpty())
                 .toList();
-        if (consumers.isEmpty()) {
-            return Optional.empty();
-        }
         String reason =
-                "Acknowledged messages may be redelivered: a consumer with one replica can be reset when a server"
-                        + " leaves or joins its stream.";
-        if (context.hasMetaLeader()
-                && stream.members().stream().allMatch(this::isReachable)
-                && stream.members().size() >= replicas) {
-            reason += Messages.format(
-                    " To keep its position, first run `nats consumer edit --replicas=%s %s`.",
-                    replicas,
-                    ShellWord.joinQuoted(stream.name(), consumers.get(0).name()));
-        }
-        return Optional.of(entry(stream, consumers, ConsumerLoss.Outcome.LOST, reason));
+                "If the consumer existed, it is reset to its deliver policy. It is declared in the topology, but"
+                        + " no reachable server has a replica.";
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new ConsumerLoss(stream.account(), stream.name(), names, ConsumerLoss.Outcome.LOST, reason));
     }
 
-    private boolean reassignsConsumers(StreamState stream) {
-        StreamId id = StreamId.of(stream);
-        if (streamsLosingRunningPeer.contains(id)) {
-            return true;
-        }
-        if (streamsWithNewPeers.contains(id)) {
-            return context.isMoveUnreliable(1);
-        }
-        boolean losesPeer = stream.members().stream().anyMatch(peer -> peer.isAnyOf(removedServers));
-        boolean gainsPeer =
-                addsServers && stream.members().size() < stream.config().replicas();
-        return (losesPeer || gainsPeer) && !ServerFact.GROUP_CHANGES_DESIRED.isTrueFor(context.version());
-    }
-
-    private Optional<ConsumerLoss> findConsumersAtRiskInMove(StreamState stream) {
-        List<ConsumerState> durable =
-                stream.consumers().stream().filter(ConsumerState::durable).toList();
-        if (durable.isEmpty()
-                || !streamsMovedUnscaled.contains(StreamId.of(stream))
-                || !context.isMoveUnreliable(stream.config().replicas())) {
-            return Optional.empty();
-        }
-        String reason = Messages.format("""
-                Acknowledged messages may be redelivered: nats-server %s can reset consumers when it moves a stream
-                with one replica. To keep their positions, first scale the stream to three replicas.""", context.version());
-        return Optional.of(entry(stream, durable, ConsumerLoss.Outcome.LOST, reason));
+    private static boolean hasFewerReplicas(ConsumerSpec consumer, StreamState stream) {
+        long replicas = consumer.settings().number(StreamRequest.REPLICAS);
+        return replicas > 0 && replicas < stream.config().replicas();
     }
 
     /** Finds the consumers that have no quorum or whose stream is replaced, with one entry for each outcome. */
@@ -196,7 +124,7 @@ final class ConsumerLosses {
         }
         var losses = new ArrayList<ConsumerLoss>();
         byOutcome.forEach((outcome, consumers) ->
-                losses.add(entry(stream, consumers, outcome, explain(stream, consumers, outcome))));
+                losses.add(ConsumerLoss.of(stream, consumers, outcome, explain(stream, consumers, outcome))));
         return losses;
     }
 
@@ -209,8 +137,8 @@ final class ConsumerLosses {
             return ConsumerLoss.Outcome.LOST;
         }
         boolean losesUnreachablePeers = isLossPermanent
-                || streamsWithNewPeers.contains(id)
-                || unreachablePeers(stream, consumer).stream().anyMatch(removedServers::contains);
+                || resets.changesPeersOf(id)
+                || unreachablePeers(stream, consumer).stream().anyMatch(resets::removes);
         if (!losesUnreachablePeers) {
             return ConsumerLoss.Outcome.WAITS;
         }
@@ -274,11 +202,5 @@ final class ConsumerLosses {
     private boolean isRecreatedOrRestored(StreamState stream) {
         StreamId id = StreamId.of(stream);
         return recreatedStreams.contains(id) || restoredStreams.contains(id);
-    }
-
-    private static ConsumerLoss entry(
-            StreamState stream, List<ConsumerState> consumers, ConsumerLoss.Outcome outcome, String reason) {
-        List<String> names = consumers.stream().map(ConsumerState::name).toList();
-        return new ConsumerLoss(stream.account(), stream.name(), names, outcome, reason);
     }
 }

@@ -28,12 +28,14 @@ import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.plan.flow.MessageForecast;
 import io.stretchc.recovery.plan.flow.StreamContents;
 import io.stretchc.recovery.plan.limits.StepLimits;
+import io.stretchc.recovery.plan.risk.MemoryLosses;
 import io.stretchc.recovery.plan.warning.DataWarning;
 import io.stretchc.recovery.plan.warning.PlacementWarning;
 import io.stretchc.recovery.plan.warning.PlanWarning;
 import io.stretchc.recovery.plan.warning.ServerWarning;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Peer;
+import io.stretchc.recovery.steps.RecordedValues;
 import io.stretchc.recovery.steps.Risk;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
@@ -41,12 +43,15 @@ import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.Trait;
 import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,7 +91,8 @@ final class PlanAssembler {
         insertResumeCopyingSteps();
         insertLeaderMovesForCopyingStreams();
         new OriginsFirst(context, builder).reorderLeaderMoves();
-        List<Step> steps = sequence.steps();
+        Map<StepId, MemoryLosses> inMemory = MemoryLosses.ofSteps(sequence.steps(), context.snapshot());
+        List<Step> steps = completeIrreversibleSteps(inMemory.keySet());
         var damagedStreams = new DamagedStreams(context, scenario, steps);
         List<Refusal> refusals =
                 Lists.concat(damagedStreams.findRefusals(), StepLimits.findRefusals(context, scenario, steps));
@@ -100,10 +106,17 @@ final class PlanAssembler {
                 .findFirst()
                 .orElse(null);
         List<PlanWarning> warnings = collectWarnings(consumerLosses);
-        List<LossEntry> losses = buildLossReport(damagedStreams);
+        List<LossEntry> losses = buildLossReport(damagedStreams, inMemory.values());
         var interestStreams = new InterestStreams(context, scenario, projected);
-        List<ConsumerLoss> consumers = Lists.concat(
-                Lists.concat(findings.consumerLosses(), consumerLosses.find()), interestStreams.findConsumersAtRisk());
+        List<ConsumerLoss> consumers = Stream.of(
+                        findings.consumerLosses().stream(),
+                        consumerLosses.find().stream(),
+                        interestStreams.findConsumersAtRisk().stream(),
+                        inMemory.values().stream()
+                                .flatMap(lost -> lost.consumers().stream())
+                                .distinct())
+                .flatMap(entries -> entries)
+                .toList();
         var plan = new Plan(
                 scenario,
                 context.cluster().name(),
@@ -119,6 +132,23 @@ final class PlanAssembler {
                 accounts.collect(steps, losses));
         var forecast = new MessageForecast(context.input(), StreamContents.Provider.SNAPSHOT);
         return new PlanResult.Planned(forecast.addTo(interestStreams.coverNewStreams(plan)), warnings);
+    }
+
+    /** Marks the steps that are irreversible only because of the data that they meet, and records the targets of all. */
+    private List<Step> completeIrreversibleSteps(Set<StepId> discardingMemory) {
+        Set<StreamId> skippingSources = Set.copyOf(findStreamsThatMaySkipSources());
+        var steps = new ArrayList<Step>();
+        for (Step step : sequence.steps()) {
+            Action action = step.action();
+            if (discardingMemory.contains(step.id())) {
+                steps.add(step.asIrreversible("It discards the data at risk that is only in memory there."));
+            } else if (action.configuredReplicas().orElse(0) == 1 && skippingSources.contains(action.stream())) {
+                steps.add(step.asIrreversible("The stream can skip messages from its sources meanwhile."));
+            } else {
+                steps.add(RecordedValues.recordTarget(step, context.snapshot()));
+            }
+        }
+        return List.copyOf(steps);
     }
 
     /**
@@ -243,7 +273,7 @@ final class PlanAssembler {
 
     // The loss report
 
-    private List<LossEntry> buildLossReport(DamagedStreams damagedStreams) {
+    private List<LossEntry> buildLossReport(DamagedStreams damagedStreams, Collection<MemoryLosses> inMemory) {
         var losses = new ArrayList<>(findings.losses());
         losses.addAll(findUnreportedLosses());
         Set<StreamId> reported = losses.stream().map(LossEntry::id).collect(Collectors.toSet());
@@ -255,6 +285,7 @@ final class PlanAssembler {
             losses.replaceAll(loss -> copyingStreams.mentionSurvivingCopies(loss, context.version()));
         }
         losses.addAll(damagedStreams.findLosses());
+        inMemory.stream().flatMap(lost -> lost.streams().stream()).distinct().forEach(losses::add);
         losses.sort(LossEntry.LARGEST_FIRST);
         return List.copyOf(losses);
     }
@@ -313,7 +344,6 @@ final class PlanAssembler {
         if (!scenario.recovers()) { // A recovery is refused if a move lacks storage.
             warnings.addAll(describeMovesWithoutStorage());
         }
-        warnings.addAll(describeMemoryStreamsLostByRestart());
         warnings.addAll(describeSourcesSkippedByScaleDown());
 
         describeDerivedStandbys().ifPresent(warnings::add);
@@ -332,28 +362,19 @@ final class PlanAssembler {
                 .toList();
     }
 
-    /** A stream that the plan moves or scales is exempt, because it gets other replicas first. */
-    private List<PlanWarning> describeMemoryStreamsLostByRestart() {
-        var warnings = new ArrayList<PlanWarning>();
-        for (StreamAssessment stream : context.streams()) {
-            Optional<Replica> lostReplica = stream.state().findSoleMemoryReplica().stream()
-                    .filter(replica -> projected.isRestarted(replica.server()))
-                    .findFirst();
-            if (lostReplica.isPresent() && !projected.isMovedOrScaled(stream.id())) {
-                Replica replica = lostReplica.get();
-                warnings.add(new DataWarning.MemoryStreamLost(stream.id(), replica.messages(), replica.server()));
-            }
-        }
-        return warnings;
+    private List<PlanWarning> describeSourcesSkippedByScaleDown() {
+        return findStreamsThatMaySkipSources().stream()
+                .<PlanWarning>map(stream -> new DataWarning.SourcedMessagesSkipped(stream, context.version()))
+                .toList();
     }
 
-    private List<PlanWarning> describeSourcesSkippedByScaleDown() {
+    private List<StreamId> findStreamsThatMaySkipSources() {
         if (ServerFact.COPYING_SURVIVES_SHRINKING.isTrueFor(context.version())) {
             return List.of();
         }
         return context.streams(stream -> stream.leader() != null && projected.isEverScaledToOne(stream))
                 .filter(stream -> CopyingStreams.hasSources(stream.state()))
-                .<PlanWarning>map(stream -> new DataWarning.SourcedMessagesSkipped(stream.id(), context.version()))
+                .map(StreamAssessment::id)
                 .toList();
     }
 

@@ -144,10 +144,6 @@ public final class ProjectedState {
         return Collections.unmodifiableList(placementChanges);
     }
 
-    boolean isRestarted(ServerName server) {
-        return restartedServers.contains(server);
-    }
-
     /** Returns the survivors and the servers that steps start or retag, without removed ones, with their tags. */
     SortedMap<ServerName, List<String>> hostTags() {
         return Collections.unmodifiableSortedMap(hostTags);

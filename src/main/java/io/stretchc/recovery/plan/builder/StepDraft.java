@@ -7,6 +7,7 @@ import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.Risk;
 import io.stretchc.recovery.steps.Step;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,7 @@ public final class StepDraft {
     private @Nullable String undo = "nothing to undo";
     private ByHand manualInstructions = new ByHand("");
     private @Nullable String previousValue;
+    private @Nullable Instant targetCreated;
 
     StepDraft(StepSequence sequence, String baseId, Action action) {
         this.sequence = sequence;
@@ -59,6 +61,12 @@ public final class StepDraft {
     /** Records the value that the step replaces, for the summary of the plan. */
     StepDraft replaces(String value) {
         previousValue = value;
+        return this;
+    }
+
+    /** Records when a target was created that the snapshot of the planner leaves out. */
+    StepDraft targetCreatedAt(@Nullable Instant time) {
+        targetCreated = time;
         return this;
     }
 
@@ -108,7 +116,8 @@ public final class StepDraft {
                 undo,
                 manualInstructions,
                 reason,
-                previousValue));
+                previousValue,
+                targetCreated));
     }
 
     private static List<Condition> withoutEmpty(List<Condition> conditions) {

@@ -190,7 +190,8 @@ public final class EvacuatePlanner extends AbstractScenarioPlanner {
             findings.warn(new PlacementWarning.ReplicasNotMovedBack(movedWithinPlacement));
         }
         return finishIfNeeded(
-                "All servers are up, so no data is at risk. Only streams that would lose their quorum are" + " moved.",
+                "All servers are up, so every replica is copied before it is dropped. Only streams that would lose their"
+                        + " quorum are moved.",
                 "These servers are already drained.");
     }
 

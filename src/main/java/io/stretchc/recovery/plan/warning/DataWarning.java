@@ -1,10 +1,8 @@
 package io.stretchc.recovery.plan.warning;
 
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 
@@ -16,15 +14,6 @@ public sealed interface DataWarning extends PlanWarning {
             return Messages.format("""
                 This plan does not recover %s: no replica survives. Delete [it|them] if still listed, then restore
                 [it|them] from a backup.""", streams);
-        }
-    }
-
-    record MemoryStreamLost(StreamId stream, long messages, ServerName server) implements DataWarning {
-        @Override
-        public String text() {
-            return Messages.format("""
-                Stream `%s` will lose %s [message|messages]: its only replica is in memory on `%s`, which this plan
-                restarts. To keep its messages, run `nats stream edit --replicas=3 %s`, then create a new plan.""", stream, messages, server, ShellWord.quote(stream.name()));
         }
     }
 

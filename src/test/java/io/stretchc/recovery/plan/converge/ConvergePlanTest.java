@@ -34,7 +34,7 @@ import io.stretchc.recovery.plan.Warnings;
 import io.stretchc.recovery.plan.warning.DataWarning;
 import io.stretchc.recovery.plan.warning.ObservationWarning;
 import io.stretchc.recovery.plan.warning.ServerWarning;
-import io.stretchc.recovery.run.Staleness;
+import io.stretchc.recovery.run.PlanDifferences;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.simulate.World;
 import io.stretchc.recovery.steps.Risk;
@@ -87,7 +87,7 @@ class ConvergePlanTest {
         Plan saved = planLimitChange(ClusterFixture.healthy().claimedBy("us_1"));
         ClusterFixture world = ClusterFixture.healthy();
 
-        assertThat(Staleness.findDifferences(saved, planLimitChange(world), world.snapshot()))
+        assertThat(PlanDifferences.find(saved, planLimitChange(world), world.snapshot()))
                 .isEmpty();
     }
 
@@ -432,21 +432,6 @@ class ConvergePlanTest {
         world.gap(redaction.subject(), "has two leaders");
         assertThat(Warnings.only(ChangedTopology.result(world, "", ""), ObservationWarning.ObservationGaps.class))
                 .contains("has two leaders");
-    }
-
-    @Test
-    void memoryStreamLostByRestartCausesWarning() {
-        ClusterFixture world = ChangedTopology.cluster("2.12.15");
-        var cache = new ClusterFixture.Stream("us_3");
-        cache.replicas = 1;
-        cache.storage = "memory";
-        world.with("cache", cache);
-
-        assertThat(Warnings.only(ChangedTopology.result(world, "", "us_3"), DataWarning.MemoryStreamLost.class))
-                .contains("`us_3`", "cache")
-                .containsPattern("\\b5\\b");
-        assertThat(Warnings.kinds(ChangedTopology.result(world, "us_3", "us_2")))
-                .doesNotContain(DataWarning.MemoryStreamLost.class);
     }
 
     @Test

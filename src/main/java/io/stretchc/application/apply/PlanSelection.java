@@ -8,17 +8,25 @@ import io.stretchc.change.diff.TopologyComparison;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.journal.Progress;
+import io.stretchc.recovery.plan.ApprovalLimits;
 import io.stretchc.recovery.plan.ObservedConfiguration;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Planner;
+import io.stretchc.recovery.plan.flow.MessageForecast;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
+import io.stretchc.recovery.run.ApprovalCheck;
+import io.stretchc.recovery.run.PlanDifferences;
 import io.stretchc.recovery.run.ReplanningEngine;
-import io.stretchc.recovery.run.Staleness;
+import io.stretchc.recovery.run.Risks;
 import io.stretchc.recovery.run.SuccessorPlanner;
+import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,9 +34,28 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Refuses a plan that no longer fits the cluster, before {@code apply} changes anything. */
-record StalePlanCheck(
+/**
+ * Chooses what a run applies, before it changes anything: the plan, a successor, or nothing. It finds the present risks,
+ * and refuses the plan unless the {@link ApprovalCheck} covers them.
+ *
+ * @param plan the approved plan, or its latest successor
+ */
+record PlanSelection(
         TopologyComparison comparison, Plan plan, LiveTopology topology, PlanInput input, StalePlanRefusal refusal) {
+
+    /** Refuses if the remaining steps would meet other streams, values or messages than the plan shows. */
+    void checkStreams(Progress progress, MessageForecast forecast) throws ApplyFailure {
+        List<Step> pending = findPendingSteps(progress);
+        ApprovalCheck approval = approval();
+        List<String> changes = approval.findChangedTargets(pending, input.snapshot());
+        if (!changes.isEmpty()) {
+            throw ApplyFailure.stale(Reason.STREAM_SETTINGS_CHANGED, changes);
+        }
+        if (plan.limits() != null) {
+            Risks effects = Risks.ofMessageEffects(forecast.findEffects(plan, pending));
+            refuseIfChanged(approval.findExcesses(effects, pending, input.snapshot()));
+        }
+    }
 
     /**
      * Refuses to replace a server configuration that somebody changed after the plan was created.
@@ -84,12 +111,16 @@ record StalePlanCheck(
         if (replanned instanceof PlanResult.Refused refused) {
             throw refusal.ofRefusals(refused.reasons());
         }
-        List<Staleness.Difference> differences =
-                Staleness.findDifferences(plan, ((PlanResult.Planned) replanned).plan(), input.snapshot());
+        Plan present = ((PlanResult.Planned) replanned).plan();
+        List<PlanDifferences.Difference> differences = PlanDifferences.find(plan, present, input.snapshot());
         if (differences.isEmpty()) {
+            checkDataAtRisk(present);
             return new Decision.Apply();
         }
-        if (plan.limits() != null && differences.stream().noneMatch(Staleness.Difference::changesGoal)) {
+        ApprovalLimits limits = plan.limits();
+        if (limits != null
+                && limits.maxSuccessors() > 0
+                && differences.stream().noneMatch(PlanDifferences.Difference::changesGoal)) {
             SuccessorPlanner.Result result =
                     new SuccessorPlanner(plan, topology.topology()).plan(plan, progress, input);
             if (result instanceof SuccessorPlanner.Result.Found found
@@ -106,27 +137,65 @@ record StalePlanCheck(
         throw refusal.ofDifferences(describe(differences));
     }
 
-    /**
-     * Checks a plan that resumes without its journal. The planner gives other steps for a half-changed cluster, or
-     * none, so only greater risks count.
-     */
-    void checkResumedRun() throws ApplyFailure {
-        if (planAgain() instanceof PlanResult.Planned replanned) {
-            refuseIfChanged(describe(Staleness.findGreaterRisks(plan, replanned.plan())));
+    /** The plan keeps its own steps, so a stream that only the new plan would rebalance is not at risk. */
+    private void checkDataAtRisk(Plan present) throws ApplyFailure {
+        Set<StreamId> untouched = findStreams(present.steps().stream());
+        untouched.removeAll(findStreams(plan.steps().stream()));
+        Risks risks = Risks.ofNewPlan(present)
+                .forStreams(stream -> !untouched.contains(stream))
+                .withSteps(plan.steps());
+        List<String> excesses = approval().findExcesses(risks, plan.steps(), input.snapshot());
+        if (!excesses.isEmpty()) {
+            throw refusal.ofDifferences(excesses);
         }
+    }
+
+    /**
+     * Checks a plan that resumes. The planner gives other steps for a half-changed cluster, or none, so only the pending
+     * steps that it finds irreversible count, with their streams. Each step is checked again before its call.
+     */
+    void checkResumedRun(Progress progress) throws ApplyFailure {
+        if (planAgain() instanceof PlanResult.Planned replanned) {
+            List<Step> pending = findPendingSteps(progress);
+            Map<Action, Step> irreversible = replanned.plan().irreversible().stream()
+                    .collect(Collectors.toMap(Step::action, step -> step, (first, second) -> first));
+            Set<StreamId> streams =
+                    findStreams(pending.stream().filter(step -> irreversible.containsKey(step.action())));
+            Risks risks = Risks.ofNewPlan(replanned.plan())
+                    .forStreams(streams::contains)
+                    .withSteps(pending.stream()
+                            .map(step -> irreversible.getOrDefault(step.action(), step))
+                            .toList());
+            refuseIfChanged(approval().findExcesses(risks, pending, input.snapshot()));
+        }
+    }
+
+    private ApprovalCheck approval() {
+        return ApprovalCheck.of(plan, topology.topology());
+    }
+
+    private List<Step> findPendingSteps(Progress progress) {
+        return plan.steps().stream().filter(step -> !progress.isDone(step.id())).toList();
+    }
+
+    private static Set<StreamId> findStreams(Stream<Step> steps) {
+        return steps.flatMap(step -> Stream.ofNullable(step.action().stream()))
+                .collect(Collectors.toCollection(HashSet::new));
     }
 
     private PlanResult planAgain() {
         return Planner.plan(input, plan.scenario());
     }
 
-    private static List<String> describe(List<Staleness.Difference> differences) {
-        return differences.stream().map(Staleness.Difference::text).toList();
+    private static List<String> describe(List<PlanDifferences.Difference> differences) {
+        return differences.stream().map(PlanDifferences.Difference::text).toList();
     }
 
-    private static void refuseIfChanged(List<String> changes) throws ApplyFailure {
+    private void refuseIfChanged(List<String> changes) throws ApplyFailure {
         if (!changes.isEmpty()) {
-            throw ApplyFailure.stale(Reason.PLAN_STALE, changes);
+            throw ApplyFailure.stale(
+                    Reason.PLAN_STALE,
+                    changes.stream().map(plan::withAccountNames).toList());
         }
     }
 }

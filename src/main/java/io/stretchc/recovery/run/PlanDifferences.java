@@ -22,8 +22,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds what has changed since a plan was created, by comparing it with the plan that the planner would create now.
- * These are not differences:
+ * Finds out whether a plan still has the right steps, by comparing it with the plan that the planner would create now.
+ * If not, it needs a successor; whether that is approved is for {@link ApprovalCheck}. These are not differences:
  *
  * <ul>
  *   <li>Wording, so that a saved plan stays valid when a later version words its steps differently.
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>Steps that the operator has done manually since. {@code apply} finds their postconditions met.
  * </ul>
  */
-public final class Staleness {
+public final class PlanDifferences {
     /**
      * One change since the plan was created.
      *
@@ -76,14 +76,14 @@ public final class Staleness {
         STREAM_SETTINGS
     }
 
-    private Staleness() {}
+    private PlanDifferences() {}
 
     /**
      * Returns all differences.
      *
      * @param snapshot the snapshot from which {@code current} was created
      */
-    public static List<Difference> findDifferences(Plan approved, Plan current, ClusterSnapshot snapshot) {
+    public static List<Difference> find(Plan approved, Plan current, ClusterSnapshot snapshot) {
         var differences = new ArrayList<Difference>();
         if (!approved.topology().hash().equals(current.topology().hash())) {
             differences.add(new Difference(Kind.TOPOLOGY, current.topology().file(), "the topology has changed"));
@@ -105,19 +105,6 @@ public final class Staleness {
         }
         compareLosses(approved, current, snapshot, differences);
         compareSteps(approved, current, snapshot, differences);
-        return differences;
-    }
-
-    /** Returns the steps of the approved plan that would now risk more than was approved. */
-    public static List<Difference> findGreaterRisks(Plan approved, Plan current) {
-        Map<String, Step> before = stepsById(approved);
-        var differences = new ArrayList<Difference>();
-        stepsById(current).forEach((id, step) -> {
-            Step old = before.get(id);
-            if (old != null && old.action().equals(step.action()) && step.risk().compareTo(old.risk()) > 0) {
-                differences.add(riskChange(old, step));
-            }
-        });
         return differences;
     }
 

@@ -17,8 +17,8 @@ import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlannedScenario;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.run.Staleness.Difference;
-import io.stretchc.recovery.run.Staleness.Kind;
+import io.stretchc.recovery.run.PlanDifferences.Difference;
+import io.stretchc.recovery.run.PlanDifferences.Kind;
 import io.stretchc.recovery.steps.Risk;
 import io.stretchc.recovery.steps.Step;
 import java.util.List;
@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The differences that are reported between an approved plan and the plan that would be created now. */
-class StalenessTest {
+class PlanDifferencesTest {
     private static final ClusterSnapshot NOW = LostSite.of("2.10.27").snapshot();
     private static final String[] ALL = {"emea_1", "emea_2", "emea_3", "us_1", "us_2", "us_3"};
 
@@ -40,7 +40,7 @@ class StalenessTest {
         ClusterFixture later = LostSite.of("2.10.27");
         later.stream("em2").messages.replaceAll((server, n) -> n + 100);
 
-        assertThat(Staleness.findDifferences(LostSite.recover("2.10.27"), plan(later), later.snapshot()))
+        assertThat(PlanDifferences.find(LostSite.recover("2.10.27"), plan(later), later.snapshot()))
                 .isEmpty();
     }
 
@@ -51,9 +51,9 @@ class StalenessTest {
         Plan now = plan(later);
 
         assertThat(now.steps()).noneMatch(s -> s.id().text().equals("start-emea_4"));
-        assertThat(Staleness.findDifferences(LostSite.recover("2.10.27"), now, later.snapshot()))
+        assertThat(PlanDifferences.find(LostSite.recover("2.10.27"), now, later.snapshot()))
                 .isEmpty();
-        assertThat(Staleness.findDifferences(LostSite.recover("2.10.27"), now, NOW))
+        assertThat(PlanDifferences.find(LostSite.recover("2.10.27"), now, NOW))
                 .extracting(Difference::kind, Difference::subject)
                 .contains(tuple(Kind.STEP_GONE, "start-emea_4"));
     }
@@ -67,10 +67,10 @@ class StalenessTest {
         more.messages.remove("us_2");
         later.with("more", more);
 
-        assertThat(Staleness.findDifferences(LostSite.recover("2.10.27"), plan(later), later.snapshot()))
+        assertThat(PlanDifferences.find(LostSite.recover("2.10.27"), plan(later), later.snapshot()))
                 .extracting(Difference::kind, Difference::subject)
                 .contains(tuple(Kind.NEW_LOSS, "APP/more"), tuple(Kind.NEW_STEP, "move-APP-more"));
-        assertThat(Staleness.findDifferences(plan(later), LostSite.recover("2.10.27"), NOW))
+        assertThat(PlanDifferences.find(plan(later), LostSite.recover("2.10.27"), NOW))
                 .extracting(Difference::kind, Difference::subject)
                 .contains(tuple(Kind.LOSS_GONE, "APP/more"), tuple(Kind.STEP_GONE, "move-APP-more"));
     }
@@ -80,7 +80,7 @@ class StalenessTest {
         ClusterFixture later = LostSite.of("2.10.27");
         later.stream("em2").messages.remove("emea_3");
 
-        assertThat(Staleness.findDifferences(LostSite.recover("2.10.27"), plan(later), later.snapshot()))
+        assertThat(PlanDifferences.find(LostSite.recover("2.10.27"), plan(later), later.snapshot()))
                 .anySatisfy(difference ->
                         assertDifference(difference, Kind.OTHER_SURVIVORS, "APP/em2", "emea_2", "emea_3"));
     }
@@ -94,7 +94,7 @@ class StalenessTest {
         gone.messages.clear();
         early.with("gone", gone);
 
-        assertThat(Staleness.findDifferences(plan(early), LostSite.recover("2.10.27"), NOW))
+        assertThat(PlanDifferences.find(plan(early), LostSite.recover("2.10.27"), NOW))
                 .noneMatch(difference -> difference.kind() == Kind.LOSS_GONE);
     }
 
@@ -128,14 +128,14 @@ class StalenessTest {
                 plan.warnings(),
                 steps);
 
-        assertThat(Staleness.findDifferences(edited, plan, NOW))
+        assertThat(PlanDifferences.find(edited, plan, NOW))
                 .anySatisfy(difference ->
                         assertDifference(difference, Kind.RISK, "remove-us_1", "irreversible", "disruptive"));
     }
 
     @Test
     void anotherServerVersionIsADifference() {
-        assertThat(Staleness.findDifferences(LostSite.recover("2.10.27"), LostSite.recover("2.15.1"), NOW))
+        assertThat(PlanDifferences.find(LostSite.recover("2.10.27"), LostSite.recover("2.15.1"), NOW))
                 .anySatisfy(difference -> assertDifference(difference, Kind.VERSION, "2.15.1", "2.15.1", "2.10.27"));
     }
 
@@ -151,8 +151,7 @@ class StalenessTest {
         Plan saved = mapper.read(reworded(mapper.toTree(current)), Plan.class);
 
         assertThat(saved.steps()).isNotEqualTo(current.steps());
-        assertThat(Staleness.findDifferences(saved, current, NOW)).isEmpty();
-        assertThat(Staleness.findGreaterRisks(saved, current)).isEmpty();
+        assertThat(PlanDifferences.find(saved, current, NOW)).isEmpty();
     }
 
     /** Changes every text of several words, wherever a plan stores it. */

@@ -22,9 +22,10 @@ import java.util.stream.Stream;
  * server out of the cluster, and the end of a drain, wait until no such stream depends on the server. A successor plan
  * then moves the stream.
  */
-final class UnplannedStreams {
+final class DependentStreams {
     private final Plan plan;
-    private final Set<StreamId> mentioned = new HashSet<>();
+    private final ApprovalCheck approval;
+    private final Set<StreamId> leftToOwners;
 
     /**
      * The servers that the plan stops and then starts empty. They come back as peers, so a stream needs only one replica
@@ -32,8 +33,10 @@ final class UnplannedStreams {
      */
     private final List<ServerName> emptied = new ArrayList<>();
 
-    UnplannedStreams(Plan plan) {
+    DependentStreams(Plan plan, ApprovalCheck approval) {
         this.plan = plan;
+        this.approval = approval;
+        this.leftToOwners = plan.streamsLeftToOwners().keySet();
         var stopped = new HashSet<ServerName>();
         for (Step step : plan.steps()) {
             Stream.ofNullable(step.action().stoppedServer()).forEach(stopped::add);
@@ -42,9 +45,6 @@ final class UnplannedStreams {
                 emptied.add(step.action().startedServer());
             }
         }
-        plan.steps().forEach(step -> Stream.ofNullable(step.action().stream()).forEach(mentioned::add));
-        plan.losses().forEach(loss -> mentioned.add(loss.id()));
-        mentioned.addAll(plan.streamsLeftToOwners().keySet());
     }
 
     /** Returns the further preconditions of an action in this snapshot. None of them holds. */
@@ -56,7 +56,8 @@ final class UnplannedStreams {
             return List.of();
         }
         return snapshot.streams().stream()
-                .filter(stream -> !mentioned.contains(StreamId.of(stream))
+                .filter(stream -> !approval.mentions(StreamId.of(stream))
+                        && !leftToOwners.contains(StreamId.of(stream))
                         && leaving.stream().anyMatch(stream::hasMember)
                         && countStaying(stream, leaving, snapshot) < (stopsToEmpty ? 1 : countNeeded(stream)))
                 .<Condition>map(stream -> new StreamCondition.StreamNotOnServers(StreamId.of(stream), leaving))

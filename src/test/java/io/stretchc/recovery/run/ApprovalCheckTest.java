@@ -2,6 +2,8 @@ package io.stretchc.recovery.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.Topologies;
+import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.AfterRecovery;
@@ -20,10 +22,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each test approves a plan with one thing missing or different, and takes the whole plan as its successor. */
-class LimitCheckTest {
+class ApprovalCheckTest {
     private static List<String> findExcesses(PlannedScenario scenario, Plan approved, Plan successor) {
-        return new LimitCheck(approved, scenario.topology())
-                .findExcesses(successor, approved.steps(), AfterRecovery.observe(scenario.start()));
+        return ApprovalCheck.of(approved, scenario.topology())
+                .findExcesses(Risks.ofNewPlan(successor), approved.steps(), AfterRecovery.observe(scenario.start()));
     }
 
     private static Plan without(Plan plan, String step) {
@@ -67,12 +69,64 @@ class LimitCheckTest {
         var scenario = PlannedScenario.of("recover", "2.12.15");
         Plan plan = scenario.plan();
 
-        assertThat(new LimitCheck(plan, scenario.topology())
+        assertThat(ApprovalCheck.of(plan, scenario.topology())
                         .findExcesses(
-                                plan, without(plan, "start-us_1").steps(), AfterRecovery.observe(scenario.start())))
+                                Risks.ofNewPlan(plan),
+                                without(plan, "start-us_1").steps(),
+                                AfterRecovery.observe(scenario.start())))
                 .singleElement()
                 .asString()
                 .contains("`start-us_1`");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"recover-recreated, recreate-APP-foo", "recover-backup, restore-APP-usr3"})
+    void aStreamIsReplacedOnlyOnce(String word, String step) {
+        var scenario = PlannedScenario.of(word, "2.15.3");
+        Plan plan = scenario.plan();
+
+        assertThat(ApprovalCheck.of(plan, scenario.topology())
+                        .findExcesses(
+                                Risks.ofNewPlan(plan),
+                                without(plan, step).steps(),
+                                AfterRecovery.observe(scenario.start())))
+                .singleElement()
+                .asString()
+                .contains(step);
+    }
+
+    @Test
+    void aConsumerIsNotCoveredByAnotherOfItsStream() {
+        var scenario = PlannedScenario.of("evacuate", "2.15.3");
+        Plan approved = withConsumerAtRisk(scenario.plan(), "foo", ConsumerLoss.Outcome.LOST);
+        var both = new ConsumerLoss("APP", "foo", List.of("worker", "billing"), ConsumerLoss.Outcome.LOST, "A reason.");
+
+        assertThat(ApprovalCheck.of(approved, scenario.topology())
+                        .findExcesses(
+                                new Risks(List.of(), List.of(), List.of(both), List.of()),
+                                List.of(),
+                                AfterRecovery.observe(scenario.start())))
+                .singleElement()
+                .asString()
+                .contains("`billing`")
+                .doesNotContain("worker");
+    }
+
+    @Test
+    void aFailoverMayNotResetADeclaredConsumerThatItDidNotShow() {
+        var scenario = PlannedScenario.of("recover", "2.15.3");
+        ResolvedTopology declaring = Topologies.resolve(Topologies.STRETCH.replace(
+                "replicas: 3, placement: ha1 }", "replicas: 3, placement: ha1, consumers: [{ name: worker }] }"));
+        Plan successor = withConsumerAtRisk(scenario.plan(), "foo", ConsumerLoss.Outcome.LOST);
+
+        assertThat(ApprovalCheck.of(scenario.plan(), declaring)
+                        .findExcesses(
+                                Risks.ofNewPlan(successor),
+                                scenario.plan().steps(),
+                                AfterRecovery.observe(scenario.start())))
+                .singleElement()
+                .asString()
+                .contains("`worker`");
     }
 
     @Test

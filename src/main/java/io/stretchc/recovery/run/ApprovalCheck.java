@@ -1,0 +1,427 @@
+package io.stretchc.recovery.run;
+
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.StreamConfig;
+import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.compiler.compile.StreamSettingChange;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.language.topology.Tag;
+import io.stretchc.language.topology.Topology;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.ApprovalLimits;
+import io.stretchc.recovery.plan.ApprovalLimits.Allowance;
+import io.stretchc.recovery.plan.ConsumerLoss;
+import io.stretchc.recovery.plan.ConsumerLoss.Outcome;
+import io.stretchc.recovery.plan.LossEntry;
+import io.stretchc.recovery.plan.LossEntry.Impact;
+import io.stretchc.recovery.plan.MessageEffect;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.risk.MemoryLosses;
+import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.RecordedValues;
+import io.stretchc.recovery.steps.Risk;
+import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.recovery.steps.Trait;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether an approval still holds. It is a pure function, and the only place for that decision: {@code apply}
+ * asks before its first step, for each successor plan, and before each step's call.
+ *
+ * <ul>
+ *   <li>Replicas and leaders of any stream may move. Every other step must be approved.
+ *   <li>An irreversible step is approved once, and for the stream or consumer that the plan saw.
+ *   <li>Every risk to messages and consumers must be shown, or be covered by an {@linkplain Allowance allowance}.
+ *       Greater counts are covered, because every stream that is in use grows.
+ *   <li>A declared stream gets only the approved values, and nobody has changed the old ones.
+ * </ul>
+ *
+ * <p>Each method takes the <i>pending</i> steps: those of the plan in effect that are not done yet.
+ */
+public final class ApprovalCheck {
+
+    private final Risks approved;
+    private final @Nullable ApprovalLimits limits;
+    private final Map<StreamId, StreamSpec> declaredStreams = new HashMap<>();
+    private final Map<Action, Risk> approvedRisks = new HashMap<>();
+    private final Map<StreamId, List<Action>> approvedByStream;
+    private final Map<StreamId, List<LossEntry>> approvedLosses;
+    private final Map<StreamId, List<ConsumerLoss>> approvedConsumers;
+
+    /**
+     * Creates the check for any kind of plan.
+     *
+     * @param limits null for formats 1 and 2, which may not list consumers, message effects and deleted messages
+     */
+    public ApprovalCheck(Risks approved, @Nullable ApprovalLimits limits, Topology topology) {
+        this.approved = approved;
+        this.limits = limits;
+        topology.streams().forEach(stream -> declaredStreams.put(StreamId.of(stream), stream));
+        approved.steps()
+                .forEach(step -> approvedRisks.merge(
+                        step.action(), step.risk(), BinaryOperator.maxBy(Comparator.naturalOrder())));
+        approvedByStream = actionsByStream(approved.steps());
+        approvedLosses = approved.losses().stream().collect(Collectors.groupingBy(LossEntry::id));
+        approvedConsumers = approved.consumers().stream().collect(Collectors.groupingBy(ConsumerLoss::streamId));
+    }
+
+    public static ApprovalCheck of(Plan approved, ResolvedTopology topology) {
+        return new ApprovalCheck(
+                new Risks(approved.steps(), approved.losses(), approved.consumers(), approved.messageEffects()),
+                approved.limits(),
+                topology.source());
+    }
+
+    /**
+     * Returns one clause for each of the present risks that exceeds the approval.
+     *
+     * @param snapshot the snapshot in which the risks were found
+     */
+    public List<String> findExcesses(Risks present, List<Step> pending, ClusterSnapshot snapshot) {
+        var excesses = new ArrayList<String>();
+        List<Step> stops =
+                present.steps().stream().filter(ApprovalCheck::stopsServers).toList();
+        present.losses().stream()
+                .filter(loss ->
+                        isLostWithMemory(loss, stops, snapshot) ? !mayEmpty(loss, pending, snapshot) : !covers(loss))
+                .forEach(loss -> excesses.add(Messages.format(
+                        "stream `%s` has data at risk that the plan does not show: %s",
+                        loss.id().path(), loss.reason())));
+        for (ConsumerLoss loss : present.consumers()) {
+            List<String> consumers = findUncoveredConsumers(loss, snapshot);
+            if (!consumers.isEmpty()) {
+                excesses.add(Messages.format(
+                        "the position of %s of stream `%s` is at risk, which the plan does not show",
+                        consumers, loss.streamId().path()));
+            }
+        }
+        findUncoveredEffects(present.messageEffects())
+                .forEach(effect -> excesses.add(Risks.describe(effect) + ", which the plan does not show"));
+        Set<Action> pendingActions = pending.stream().map(Step::action).collect(Collectors.toSet());
+        for (Step step : present.steps()) {
+            if (!covers(step, pendingActions, snapshot)) {
+                String kind = step.risk() == Risk.IRREVERSIBLE ? "a new irreversible step" : "a new step";
+                excesses.add(kind + " is needed: " + StepLabels.idAndTitle(step));
+            }
+        }
+        actionsByStream(present.steps())
+                .forEach((stream, actions) -> excesses.addAll(findOtherValues(stream, actions, snapshot)));
+        return excesses;
+    }
+
+    /**
+     * Returns one clause for each target of a pending step that somebody has edited or replaced since the plan was
+     * created. A setting that already has its new value is no change.
+     */
+    public List<String> findChangedTargets(List<Step> pending, ClusterSnapshot snapshot) {
+        var byStream = new LinkedHashMap<StreamId, List<Step>>();
+        var changes = new ArrayList<String>();
+        for (Step step : pending) {
+            findReplacedTarget(step, pending, snapshot).ifPresent(changes::add);
+            Optional.ofNullable(step.action().stream())
+                    .ifPresent(stream -> byStream.computeIfAbsent(stream, id -> new ArrayList<>())
+                            .add(step));
+        }
+        byStream.forEach((id, steps) -> id.in(snapshot)
+                .filter(stream -> stream.config().isKnown())
+                .ifPresent(stream -> changes.addAll(RecordedValues.describeConflicts(stream, steps, snapshot))));
+        return changes;
+    }
+
+    /** Describes the stream or consumer that has taken the name of an irreversible step's target. */
+    Optional<String> findReplacedTarget(Step step, List<Step> pending, ClusterSnapshot snapshot) {
+        return RecordedValues.findLaterCreation(step, snapshot)
+                .filter(created -> isAfterEveryStart(created, snapshot) || !hasRestartedAnyServer(pending, snapshot))
+                .map(created -> Messages.format(
+                        "the target of the irreversible step %s was created again after the plan",
+                        StepLabels.idAndTitle(step)));
+    }
+
+    /** A restarted server can report any time up to its start: that of its replica, or of a repeated request. */
+    private static boolean isAfterEveryStart(Instant created, ClusterSnapshot snapshot) {
+        return snapshot.servers().stream()
+                .flatMap(server -> Stream.ofNullable(server.live().started()))
+                .allMatch(
+                        started -> created.isAfter(OffsetDateTime.parse(started).toInstant()));
+    }
+
+    private boolean hasRestartedAnyServer(List<Step> pending, ClusterSnapshot snapshot) {
+        return approved.steps().stream()
+                .map(Step::action)
+                .filter(action -> action.restartedServer() != null)
+                .anyMatch(restart -> pending.stream()
+                        .noneMatch(
+                                step -> step.action().equals(restart) && !RecordedValues.hasRestarted(step, snapshot)));
+    }
+
+    private boolean allows(Allowance allowance) {
+        return limits != null && limits.allowances().contains(allowance);
+    }
+
+    private boolean allowsFor(Allowance allowance, StreamId stream) {
+        return allows(allowance) && !declaredStreams.containsKey(stream);
+    }
+
+    /** Returns whether a step or an entry of the loss report is about a stream. */
+    boolean mentions(StreamId stream) {
+        return approvedByStream.containsKey(stream) || approvedLosses.containsKey(stream);
+    }
+
+    // Steps
+
+    private boolean covers(Step step, Set<Action> pendingActions, ClusterSnapshot snapshot) {
+        Action action = step.action();
+        if (action.completionEvidence() == Action.CompletionEvidence.OPERATOR_CONFIRMATION) {
+            return approvedRisks.keySet().stream()
+                    .anyMatch(other -> other.completionEvidence() == action.completionEvidence()
+                            && Objects.equals(other.site(), action.site()));
+        }
+        if (!StepWork.changesCluster(action)) {
+            return true;
+        }
+        if (isPlainRestart(action) && pendingActions.stream().anyMatch(ApprovalCheck::isPlainRestart)) {
+            return true; // Any server can be the one that forgets removed names. The planner spares new streams.
+        }
+        if (onlyMovesReplicasOrLeaders(action)) {
+            return step.risk() != Risk.IRREVERSIBLE
+                    || mayDiscardLostReplicas(action.stream())
+                    || (isApproved(step) && pendingActions.contains(action));
+        }
+        if (isApproved(step)) {
+            return !isApprovedOnlyOnce(step) || pendingActions.contains(action) || !StepWork.isNeeded(step, snapshot);
+        }
+        return isPartOfApprovedEdit(step, pendingActions);
+    }
+
+    /**
+     * Doing these twice could discard what the server, stream or consumer has received since. A removed peer can be
+     * listed again and a lowered quorum expires, so those steps may be repeated: they only restore their own result.
+     */
+    private static boolean isApprovedOnlyOnce(Step step) {
+        Action action = step.action();
+        boolean mayLapse = action.removedMetaPeer() != null || action.is(Trait.EXPIRES);
+        return action.is(Trait.NEEDS_DRIVER) || (step.risk() == Risk.IRREVERSIBLE && !mayLapse);
+    }
+
+    private static boolean stopsServers(Step step) {
+        return !MemoryLosses.findStoppedServers(step.action()).isEmpty();
+    }
+
+    private static boolean isPlainRestart(Action action) {
+        return action.restartedServer() != null
+                && action.installs() == null
+                && !action.is(Trait.CONFIGURES_SERVER)
+                && action.rebootedServers().isEmpty();
+    }
+
+    /** Stopping a server is irreversible because of the data at risk, which is checked separately. */
+    private boolean isApproved(Step step) {
+        Risk risk = approvedRisks.get(step.action());
+        return risk != null && (risk == Risk.IRREVERSIBLE || step.risk() != Risk.IRREVERSIBLE || stopsServers(step));
+    }
+
+    private static boolean onlyMovesReplicasOrLeaders(Action action) {
+        return action.is(Trait.CHANGES_REPLICAS)
+                || action.is(Trait.MOVES_LEADER)
+                || action.is(Trait.ONLY_REBALANCES)
+                || action.removedStreamPeer() != null
+                || !action.sourcingStreams().isEmpty();
+    }
+
+    /** Moving a stream without a quorum is irreversible because of the data at risk, which is checked separately. */
+    private boolean mayDiscardLostReplicas(@Nullable StreamId stream) {
+        return stream != null
+                && (mayAbandonReplicasOf(stream) || lossesOf(stream).stream().anyMatch(loss -> severity(loss) > 0));
+    }
+
+    /** An edit has less to do if some of its values are at their target already. */
+    private boolean isPartOfApprovedEdit(Step step, Set<Action> pendingActions) {
+        List<StreamSettingChange> changes = step.action().settingChanges();
+        Predicate<Action> includesStep = action -> Objects.equals(action.stream(), step.action().stream())
+                && action.settingChanges().containsAll(changes);
+        Stream<Action> edits = approvedByStream.getOrDefault(step.action().stream(), List.of()).stream()
+                .filter(includesStep);
+        if (step.risk() != Risk.IRREVERSIBLE) {
+            return !changes.isEmpty() && edits.findAny().isPresent();
+        }
+        return !changes.isEmpty()
+                && edits.anyMatch(action -> approvedRisks.get(action) == Risk.IRREVERSIBLE)
+                && pendingActions.stream().anyMatch(includesStep);
+    }
+
+    // Values
+
+    /** A declared stream must end with the placement and the replicas that the approved plan leaves it with. */
+    private List<String> findOtherValues(StreamId stream, List<Action> actions, ClusterSnapshot snapshot) {
+        StreamConfig config = stream.in(snapshot).map(StreamState::config).orElse(null);
+        if (config == null || allowsFor(Allowance.MOVE_UNDECLARED_STREAMS, stream)) {
+            return List.of();
+        }
+        List<Action> approvedActions = approvedByStream.getOrDefault(stream, List.of());
+        var excesses = new ArrayList<String>();
+        List<String> approvedTags = finalTags(approvedActions).orElse(config.placementTags());
+        finalTags(actions)
+                .filter(tags -> !Tag.areEquivalent(tags, approvedTags))
+                .ifPresent(tags -> excesses.add(Messages.format(
+                        "stream `%s` would move to %s, which the plan does not show", stream.path(), tags)));
+        int approvedReplicas = finalReplicas(approvedActions).orElse(config.replicas());
+        finalReplicas(actions)
+                .filter(replicas -> replicas != approvedReplicas)
+                .ifPresent(replicas -> excesses.add(Messages.format(
+                        "stream `%s` would get %s [replica|replicas], which the plan does not show",
+                        stream.path(), replicas)));
+        return excesses;
+    }
+
+    private static Optional<List<String>> finalTags(List<Action> actions) {
+        return actions.stream()
+                .flatMap(action -> action.destinationTags().stream())
+                .reduce((earlier, later) -> later);
+    }
+
+    private static Optional<Integer> finalReplicas(List<Action> actions) {
+        return actions.stream()
+                .flatMap(action -> action.configuredReplicas().stream().boxed())
+                .reduce((earlier, later) -> later);
+    }
+
+    private static Map<StreamId, List<Action>> actionsByStream(List<Step> steps) {
+        var actions = new LinkedHashMap<StreamId, List<Action>>();
+        for (Step step : steps) {
+            StreamId stream = step.action().stream();
+            if (stream != null) {
+                actions.computeIfAbsent(stream, key -> new ArrayList<>()).add(step.action());
+            }
+        }
+        return actions;
+    }
+
+    // Messages
+
+    private boolean covers(LossEntry loss) {
+        return shows(loss)
+                || (limits == null && loss.deleted() != null)
+                || (severity(loss) > 0 && lossesOf(loss.id()).isEmpty() && mayAbandonReplicasOf(loss.id()));
+    }
+
+    /** Returns whether the loss report has this loss, or a greater one. */
+    boolean shows(LossEntry loss) {
+        if (loss.impact().keepsAllMessages()) {
+            return true;
+        }
+        return lossesOf(loss.id()).stream()
+                .anyMatch(other -> severity(loss) == 0
+                        ? other.impact() == loss.impact()
+                        : severity(other) >= severity(loss) && other.lastSequence() <= loss.lastSequence());
+    }
+
+    /** Ranks what the loss of replicas does to a stream: nothing, the loss of its quorum, or of all its replicas. */
+    private static int severity(LossEntry loss) {
+        if (loss.impact().hasNoSurvivor()) {
+            return 2;
+        }
+        return loss.impact() == Impact.MINORITY_ALIVE || loss.impact() == Impact.ONE_COPY_ALIVE ? 1 : 0;
+    }
+
+    private List<LossEntry> lossesOf(StreamId stream) {
+        return approvedLosses.getOrDefault(stream, List.of());
+    }
+
+    /** Returns whether a failover may continue without replicas of a stream that its plan does not list. */
+    boolean mayAbandonReplicasOf(StreamId stream) {
+        return allowsFor(Allowance.ABANDON_UNLISTED_REPLICAS, stream);
+    }
+
+    private static boolean isLostWithMemory(LossEntry loss, List<Step> steps, ClusterSnapshot snapshot) {
+        return loss.impact() == Impact.MESSAGES_DELETED
+                && steps.stream().anyMatch(step -> stopsAllHolders(step, loss))
+                && loss.id()
+                        .in(snapshot)
+                        .filter(stream -> stream.config().isMemoryStorage())
+                        .isPresent();
+    }
+
+    private static boolean stopsAllHolders(Step step, LossEntry loss) {
+        return MemoryLosses.findStoppedServers(step.action()).containsAll(loss.survivors());
+    }
+
+    /** The approval is for the messages of the process that the plan saw, not for those that a new one has received. */
+    private boolean mayEmpty(LossEntry loss, List<Step> pending, ClusterSnapshot snapshot) {
+        return loss.messages() == 0
+                || (shows(loss)
+                        && pending.stream()
+                                .anyMatch(step -> step.risk() == Risk.IRREVERSIBLE
+                                        && stopsAllHolders(step, loss)
+                                        && !RecordedValues.hasRestarted(step, snapshot)));
+    }
+
+    /** Returns the effects that are neither shown, with any count, nor the purpose of their change. */
+    List<MessageEffect> findUncoveredEffects(List<MessageEffect> effects) {
+        return effects.stream()
+                .filter(effect -> limits != null && !effect.isImpliedByChange())
+                .filter(effect -> approved.messageEffects().stream().noneMatch(effect::isLike))
+                .toList();
+    }
+
+    // Consumers
+
+    private List<String> findUncoveredConsumers(ConsumerLoss loss, ClusterSnapshot snapshot) {
+        return loss.consumers().stream()
+                .filter(consumer -> limits != null && !covers(loss.streamId(), consumer, loss.outcome(), snapshot))
+                .toList();
+    }
+
+    /** A restore and a new replica of an interest stream are risks to the stream's consumers, whichever it then has. */
+    private boolean covers(StreamId stream, String consumer, Outcome outcome, ClusterSnapshot snapshot) {
+        List<String> shown = approvedConsumers.getOrDefault(stream, List.of()).stream()
+                .filter(other -> other.outcome() == outcome)
+                .flatMap(other -> other.consumers().stream())
+                .toList();
+        return switch (outcome) {
+            case KEPT, WAITS -> true;
+            case DELETED -> shown.contains(consumer);
+            case LOST ->
+                shown.contains(consumer) || losesAllMessages(stream, snapshot) || mayReset(stream, consumer, snapshot);
+            case GOES_BACK -> !shown.isEmpty() || lossesOf(stream).stream().anyMatch(loss -> loss.backup() != null);
+            case MAY_SKIP ->
+                !shown.isEmpty()
+                        || losesAllMessages(stream, snapshot)
+                        || allowsFor(Allowance.REPLICATE_INTEREST_STREAMS, stream);
+        };
+    }
+
+    /** No position has a meaning after that, unless the plan restores the messages from a backup. */
+    private boolean losesAllMessages(StreamId stream, ClusterSnapshot snapshot) {
+        return lossesOf(stream).stream()
+                .anyMatch(loss -> loss.backup() == null
+                        && (loss.impact().hasNoSurvivor() || isLostWithMemory(loss, approved.steps(), snapshot)));
+    }
+
+    private boolean mayReset(StreamId stream, String consumer, ClusterSnapshot snapshot) {
+        boolean isDeclared = Stream.ofNullable(declaredStreams.get(stream))
+                .flatMap(spec -> spec.presentConsumers().stream())
+                .anyMatch(spec -> spec.name().equals(consumer));
+        boolean hasOneReplica = stream.in(snapshot)
+                .filter(state -> state.config().replicas() == 1)
+                .isPresent();
+        return (!isDeclared && allows(Allowance.ABANDON_UNLISTED_REPLICAS))
+                || (hasOneReplica && allowsFor(Allowance.RESET_CONSUMERS_OF_SINGLE_REPLICAS, stream));
+    }
+}
