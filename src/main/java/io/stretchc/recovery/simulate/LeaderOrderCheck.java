@@ -5,6 +5,7 @@ import static io.stretchc.recovery.steps.Trait.KEEPS_LEADER;
 import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
 
 import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.MetaCondition.MetaLeaderAmong;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.HashMap;
@@ -56,8 +57,8 @@ final class LeaderOrderCheck {
     }
 
     /**
-     * Returns whether a leader move only prepares the next step: a restart of another server, or scaling the stream,
-     * which keeps the leader's replica.
+     * Returns whether a leader move only prepares the next step: a restart of another server, a removal that requires
+     * this meta leader, or scaling the stream, which keeps the leader's replica.
      */
     private static boolean preparesNextStep(List<Step> plan, int step) {
         if (step + 1 == plan.size()) {
@@ -65,6 +66,9 @@ final class LeaderOrderCheck {
         }
         Action action = plan.get(step).action();
         Action next = plan.get(step + 1).action();
+        if (action.stream() == null && next.removedMetaPeer() != null) {
+            return plan.get(step + 1).before().contains(new MetaLeaderAmong(action.preferredLeaders()));
+        }
         return next.restartedServer() != null
                 ? !action.preferredLeaders().contains(next.restartedServer())
                 : next.is(KEEPS_LEADER) && Objects.equals(next.stream(), action.stream());
