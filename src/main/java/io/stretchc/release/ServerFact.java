@@ -43,6 +43,8 @@ public enum ServerFact {
     FAILED_REMAP_CHANGES_NOTHING,
     /** SERVER.REMOVE drops the server from every stream, even if no other can take its place. */
     REMOVED_SERVER_ALWAYS_DROPPED,
+    /** A stream without a leader accepts writes once it is scaled to one replica. */
+    LAST_REPLICA_TAKES_OVER,
     /** A stream with one replica finishes a move, and its consumers keep their positions. */
     SINGLE_REPLICA_MOVES_RELIABLY,
     /** STREAM.PEER.REMOVE takes a peer id. */

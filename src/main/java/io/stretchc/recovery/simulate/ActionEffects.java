@@ -93,7 +93,7 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
     public Outcome preflightCheck(PreflightCheck action) {
         for (ServerName name : world.reachableServers()) {
             Node node = world.nodes().get(name);
-            if (node != null && node.site() != null && action.lostSites().contains(node.site())) {
+            if (node != null && action.lostSites().stream().anyMatch(node::isLostWith)) {
                 return refused(
                         ViolationCause.LOST_SERVER_RESPONDS,
                         name + " of site " + node.site() + " is up, although the site was declared lost");

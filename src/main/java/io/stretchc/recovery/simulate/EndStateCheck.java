@@ -38,6 +38,9 @@ final class EndStateCheck extends SafetyCheck {
         if (end.meta().leader() == null && end.meta().size() > 0) {
             report(ViolationCause.ENDS_WITHOUT_META_LEADER, "the meta group has no leader");
         }
+        if (expected.isPermanentLoss() && end.meta().size() == 1 && end.generation() != Generation.RESCUE) {
+            report(ViolationCause.ENDS_WITHOUT_META_LEADER, "the meta group has one peer, which cannot commit alone");
+        }
         expected.servers().forEach(this::checkServer);
         checkMetaPeers();
         checkDrainedServersCanStop();
@@ -103,7 +106,7 @@ final class EndStateCheck extends SafetyCheck {
         }
     }
 
-    /** Every peer must run, and standby servers must have left. A last remaining server may keep an arbiter. */
+    /** Every peer must run, and standby servers must have left. A last remaining server keeps an arbiter. */
     private void checkMetaPeers() {
         boolean isLastServer =
                 reachable.stream().filter(s -> roleOf(s) != Role.ARBITER).count() <= 1;
@@ -115,6 +118,7 @@ final class EndStateCheck extends SafetyCheck {
             if (role != null
                     && role.votesOnly()
                     && !expected.allowedStandbys().contains(role)
+                    && expected.servers().get(peer) != ServerGoal.STAYS
                     && !(role == Role.ARBITER && isLastServer)) {
                 report(
                         ViolationCause.STANDBY_REMAINS,

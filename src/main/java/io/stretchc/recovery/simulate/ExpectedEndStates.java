@@ -115,6 +115,7 @@ public final class ExpectedEndStates implements Scenario.Visitor<ExpectedEndStat
         expectUnreachableRemoved(restore.site());
         if (restore.sameNames()) {
             expectRunning(start.of(restore.site()));
+            keepStandInsOfOtherSites(restore.site());
         }
         return endState(NO_STANDBY, FullyReplicated.ALL, Expectation.FAILED_BACK);
     }
@@ -265,6 +266,13 @@ public final class ExpectedEndStates implements Scenario.Visitor<ExpectedEndStat
                 .forEach(lost::add);
         lost.removeAll(start.reachableServers());
         lost.forEach(server -> servers.replace(server, ServerGoal.GONE));
+    }
+
+    /** The originals of running stand-ins are among the standbys of a world. */
+    private void keepStandInsOfOtherSites(SiteName rebuiltSite) {
+        start.standbys().stream()
+                .filter(original -> original.role() == Role.SERVER && !rebuiltSite.equals(original.site()))
+                .forEach(original -> servers.put(original.name(), ServerGoal.STAYS));
     }
 
     private void expectRunning(Collection<ServerName> returning) {

@@ -51,6 +51,14 @@ public record Node(
         DISABLED
     }
 
+    /**
+     * Returns whether declaring a site lost declares this server lost. A stand-in has the name of another server, and
+     * can outlive the servers beside which it runs.
+     */
+    boolean isLostWith(SiteName lostSite) {
+        return lostSite.equals(site) && role != Role.STAND_IN;
+    }
+
     Node withTags(List<String> newTags) {
         return new Node(name, site, version, newTags, role, state, processId, configLoadTime);
     }

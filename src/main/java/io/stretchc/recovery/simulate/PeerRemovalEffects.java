@@ -6,6 +6,7 @@ import io.stretchc.recovery.simulate.Outcome.Done;
 import io.stretchc.recovery.simulate.Outcome.Refused;
 import io.stretchc.recovery.simulate.StreamGroup.PeerChange;
 import io.stretchc.recovery.simulate.StreamGroup.Replica;
+import io.stretchc.release.ServerFact;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -50,11 +51,9 @@ record PeerRemovalEffects(World world) {
             return dropPeerAndRefill(after, stream, removed);
         }
         if (stream.canElectLeader(world.reachableServers())) {
-            // Without a matching server, up to 2.11 keep the removed peer listed (2.11.17). 2.12.15 drops it, and
-            // then refuses every update with 400/10124.
-            StreamGroup unreplaced = world.generation() == Generation.EVERY_VOTE
-                    ? stream
-                    : stream.withoutPeer(removed, PeerChange.STUCK);
+            // A stream that has dropped the peer refuses every move with 400/10124 (2.12.15).
+            StreamGroup unreplaced =
+                    isDroppedWithoutSuccessor(stream) ? stream.withoutPeer(removed, PeerChange.STUCK) : stream;
             return replacePeer(after, stream, removed).orElse(unreplaced);
         }
         if (stream.replicasWithData(world.reachableServers()).isEmpty()) {
@@ -63,15 +62,16 @@ record PeerRemovalEffects(World world) {
         return replacePeer(after, stream, removed).orElseGet(() -> withoutSuccessor(stream, removed));
     }
 
-    /**
-     * Only a meta leader that has a replica of the stream drops the peer. Any other leaves it listed. A last peer never
-     * elects itself, which a world shows by keeping the removed one (2.10.27).
-     */
-    private StreamGroup withoutSuccessor(StreamGroup stream, ServerName removed) {
+    /** Only a meta leader that has a replica of the stream drops the peer, except in the first versions of 2.9. */
+    private boolean isDroppedWithoutSuccessor(StreamGroup stream) {
         ServerName metaLeader = world.meta().leader();
-        return metaLeader != null
-                        && stream.peers().containsKey(metaLeader)
-                        && stream.peers().size() > 2
+        return !ServerFact.FAILED_REMAP_CHANGES_NOTHING.isTrueFor(world.version())
+                || (metaLeader != null && stream.peers().containsKey(metaLeader));
+    }
+
+    /** A last peer never elects itself, which a world shows by keeping the removed one (2.10.27). */
+    private StreamGroup withoutSuccessor(StreamGroup stream, ServerName removed) {
+        return isDroppedWithoutSuccessor(stream) && stream.peers().size() > 2
                 ? stream.withoutPeer(removed, PeerChange.STUCK)
                 : stream.withPeers(stream.peers(), null, PeerChange.STUCK);
     }

@@ -112,7 +112,7 @@ final class StepConditionCheck extends SafetyCheck {
         }
         for (SiteName site : action.lostSites()) {
             after.nodes().values().stream()
-                    .filter(n -> site.equals(n.site()))
+                    .filter(n -> n.isLostWith(site))
                     .forEach(n -> failure.put(
                             new Failure(
                                     ViolationCause.ACCEPTS_LOST_SERVER,

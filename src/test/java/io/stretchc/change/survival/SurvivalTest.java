@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stretchc.Topologies;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -173,7 +175,10 @@ class SurvivalTest {
                 planned.add(fullResult instanceof PlanResult.Planned);
             }
         }
-        assertThat(planned).containsExactly(false, true);
+        // A rescue needs no standby servers, so it is never refused here.
+        boolean hasRescue =
+                ServerFact.META_RESCUE.isTrueFor(ServerVersion.parse(version).orElseThrow());
+        assertThat(planned).isEqualTo(hasRescue ? Set.of(true) : Set.of(false, true));
     }
 
     private static String manyStreams(String version, Random random) {

@@ -209,7 +209,8 @@ final class ReferencePlans {
         if (!arbiters.isEmpty()) {
             plan.add(new MoveMetaLeader(alive));
         }
-        for (ServerName arbiter : arbiters) {
+        int staying = alive.size() == 1 && !arbiters.isEmpty() ? 1 : 0; // one peer cannot commit alone
+        for (ServerName arbiter : arbiters.subList(staying, arbiters.size())) {
             plan.add(new RemovePeer(arbiter));
             plan.add(new StopServer(arbiter, Role.ARBITER));
         }

@@ -34,12 +34,39 @@ public record OwnerCommands(PlanningContext context, StreamAssessment stream) {
 
     /** Leaves it to the owner to add the peers that the stream lacks, which nats-server does only from 2.15 on. */
     public void leaveMissingPeers(PlanFindings findings) {
+        leaveMissingPeers(findings, stream.peers().size());
+    }
+
+    /** Like {@link #leaveMissingPeers(PlanFindings)}, for a stream of which only so many peers are to stay. */
+    public void leaveMissingPeers(PlanFindings findings, int stayingPeers) {
         findings.leaveToOwner(
                 stream.id(),
                 OwnerTask.State.UNDER_REPLICATED,
                 "It has fewer peers than replicas. Scaling it down and up adds them, and needs the"
                         + " account's credentials.",
-                List.of(scale(stream.peers().size()), scale(stream.replicas())));
+                List.of(scale(stayingPeers), scale(stream.replicas())));
+    }
+
+    /** Leaves it to the owner to scale a stream without a quorum, in which no peer can be replaced. */
+    public void leaveWithoutQuorum(PlanFindings findings, int possibleReplicas) {
+        int holders = stream.holders().size();
+        findings.leaveToOwner(
+                stream.id(),
+                OwnerTask.State.UNAVAILABLE,
+                "Too few of its peers are left to elect a leader. Scaling it down to them needs the"
+                        + " account's credentials.",
+                possibleReplicas > holders
+                        ? List.of(scale(holders), scale(possibleReplicas))
+                        : List.of(scale(holders)));
+    }
+
+    /** Records that no command can give the stream its replicas yet. */
+    public void leaveUntilServersJoin(PlanFindings findings) {
+        findings.leaveToOwner(
+                stream.id(),
+                OwnerTask.State.UNDER_REPLICATED,
+                "Too few servers match the placement. It lacks replicas until more of them join.",
+                List.of());
     }
 
     public String stepDown() {

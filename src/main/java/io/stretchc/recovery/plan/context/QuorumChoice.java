@@ -16,6 +16,7 @@ import io.stretchc.release.Technique;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,11 +58,17 @@ public record QuorumChoice(
         }
         List<ServerName> unreachable = context.unreachableMembersOutsideSite();
         if (Quorum.isReached(unreachable.size(), groupSize)) {
-            return refused(Refusal.of(Reason.SURVIVORS_MISSING, """
+            return refused(Refusal.of(
+                    Reason.SURVIVORS_MISSING,
+                    """
                 A failover could cause split-brain. Apart from %s, a majority of the meta group is unreachable:
                 %s. If these servers are only partitioned, both sides would accept writes.
 
-                Start them, or run `stretchc status TOPOLOGY` from their side of the network.""", context.describeScope(), unreachable));
+                Start them, or run `stretchc status TOPOLOGY` from their side of the network. If they are permanently
+                lost too, run %s.""",
+                    context.describeScope(),
+                    unreachable,
+                    SuggestedCommands.declareLostToo(context, unreachable)));
         }
         return selector.select();
     }
@@ -129,13 +136,28 @@ public record QuorumChoice(
         /** Both techniques start empty servers with new names. They differ in how many are needed. */
         private QuorumChoice tryArbiters(Technique technique) {
             int needed = technique.serversNeeded(version, groupSize, reachableVotes);
-            List<ServerModel> arbiters = context.cluster().standbys(Role.ARBITER).stream()
-                    .filter(arbiter -> !context.isSite(arbiter.site()))
-                    .filter(arbiter -> !context.reachableMembers().contains(arbiter.name()))
-                    .sorted(Comparator.comparing(arbiter -> !hasSurvivorIn(arbiter.site())))
+            List<ServerModel> declared = findStandbys(Role.ARBITER)
+                    .filter(arbiter -> !context.metaMembers().contains(arbiter.name()))
+                    .toList();
+            int removed = Math.min(declared.size(), countRemovedArbiters(technique));
+            int reusable = ServerFact.REMOVED_NAMES_EXPIRE.isTrueFor(version) ? removed : 0;
+            List<ServerModel> arbiters = Stream.concat(
+                            declared.stream().skip(removed), declared.stream().limit(reusable))
                     .limit(needed)
                     .toList();
             int available = arbiters.size();
+            if (available < needed && removed > reusable) {
+                return refused(Refusal.ofLiteral(
+                        Reason.STANDBYS_MISSING,
+                        """
+                Not enough arbiters to restore the quorum. An earlier failover may have removed %s, and nats-server
+                %s does not admit a removed name again.
+
+                Add %s with [a new name|new names] after the others under `arbiters` of a surviving site, and compile.""",
+                        ServerModel.names(declared.subList(0, removed)),
+                        version,
+                        needed - available));
+            }
             if (available < needed) {
                 return refused(Refusal.ofLiteral(
                         Reason.STANDBYS_MISSING,
@@ -167,6 +189,34 @@ public record QuorumChoice(
                 at the same time.""", names, groupSize, reachableVotes));
         }
 
+        /** Returns how many arbiters the failover from the servers that are absent has needed. No server reports that. */
+        private int countRemovedArbiters(Technique technique) {
+            List<ServerName> absent = Lists.without(context.declaredVoters(), context.metaMembers());
+            int sizeBefore = groupSize + context.filterUnreachable(absent).size();
+            return Quorum.isReached(groupSize, sizeBefore)
+                    ? 0
+                    : technique.serversNeeded(version, sizeBefore, groupSize);
+        }
+
+        private boolean wasLostEarlier(@Nullable SiteName site) {
+            List<ServerName> servers =
+                    context.topology().site(site).map(context::declaredVoters).orElse(List.of());
+            return !servers.isEmpty()
+                    && servers.stream()
+                            .allMatch(server -> context.isRunningStandIn(server)
+                                    || (!context.isMetaMember(server)
+                                            && !context.isRunning(server)
+                                            && context.reachableReplacements(server)
+                                                    .isEmpty()));
+        }
+
+        /** Returns the standbys outside lost sites, those of sites with survivors first. */
+        private Stream<ServerModel> findStandbys(Role role) {
+            return context.cluster().standbys(role).stream()
+                    .filter(standby -> !context.isSite(standby.site()) && !wasLostEarlier(standby.site()))
+                    .sorted(Comparator.comparing(standby -> !hasSurvivorIn(standby.site())));
+        }
+
         /**
          * A site can be without survivors even if the plan is not about it: the operator may name all its servers as
          * lost.
@@ -179,11 +229,15 @@ public record QuorumChoice(
         QuorumChoice tryStandIns() {
             List<ServerName> unreachable = context.unreachableMembersOutsideSite();
             if (!unreachable.isEmpty()) {
-                return refused(Refusal.of(Reason.SURVIVORS_MISSING, """
+                return refused(Refusal.of(
+                        Reason.SURVIVORS_MISSING,
+                        """
                 Cannot start stand-ins while %s [is|are] unreachable. The empty stand-ins could elect a stream
                 leader without the server that has the data, which is then discarded.
 
-                Start [it|them], then run this command again.""", unreachable));
+                Start [it|them], then run this command again. If [it is|they are] permanently lost too, run %s.""",
+                        unreachable,
+                        SuggestedCommands.declareLostToo(context, unreachable)));
             }
             List<ServerName> lostMembers = context.lostMembers();
             List<ServerModel> standIns = lostMembers.stream()
@@ -211,8 +265,8 @@ public record QuorumChoice(
         }
 
         private Optional<ServerModel> findStandIn(ServerName lostMember) {
-            return context.cluster().standbys(Role.STAND_IN).stream()
-                    .filter(standIn -> standIn.name().equals(lostMember) && !context.isSite(standIn.site()))
+            return findStandbys(Role.STAND_IN)
+                    .filter(standIn -> standIn.name().equals(lostMember))
                     .findFirst();
         }
 
@@ -238,11 +292,11 @@ public record QuorumChoice(
 
         private QuorumChoice tryRescue() {
             int votes = context.countVotes(context.votingMembers());
-            if (votes < 2) {
+            if (votes == 0) {
                 return refused(Refusal.of(Reason.SURVIVORS_MISSING, """
-                Only one peer of the meta group is up. META.RESCUE with a quorum of 1 is untested.
+                No reachable peer of the meta group has its Raft log, which META.RESCUE needs.
 
-                Start another surviving server, then run this command again."""));
+                Start a server that still has its store, then run this command again."""));
             }
             return chosen(Technique.RESCUE, List.of(), Messages.format("""
                 The quorum is restored with META.RESCUE, which lowers it to %s of %s peers for five minutes. No

@@ -62,9 +62,12 @@ public final class Readmission {
         followerToRestart = chooseFollower();
     }
 
-    /** Readmits single servers. Arbiters stay. */
+    /** Readmits single servers. Arbiters stay, unless this ends a failover and no drain needs them. */
     public static Readmission ofServers(PlanningContext context, Scenario.Readmit request) {
-        return new Readmission(context, request, Goal.REJOIN, List.of());
+        boolean endsFailover = !context.absentServers().isEmpty()
+                && request.servers().containsAll(context.filterUnreachable(context.declaredVoters()))
+                && context.snapshot().drainedServers(context.cluster()).isEmpty();
+        return new Readmission(context, request, Goal.REJOIN, endsFailover ? context.runningArbiters() : List.of());
     }
 
     /** Readmits the site with empty stores, and removes the arbiters that voted in its place. */

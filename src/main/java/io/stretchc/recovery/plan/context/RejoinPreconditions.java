@@ -314,12 +314,16 @@ final class RejoinPreconditions {
         if (!needsRestart || readmission().followerToRestart() != null) {
             return List.of();
         }
-        return List.of(Refusal.of(Reason.NO_FOLLOWER_CAN_RESTART, """
+        return List.of(Refusal.of(
+                Reason.NO_FOLLOWER_CAN_RESTART,
+                """
                 No follower can be restarted without losing a quorum. nats-server %s accepts a removed name only
                 after a restarted follower becomes the meta leader.
 
                 Start the unreachable peers and wait until all streams are fully replicated. Alternatively, set
-                `replacements` for the site, so that the server can rejoin under a new name.""", context.version()));
+                `replacements` for the site, compile, and rebuild under new names: %s.""",
+                context.version(),
+                SuggestedCommands.rebuildUnderNewNames(readmission().requestedServers())));
     }
 
     private Readmission readmission() {

@@ -167,13 +167,37 @@ public record StreamAssessment(
                 && !context.absentServers().isEmpty();
     }
 
+    /**
+     * Returns the unreachable peers that were not declared lost. A peer that an earlier failover has removed from the
+     * meta group was, although the stream may still list it.
+     */
+    public List<ServerName> peersThatMayReturn(PlanningContext context) {
+        return context.unreachableOutsideSite(peersInMetaGroup(context));
+    }
+
+    /** Returns the peers that are in the meta group, reachable or not. */
+    public List<ServerName> peersInMetaGroup(PlanningContext context) {
+        return peers().stream().filter(context::isMetaMember).toList();
+    }
+
+    /** Returns whether an earlier removal has left the stream a peer short, which no later removal makes up for. */
+    public boolean lacksPeerSinceRemoval(PlanningContext context) {
+        return !hasNoSurvivor()
+                && !hasUnnamedPeer()
+                && peersInMetaGroup(context).size() < replicas;
+    }
+
     public boolean hasStandInPeer(PlanningContext context) {
         return peers().stream().anyMatch(context::isRunningStandIn);
     }
 
     /** Returns whether a replica is missing or not current. */
     public boolean isBehind() {
-        return isDegraded || state.members().stream().anyMatch(peer -> !peer.keepsUp());
+        return isDegraded || hasLaggingPeer();
+    }
+
+    public boolean hasLaggingPeer() {
+        return state.members().stream().anyMatch(peer -> !peer.keepsUp());
     }
 
     /** Returns whether a reachable peer has no replica, such as a server that came back with an empty store. */

@@ -34,6 +34,11 @@ public final class SuggestedCommands {
         return allPeersAreUp ? plan() : plan(options, sites);
     }
 
+    /** Formats the command that starts the replacements of lost servers. */
+    public static String rebuildUnderNewNames(Collection<ServerName> servers) {
+        return plan("--rebuild", List.of(FailureScope.encode(servers)));
+    }
+
     /** Formats {@code stretchc plan} without options. */
     public static String plan() {
         return "`" + PLAN_COMMAND + "TOPOLOGY`";
@@ -47,6 +52,12 @@ public final class SuggestedCommands {
     /** Formats the command that declares servers lost. If their names are unknown, the operator must fill them in. */
     public static String declareLost(Collection<ServerName> servers) {
         return plan("--lost", List.of(servers.isEmpty() ? "SERVER,SERVER" : FailureScope.encode(servers)));
+    }
+
+    /** Formats the command that declares servers lost, together with those that the plan is about. */
+    public static String declareLostToo(PlanningContext context, Collection<ServerName> servers) {
+        return plan(
+                "--lost", List.of(FailureScope.encode(List.of(context.failureScope(), FailureScope.encode(servers)))));
     }
 
     /** Returns the advice to fail over from the site, which is down, before it is restored. */

@@ -5,6 +5,7 @@ import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.builder.ServerSteps.Readiness;
 import io.stretchc.recovery.plan.builder.ServerSteps.Store;
@@ -12,6 +13,8 @@ import io.stretchc.recovery.plan.builder.StepDraft;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.Readmission;
+import io.stretchc.recovery.plan.context.StreamAssessment;
+import io.stretchc.recovery.plan.context.SuggestedCommands;
 import io.stretchc.recovery.plan.warning.AvailabilityWarning;
 import io.stretchc.recovery.plan.warning.DataWarning;
 import io.stretchc.recovery.plan.warning.ServerWarning;
@@ -25,8 +28,10 @@ import io.stretchc.recovery.steps.MetaCondition.QuorumWithout;
 import io.stretchc.recovery.steps.ServerCondition.JetStreamDisabled;
 import io.stretchc.recovery.steps.ServerCondition.JetStreamEnabled;
 import io.stretchc.recovery.steps.ServerCondition.Unreachable;
+import io.stretchc.release.Quorum;
 import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.TreeSet;
 
@@ -41,8 +46,8 @@ import java.util.TreeSet;
  *   <li>Check which servers are reachable.
  *   <li>Move streams that only stand-ins hold to survivors, because the originals come back empty.
  *   <li>Start the members that are stopped, which adds votes for the following steps.
- *   <li>Replace the stand-ins with their originals one at a time. Both are the same peer, so no admission is needed.
  *   <li>Stop removed servers that run, restart a follower and make it leader, and start the removed servers.
+ *   <li>Replace the stand-ins with their originals one at a time. Both are the same peer, so no admission is needed.
  *   <li>Move the streams home and remove the arbiters (see {@link StreamFailbackPlanner}).
  * </ol>
  */
@@ -60,16 +65,33 @@ public final class ReadmitPlanner extends StreamFailbackPlanner {
     }
 
     @Override
+    protected void decide() {
+        int peers = context.snapshot().meta().size();
+        if (!readmission.replacedByStandIn().isEmpty() && !Quorum.isReached(peers - 1, peers)) {
+            findings.refuse(
+                    Reason.STANDBYS_MISSING,
+                    """
+                The meta group would lose its quorum while a stand-in stops, because it has only %s peers.
+
+                Rebuild the server under a new name: set `replacements` for its site, compile, and run %s.""",
+                    peers,
+                    SuggestedCommands.rebuildUnderNewNames(readmission.requestedServers()));
+        }
+        super.decide();
+    }
+
+    @Override
     protected PlanResult buildSteps() {
         List<ServerName> currentMembers =
                 Lists.without(context.filterReachable(finalHosts()), readmission.removedServers());
         steps.cluster().addPreflightCheck(currentMembers, readmission.stoppedServers());
         moveStreamsOffStandIns();
-        readmission.stoppedMembers().forEach(this::startMember);
-        readmission.replacedByStandIn().forEach(this::replaceStandIn);
+        readmission.stoppedMembers().forEach(member -> startMember(member, readmission.removedServers()));
         if (readmission.needsAdmission()) {
             admitRemovedServers(currentMembers);
+            awaitStreamsOnStandIns();
         }
+        readmission.replacedByStandIn().forEach(this::replaceStandIn);
         String awaitMembersReason =
                 "Only the meta leader's peer list confirms that a server has rejoined. Streams move after"
                         + " all servers are current.";
@@ -96,11 +118,11 @@ public final class ReadmitPlanner extends StreamFailbackPlanner {
                 .addWithReason(
                         "A stand-in and its original have the same name, so they must never run at the same time."
                                 + " The peer stays in the meta group.");
-        startMember(original);
+        startMember(original, List.of());
     }
 
     /** Starts a server whose name is still a member, and waits until it has its replicas. */
-    private void startMember(ServerModel server) {
+    private void startMember(ServerModel server, Collection<ServerName> notYetAdmitted) {
         ServerName name = server.name();
         Store store = readmission.membersStartEmpty() ? Store.EMPTY : Store.KEPT;
         StepDraft start = steps.servers()
@@ -121,7 +143,28 @@ public final class ReadmitPlanner extends StreamFailbackPlanner {
             start.addWithReason("The server is still a peer, so it starts with its existing store and catches up.");
         }
         String reason = "The replica on " + Messages.quote(name) + " must be current before the next server stops.";
-        awaitStreams(unmovedStreamsOn(name), reason);
+        unmovedStreamsOn(name)
+                .forEach(stream -> awaitPresentPeers(stream, notYetAdmitted).addWithReason(reason));
+    }
+
+    private void awaitStreamsOnStandIns() {
+        List<ServerName> standIns = ServerModel.names(readmission.replacedByStandIn());
+        context.streams(stream -> stream.leader() != null
+                        && stream.peers().stream().anyMatch(standIns::contains)
+                        && stream.lacksPeerSinceRemoval(context))
+                .forEach(stream -> awaitPresentPeers(stream, List.of())
+                        .addWithReason(
+                                "A replica on a server that has rejoined must be current before a stand-in stops."));
+    }
+
+    /** A stream that lacks peers may get them only later, from its owner. */
+    private StepDraft awaitPresentPeers(StreamAssessment stream, Collection<ServerName> notYetAdmitted) {
+        int peers = (int) Lists.without(stream.peers(), notYetAdmitted).stream()
+                .filter(peer -> context.isMetaMember(peer) || finalHosts().contains(peer))
+                .count();
+        return peers < stream.replicas()
+                ? steps.streams().awaitReplicas(stream, peers, List.of())
+                : steps.streams().awaitReplication(stream);
     }
 
     private void admitRemovedServers(List<ServerName> currentMembers) {

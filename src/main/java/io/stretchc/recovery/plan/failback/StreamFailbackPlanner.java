@@ -4,6 +4,7 @@ import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Tag;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.OwnerTask;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Refusal;
@@ -21,11 +22,13 @@ import io.stretchc.recovery.plan.context.PlacementSearch;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.ReturningServers;
 import io.stretchc.recovery.plan.context.StreamAssessment;
+import io.stretchc.recovery.plan.context.SuggestedCommands;
 import io.stretchc.recovery.plan.warning.DataWarning;
 import io.stretchc.recovery.plan.warning.FollowUpWarning;
 import io.stretchc.recovery.plan.warning.PlacementWarning;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.release.Quorum;
 import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -138,10 +141,15 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
             streamsLeavingStandIns.add(stream);
             return;
         }
-        findings.addRefusal(Refusal.ofLiteral(Reason.TOO_FEW_SERVERS, """
+        findings.refuse(
+                Reason.TOO_FEW_SERVERS,
+                """
                 Stream `%s` would lose its messages. Only stand-ins have its replicas, the servers that replace
                 them start empty, and there are no credentials to move it to another placement.
-                Rebuild the site under new names: omit `--same-names`.""", stream.id()));
+
+                Rebuild the servers under new names: set `replacements` for their site, compile, and run %s.""",
+                stream.id(),
+                SuggestedCommands.rebuildUnderNewNames(returningServers.names()));
     }
 
     private void decideGoal(StreamAssessment stream) {
@@ -162,6 +170,9 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
                 Give more servers these tags, each with a distinct unique tag.""", stream.id(), homeTags, candidates, stream.replicas());
             } else {
                 streamsWithTooSmallHome.add(stream.id());
+                if (stream.peers().size() < stream.replicas()) {
+                    new OwnerCommands(context, stream).leaveUntilServersJoin(findings);
+                }
             }
             return;
         }
@@ -205,16 +216,49 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
         List<ServerName> stalePeers = Lists.without(context.filterUnreachable(stream.peers()), finalHosts()).stream()
                 .filter(peer -> !context.isMetaMember(peer))
                 .toList();
-        if (!stalePeers.isEmpty() || stream.hasUnnamedPeer()) {
+        boolean hasStalePeer = !stalePeers.isEmpty() || stream.hasUnnamedPeer();
+        boolean lacksPeer = stream.peers().size() < stream.replicas() && !stream.hasUnnamedPeer();
+        if (!hasStalePeer && !lacksPeer) {
+            return false;
+        }
+        refuseIfStandbyIsNeeded(stream, owner);
+        boolean fits = placements.canHold(stream.tags(), stream.replicas());
+        boolean acceptsWrites = stream.leader() != null || stream.hasQuorum();
+        if (!fits && acceptsWrites) {
+            owner.leaveUntilServersJoin(findings);
+        } else if (!acceptsWrites && !stream.hasUnnamedPeer()) {
+            owner.leaveWithoutQuorum(
+                    findings,
+                    Math.min(
+                            stream.replicas(),
+                            placements.candidates(stream.tags()).size()));
+        } else if (hasStalePeer && !lacksPeer) {
             owner.leaveStalePeers(findings, stalePeers);
-            return true;
+        } else if (!isRefilledByJoiningServer(stream)) {
+            owner.leaveMissingPeers(findings, stream.peers().size() - stalePeers.size());
+        } else {
+            return false;
         }
-        if (stream.peers().size() < stream.replicas()
-                && !ServerFact.MISSING_REPLICAS_REFILLED.isTrueFor(context.version())) {
-            owner.leaveMissingPeers(findings);
-            return true;
+        return true;
+    }
+
+    private boolean isRefilledByJoiningServer(StreamAssessment stream) {
+        return ServerFact.MISSING_REPLICAS_REFILLED.isTrueFor(context.version())
+                && placements.possibleNewPeers(stream.tags(), stream.peers()).stream()
+                        .anyMatch(server -> !context.isMetaMember(server));
+    }
+
+    /** A stream with stale or missing peers cannot move its replica off a standby before that is removed. */
+    private void refuseIfStandbyIsNeeded(StreamAssessment stream, OwnerCommands owner) {
+        List<ServerName> staying = Lists.without(stream.holders(), returningServers.standIns());
+        if (staying.size() < stream.holders().size() && !Quorum.isReached(staying.size(), stream.replicas())) {
+            findings.addRefusal(new Refusal(
+                    Reason.HOLDER_STILL_NEEDED,
+                    Messages.format(
+                            "Stream `%s` needs its replicas on stand-ins, and cannot move them while it lacks others.",
+                            stream.id()),
+                    "Have its owner run `" + owner.scale(stream.holders().size()) + "`, then run this command again."));
         }
-        return false;
     }
 
     private void decideDetour(StreamAssessment stream, List<String> homeTags) {
@@ -325,7 +369,13 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
     protected final Stream<StreamAssessment> unmovedStreamsOn(ServerName server) {
         return context.streams(stream -> !stream.hasNoSurvivor()
                 && stream.peers().contains(server)
-                && !steps.projected().hasPeerChanges(stream));
+                && (!steps.projected().hasPeerChanges(stream) || isOnlyScaled(stream)));
+    }
+
+    /** Scaling up adds peers, and keeps those on standbys. */
+    private boolean isOnlyScaled(StreamAssessment stream) {
+        Goal goal = goals.get(stream);
+        return goal != null && goal.replicas() > stream.replicas() && Tag.areEquivalent(goal.tags(), stream.tags());
     }
 
     /** Warns that the old stores of these servers may hold the last acknowledged messages. */

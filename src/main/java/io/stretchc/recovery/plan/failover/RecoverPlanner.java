@@ -11,13 +11,16 @@ import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.builder.PlacementWarnings;
 import io.stretchc.recovery.plan.builder.StalledCopies;
 import io.stretchc.recovery.plan.builder.StepDraft;
+import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.MoveCapacity;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.QuorumChoice;
 import io.stretchc.recovery.plan.context.StreamAssessment;
+import io.stretchc.recovery.plan.context.SuggestedCommands;
 import io.stretchc.recovery.plan.failover.StreamRecoveryDecisions.Recreation;
 import io.stretchc.recovery.plan.failover.StreamRecoveryDecisions.ScaleDown;
 import io.stretchc.recovery.plan.warning.DataWarning;
+import io.stretchc.recovery.plan.warning.FollowUpWarning;
 import io.stretchc.recovery.plan.warning.ObservationWarning;
 import io.stretchc.recovery.plan.warning.PlanWarning;
 import io.stretchc.recovery.plan.warning.ServerWarning;
@@ -28,9 +31,11 @@ import io.stretchc.release.Quorum;
 import io.stretchc.release.Technique;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -78,7 +83,7 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
     private boolean isAlreadyRecovered() {
         return context.hasMetaLeader()
                 && context.lostMembers().isEmpty()
-                && context.runningArbiters().isEmpty()
+                && arbitersToRemove().isEmpty()
                 && !decisions.changesStreams()
                 && decisions.streamsRepairedInPlace().isEmpty()
                 && context.streams().stream().noneMatch(this::isStillRecovering)
@@ -94,7 +99,7 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
     }
 
     private boolean isCatchingUpOnStandIns(StreamAssessment stream) {
-        return stream.isBehind()
+        return (stream.hasEmptyPeer(context) || stream.hasLaggingPeer())
                 && stream.hasStandInPeer(context)
                 && context.filterUnreachable(stream.peers()).isEmpty();
     }
@@ -109,11 +114,17 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
                 - arbiters;
         int reachable = context.countVotes(context.reachableMembers()) - arbiters;
         if (order != RecoveryOrder.STAND_INS && !Quorum.isReached(reachable, remaining)) {
-            findings.refuse(Reason.SURVIVORS_MISSING, """
+            findings.refuse(
+                    Reason.SURVIVORS_MISSING,
+                    """
                 The meta group would have no quorum after the failover. Only %s of the remaining %s peers are
                 up.
 
-                Start the other surviving servers, then run this command again.""", reachable, remaining);
+                Start the other surviving servers, then run this command again. If they are permanently lost too,
+                run %s.""",
+                    reachable,
+                    remaining,
+                    SuggestedCommands.declareLostToo(context, context.unreachableMembersOutsideSite()));
         }
     }
 
@@ -152,7 +163,15 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
     private String describeStreamsLeftToOwners() {
         long degraded = context.streams(StreamAssessment::isDegraded).count();
         return degraded == 0 ? "" : " " + Messages.format("""
-                %s [stream lacks|streams lack] replicas that no failover can restore. `stretchc status` lists [it|them].""", degraded);
+                %s [stream lacks|streams lack] replicas that no failover can restore. `stretchc status` lists [it|them].""", degraded) + describeOwnerCommands();
+    }
+
+    /** A plan gives these commands too, but not while a peer of the stream may still return. */
+    private String describeOwnerCommands() {
+        return systemAccountRecovery.commandsForUnavailableStreams().entrySet().stream()
+                .map(account -> " To make the streams of account " + Messages.quote(account.getKey())
+                        + " writable, its owner must run `" + String.join(" && ", account.getValue()) + "`.")
+                .collect(Collectors.joining());
     }
 
     /** Restores come first, because the stand-ins bring lost streams back empty and writable. */
@@ -355,9 +374,13 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
     /** From 2.15 on, the removals have already changed the peers, and this only updates the configuration. */
     private void scaleToFinalReplicas() {
         for (ScaleDown scaleDown : decisions.scaleDowns()) {
+            StreamAssessment stream = scaleDown.stream();
+            if (order == RecoveryOrder.REMOVALS_FIRST && scaleDown.finalReplicas() == stream.replicas()) {
+                moves.scale(stream, scaleDown.interimReplicas(), "Scaling down and up adds the missing replicas.");
+            }
             if (order == RecoveryOrder.REMOVALS_FIRST || scaleDown.finalReplicas() != scaleDown.interimReplicas()) {
                 moves.scale(
-                        scaleDown.stream(),
+                        stream,
                         scaleDown.finalReplicas(),
                         "This is the number of surviving servers that can host the stream.");
             }
@@ -417,7 +440,7 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
     }
 
     private void removeArbiters() {
-        Set<ServerName> arbiters = temporaryArbiters();
+        Set<ServerName> arbiters = arbitersToRemove();
         if (arbiters.isEmpty()) {
             return;
         }
@@ -452,6 +475,24 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
                 .forEach(stream -> awaitWithoutLostPeers(stream, reason));
     }
 
+    private Set<ServerName> arbitersToRemove() {
+        Set<ServerName> arbiters = temporaryArbiters();
+        findRemainingArbiter().ifPresent(arbiters::remove);
+        return arbiters;
+    }
+
+    /** A meta group with one peer has a leader, but commits nothing (2.10.27), so a last server keeps an arbiter. */
+    private Optional<ServerName> findRemainingArbiter() {
+        List<ServerName> staying = Lists.without(context.metaMembers(), context.lostMembers());
+        Set<ServerName> arbiters = temporaryArbiters();
+        if (order == RecoveryOrder.STAND_INS || context.countVotes(Lists.without(staying, arbiters)) > 1) {
+            return Optional.empty();
+        }
+        return arbiters.stream()
+                .filter(arbiter -> context.isReachable(arbiter) || !context.isRunning(arbiter))
+                .max(Comparator.naturalOrder());
+    }
+
     /** Returns the arbiters that already run and those that this plan starts. Do not call it if stand-ins are used. */
     private Set<ServerName> temporaryArbiters() {
         var arbiters = new TreeSet<>(context.runningArbiters());
@@ -461,9 +502,10 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
 
     private void moveLeaders() {
         decisions.moves().keySet().forEach(this::moveLeaderToPreferredSite);
-        List<ServerName> preferred = context.preferredLeaders(context.survivors());
+        List<ServerName> preferred = placements.preferredMetaLeaders();
         // A stand-in may have won the election. If there are arbiters, the leader has moved before their removal.
         boolean mayLeadElsewhere = order == RecoveryOrder.STAND_INS
+                || (arbitersToRemove().isEmpty() && findRemainingArbiter().isPresent())
                 || ((temporaryArbiters().isEmpty()
                                 || systemAccountRecovery.requiredMetaLeader().isPresent())
                         && preferred.size() < context.survivors().size());
@@ -478,6 +520,7 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
         PlacementWarnings.describeManualFailback(context, decisions.moves().keySet())
                 .ifPresent(findings::warn);
         new StalledCopies(context).leaveToOwners(findings);
+        findRemainingArbiter().map(FollowUpWarning.ArbiterStays::new).ifPresent(findings::warn);
         addCommonWarnings();
         if (!context.hasMetaLeader() && order != RecoveryOrder.STAND_INS) {
             findings.warn(new ObservationWarning.StreamsUnlisted());

@@ -28,6 +28,7 @@ import io.stretchc.recovery.plan.warning.UnderReplicatedWarning;
 import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.Quorum;
+import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -59,6 +60,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class StreamRecoveryDecisions {
     private static final String NEEDS_CREDENTIALS = "Changing it needs the account's credentials.";
+    private static final int SMALLEST_GROUP_WITH_A_MINORITY = 3;
 
     /**
      * Too few servers are left for a stream, so it is scaled to its holders and then to all servers that can hold it.
@@ -199,17 +201,29 @@ final class StreamRecoveryDecisions {
         blockedStreams.values().forEach(servers::addAll);
         if (order == RecoveryOrder.REMOVALS_FIRST) {
             findings.refuse(
-                    Reason.SURVIVORS_MISSING, """
+                    Reason.SURVIVORS_MISSING,
+                    """
                 %s [is|are] also unreachable. nats-server %s cannot move a stream without a quorum until all its
                 unreachable peers are up or removed. Affected streams: %s.
 
-                Start %s, then run this command again.""", servers, context.version(), blockedStreams.keySet(), servers);
+                Start %s, then run this command again. If that is impossible, run %s.""",
+                    servers,
+                    context.version(),
+                    blockedStreams.keySet(),
+                    servers,
+                    SuggestedCommands.declareLostToo(context, servers));
         } else {
-            findings.refuse(Reason.LAST_REPLICA_AT_RISK, """
+            findings.refuse(
+                    Reason.LAST_REPLICA_AT_RISK,
+                    """
                 %s [is|are] also unreachable, and may have the last replica of %s. After the failover, empty
                 peers would elect a leader and discard those messages.
 
-                Start %s, then run this command again.""", servers, blockedStreams.keySet(), servers);
+                Start %s, then run this command again. To give up those messages instead, run %s.""",
+                    servers,
+                    blockedStreams.keySet(),
+                    servers,
+                    SuggestedCommands.declareLostToo(context, servers));
         }
     }
 
@@ -227,8 +241,9 @@ final class StreamRecoveryDecisions {
                 && fitsOwnPlacement(stream)) {
             return; // It is already on its way to the survivors.
         }
-        List<ServerName> unreachablePeers = context.unreachableOutsideSite(stream.peers());
-        if (order == RecoveryOrder.REMOVALS_FIRST && !unreachablePeers.isEmpty()) {
+        List<ServerName> unreachablePeers = stream.peersThatMayReturn(context);
+        boolean hasOnlyEmptyReplicas = order == RecoveryOrder.MOVES_FIRST && stream.lastSequence() == 0;
+        if ((order == RecoveryOrder.REMOVALS_FIRST || hasOnlyEmptyReplicas) && !unreachablePeers.isEmpty()) {
             blockedStreams.put(stream.id(), unreachablePeers);
             return;
         }
@@ -333,8 +348,10 @@ final class StreamRecoveryDecisions {
             return;
         }
         Optional<List<String>> fallbackTags = placements.findFallbackTags(stream);
-        List<ServerName> unreachablePeers = context.unreachableOutsideSite(stream.peers());
-        if (fitsOwnPlacement(stream) && unreachablePeers.isEmpty()) {
+        List<ServerName> unreachablePeers = stream.peersThatMayReturn(context);
+        if (fitsOwnPlacement(stream) && needsRescaling(stream) && canScaleDown(stream)) {
+            scaleDown(stream);
+        } else if (fitsOwnPlacement(stream) && unreachablePeers.isEmpty()) {
             streamsRepairedInPlace.add(stream);
         } else if (fitsOwnPlacement(stream)) {
             findings.warn(new UnderReplicatedWarning.PeersUnreachable(stream.id(), unreachablePeers));
@@ -348,6 +365,12 @@ final class StreamRecoveryDecisions {
         }
     }
 
+    /** Up to 2.14, a removal replaces only the removed peer. From 2.15 on, any removal fills the stream. */
+    private boolean needsRescaling(StreamAssessment stream) {
+        boolean losesPeer = stream.peers().stream().anyMatch(context.lostMembers()::contains);
+        return stream.lacksPeerSinceRemoval(context) && (order == RecoveryOrder.MOVES_FIRST || !losesPeer);
+    }
+
     private boolean fitsOwnPlacement(StreamAssessment stream) {
         return placements.canHold(stream.tags(), stream.replicas());
     }
@@ -357,7 +380,7 @@ final class StreamRecoveryDecisions {
      * empty peer, which nats-server could keep instead of a holder.
      */
     private boolean canScaleDown(StreamAssessment stream) {
-        return context.unreachableOutsideSite(stream.peers()).isEmpty() && !stream.hasEmptyPeer(context);
+        return stream.peersThatMayReturn(context).isEmpty() && !stream.hasEmptyPeer(context);
     }
 
     private void scaleDown(StreamAssessment stream) {
@@ -377,6 +400,12 @@ final class StreamRecoveryDecisions {
             return;
         }
         scaleDowns.add(new ScaleDown(stream, interimReplicas, finalReplicas));
+        if (finalReplicas == 1
+                && stream.hasOnlyMinorityLeft()
+                && !ServerFact.LAST_REPLICA_TAKES_OVER.isTrueFor(context.version())) {
+            findings.warn(new FollowUpWarning.RestartLastReplica(
+                    stream.id(), stream.holders().get(0), context.version()));
+        }
         if (finalReplicas < replicas) {
             boolean failbackKnowsReplicas = context.declarationOf(stream).isPresent()
                     || OriginalPlacement.isRecorded(/* hasDeclaredPlacement= */ false, context.version());
@@ -399,7 +428,28 @@ final class StreamRecoveryDecisions {
                 placement,
                 isDeclared,
                 revivedByRemovals,
-                context.unreachableOutsideSite(stream.peers()));
+                stream.peers().isEmpty()
+                        ? findPossibleHolders(tags, stream.replicas())
+                        : context.unreachableOutsideSite(stream.peers()));
+    }
+
+    /**
+     * Returns the unreachable servers outside the site that may have a replica of a stream whose peers are unknown, and
+     * that the successors of the lost peers could outvote.
+     *
+     * @param replicas 0 if unknown
+     */
+    private List<ServerName> findPossibleHolders(List<String> tags, int replicas) {
+        int size = replicas == 0 ? SMALLEST_GROUP_WITH_A_MINORITY : replicas;
+        long lost = context.lostMembers().stream()
+                .filter(server -> Tag.matches(context.tagsOf(server), tags))
+                .count();
+        if (!Quorum.isReached(Math.min(lost, size - 1), size)) {
+            return List.of();
+        }
+        return context.unreachableMembersOutsideSite().stream()
+                .filter(server -> Tag.matches(context.tagsOf(server), tags))
+                .toList();
     }
 
     private LostStream toLostStream(StreamSpec missing) {
@@ -411,7 +461,7 @@ final class StreamRecoveryDecisions {
                 placement,
                 /* isDeclared= */ true,
                 revivedByRemovals,
-                List.of());
+                findPossibleHolders(tagsOf(placement), missing.replicas()));
     }
 
     private static List<String> tagsOf(@Nullable Placement placement) {
@@ -489,7 +539,9 @@ final class StreamRecoveryDecisions {
             return;
         }
         Optional<List<String>> tags = placements.findFallbackTags(stream.placement(), stream.replicas());
-        if (!context.hasCredentialsFor(loss.id())) {
+        if (mayOtherServersReturn()) {
+            leaveUnrecovered(stream, StreamNotRecreated.Cause.REPLICA_MAY_RETURN);
+        } else if (!context.hasCredentialsFor(loss.id())) {
             leaveUnrecovered(stream, StreamNotRecreated.Cause.NO_CREDENTIALS);
             findings.leaveToOwner(
                     loss.id(),
@@ -500,8 +552,6 @@ final class StreamRecoveryDecisions {
             leaveUnrecovered(stream, StreamNotRecreated.Cause.UNDECLARED);
         } else if (tags.isEmpty()) {
             leaveUnrecovered(stream, StreamNotRecreated.Cause.TOO_FEW_SERVERS);
-        } else if (mayOtherServersReturn()) {
-            leaveUnrecovered(stream, StreamNotRecreated.Cause.REPLICA_MAY_RETURN);
         } else {
             findings.addLoss(loss);
             recreations.add(new Recreation(loss.id(), stream.replicas(), tags.get(), null, stream.revivedByRemovals()));

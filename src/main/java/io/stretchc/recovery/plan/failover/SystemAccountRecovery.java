@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Recovers the streams that a failover cannot update, because it lacks the credentials of their accounts or those
@@ -60,9 +62,6 @@ final class SystemAccountRecovery {
 
     /** Chooses the meta leader, and leaves the streams to their owners that do not get all their replicas back. */
     void decide() {
-        if (order == RecoveryOrder.STAND_INS) {
-            return;
-        }
         List<StreamAssessment> incomplete = obstacles.keySet().stream()
                 .filter(stream -> !isRefilled(stream))
                 .toList();
@@ -97,13 +96,29 @@ final class SystemAccountRecovery {
         return metaLeader;
     }
 
+    /** Returns the commands with which their owners make the streams writable that no step can, by account. */
+    SortedMap<String, List<String>> commandsForUnavailableStreams() {
+        var commands = new TreeMap<String, List<String>>();
+        obstacles.keySet().stream()
+                .filter(stream -> !acceptsWrites(stream)
+                        && stream.peersThatMayReturn(context).isEmpty())
+                .forEach(stream -> commands.merge(
+                        context.snapshot().accountName(stream.account()), findCommands(stream), Lists::concat));
+        return commands;
+    }
+
     // The state after the removals
 
     private List<ServerName> lostPeers(StreamAssessment stream) {
         return stream.peers().stream().filter(context.lostMembers()::contains).toList();
     }
 
+    /** From 2.15 on, a plan does not count on new peers for a stream that has other unreachable peers. */
     private int countNewPeers(StreamAssessment stream, int removedPeers) {
+        if (order == RecoveryOrder.REMOVALS_FIRST
+                && !stream.peersThatMayReturn(context).isEmpty()) {
+            return 0;
+        }
         List<ServerName> staying = Lists.without(stream.peers(), lostPeers(stream));
         int surplus = Math.max(0, stream.peers().size() - stream.replicas());
         return Math.max(
@@ -115,8 +130,9 @@ final class SystemAccountRecovery {
 
     private int finalReplicas(StreamAssessment stream) {
         if (order == RecoveryOrder.STAND_INS) {
-            return stream.replicas()
-                    - context.unreachableOutsideSite(stream.peers()).size();
+            int peers = context.filterReachable(stream.peers()).size()
+                    + lostPeers(stream).size();
+            return Math.min(peers, stream.replicas());
         }
         int replicas = context.filterReachable(stream.peers()).size()
                 + countNewPeers(stream, lostPeers(stream).size());
@@ -131,12 +147,25 @@ final class SystemAccountRecovery {
         return Quorum.isReached(finalReplicas(stream), stream.groupSize());
     }
 
+    /** Returns whether every peer of the stream runs afterwards. */
     private boolean dropsLostPeers(StreamAssessment stream) {
         boolean isDropped = ServerFact.REMOVED_SERVER_ALWAYS_DROPPED.isTrueFor(context.version())
                 || !ServerFact.FAILED_REMAP_CHANGES_NOTHING.isTrueFor(context.version())
                 || metaLeader.filter(stream.holders()::contains).isPresent();
         List<ServerName> unreachable = context.filterUnreachable(stream.peers());
+        if (order == RecoveryOrder.STAND_INS) {
+            return lostPeers(stream).containsAll(unreachable);
+        }
         return (isDropped || unreachable.isEmpty()) && lostPeers(stream).containsAll(unreachable);
+    }
+
+    /** The meta leader can also get a replica of the stream with one removal, and so drop the peer of the next. */
+    private boolean mayDropLostPeers(StreamAssessment stream) {
+        return dropsLostPeers(stream)
+                || (lostPeers(stream).size() > 1
+                        && metaLeader
+                                .filter(placements.possibleNewPeers(stream.tags(), stream.holders())::contains)
+                                .isPresent());
     }
 
     private boolean acceptsWrites(StreamAssessment stream) {
@@ -149,7 +178,7 @@ final class SystemAccountRecovery {
 
     private void leaveToOwner(StreamAssessment stream) {
         String obstacle = Objects.requireNonNull(obstacles.get(stream));
-        if (!context.unreachableOutsideSite(stream.peers()).isEmpty()) {
+        if (!stream.peersThatMayReturn(context).isEmpty()) {
             findings.leaveToOwner(
                     stream.id(),
                     stateOf(stream),
@@ -159,12 +188,21 @@ final class SystemAccountRecovery {
         }
         String advice = acceptsWrites(stream)
                 ? " The commands are optional: they restore fault tolerance before the failback."
-                : "";
+                : describeRestartAfterScaling(stream);
         findings.leaveToOwner(
                 stream.id(),
                 stateOf(stream),
                 "Too few surviving servers match the placement. " + obstacle + advice,
                 findCommands(stream));
+    }
+
+    private String describeRestartAfterScaling(StreamAssessment stream) {
+        boolean needsRestart = finalReplicas(stream) == 1
+                && placements.findFallbackTags(stream).isEmpty()
+                && !ServerFact.LAST_REPLICA_TAKES_OVER.isTrueFor(context.version());
+        return needsRestart
+                ? " On this version, the server with the last replica may need a restart after the command."
+                : "";
     }
 
     private OwnerTask.State stateOf(StreamAssessment stream) {
@@ -179,7 +217,7 @@ final class SystemAccountRecovery {
             return acceptsWrites(stream) ? List.of() : List.of(owner.scale(finalReplicas(stream)));
         }
         String move = owner.move(fallbackTags.get());
-        return order == RecoveryOrder.MOVES_FIRST && dropsLostPeers(stream)
+        return !ServerFact.MISSING_REPLICAS_REFILLED.isTrueFor(context.version()) && mayDropLostPeers(stream)
                 ? List.of(owner.scale(finalReplicas(stream)), move, owner.scale(stream.replicas()))
                 : List.of(move);
     }
@@ -201,7 +239,8 @@ final class SystemAccountRecovery {
             List<ServerName> gone =
                     lostPeers(stream).stream().filter(removed::contains).toList();
             int replicas = stream.holders().size() + countNewPeers(stream, gone.size());
-            if (countNewPeers(stream, lostPeers(stream).size()) >= quorum && replicas >= quorum) {
+            int finalQuorum = mayDropLostPeers(stream) ? Quorum.of(finalReplicas(stream)) : quorum;
+            if (countNewPeers(stream, lostPeers(stream).size()) >= finalQuorum && replicas >= quorum) {
                 steps.awaitNewPeers(stream, replicas, isRefilled(stream) ? gone : List.of())
                         .addWithReason("The new replica must have the messages before the next lost peer is"
                                 + " replaced, or empty replicas could elect a leader.");

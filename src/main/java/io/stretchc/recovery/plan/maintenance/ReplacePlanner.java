@@ -294,6 +294,8 @@ public final class ReplacePlanner extends AbstractScenarioPlanner {
     }
 
     private void addWarnings(Successor successor) {
+        context.streams(stream -> stream.isLeftUnrecovered(context) && stream.lacksPeerSinceRemoval(context))
+                .forEach(stream -> new OwnerCommands(context, stream).leaveUntilServersJoin(findings));
         findings.warn(new ServerWarning.ReplacedServerMustStayDown(lostServer));
         if (successor.model().role() == Role.REPLACEMENT) {
             findings.warn(new FollowUpWarning.IncreaseGenerationAfterReplacement(lostServer));

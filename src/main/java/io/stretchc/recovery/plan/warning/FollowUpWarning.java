@@ -58,6 +58,25 @@ public sealed interface FollowUpWarning extends PlanWarning {
         }
     }
 
+    record RestartLastReplica(StreamId stream, ServerName server, ServerVersion version) implements FollowUpWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                Stream `%s` may reject writes after this plan, because nats-server %s does not activate the last
+                replica of a stream that had no leader. If it does, restart `%s` with its store. That empties
+                memory streams with no other replica.""", stream, version, server);
+        }
+    }
+
+    record ArbiterStays(ServerName arbiter) implements FollowUpWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                Keep arbiter `%s` running until the failback removes it. Only one server survives, and the meta
+                group needs a second peer to create or change streams and consumers.""", arbiter);
+        }
+    }
+
     record RemoveArbitersAfterOutage(String command) implements FollowUpWarning {
         @Override
         public String text() {
