@@ -66,6 +66,10 @@ final class RealCluster implements AutoCloseable {
         Objects.requireNonNull(running.remove(name), name).kill();
     }
 
+    void shutDown(String name) {
+        Objects.requireNonNull(running.remove(name), name).shutDown();
+    }
+
     /** Makes every server read its files again. */
     void reload() throws IOException, InterruptedException {
         for (String name : names()) {

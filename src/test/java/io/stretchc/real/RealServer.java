@@ -78,6 +78,12 @@ public final class RealServer implements AutoCloseable {
         }
     }
 
+    /** Ends the process as a shutdown of its host would. The server tells its peers that it leaves. */
+    void shutDown() {
+        process.destroy();
+        process.onExit().orTimeout(1, TimeUnit.MINUTES).join();
+    }
+
     @Override
     public void close() {
         kill();

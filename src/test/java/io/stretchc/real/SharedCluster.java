@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.nats.client.Message;
+import io.stretchc.Topologies;
+import io.stretchc.application.session.ExitCode;
 import io.stretchc.recovery.codec.PlanCodec;
 import io.stretchc.recovery.plan.Plan;
 import java.io.IOException;
@@ -22,15 +24,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Two sites of three servers, started from compiled files. Applications create the streams of the account {@code SHOP},
- * for which stretchc has no credentials.
+ * A cluster that is started from compiled files. Applications create the streams of the account {@code SHOP}, for which
+ * stretchc has no credentials.
  */
 final class SharedCluster implements AutoCloseable {
     static final List<String> WEST = List.of("w1", "w2", "w3");
     static final List<String> EAST = List.of("e1", "e2", "e3");
 
     private static final String PASSWORD = "stretch";
-    private static final String URL = "nats://127.0.0.1:27801";
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(2);
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -59,8 +60,17 @@ final class SharedCluster implements AutoCloseable {
               - name: SYS
                 system: true
                 users: [{ user: sys, password: { bcrypt: "%3$s" }, context: { name: sys, password_env: PW } }]
-              - name: SHOP
-                users: [{ user: shop, password: { bcrypt: "%3$s" }, context: { name: shop, password_env: SHOP_PW } }]
+            """;
+
+    private static final String ARBITERS = """
+            arbiters:
+              - { name: arbiter_1, dc: nope, ports: { client: 27925, cluster: 27945 } }
+              - { name: arbiter_2, dc: nope, ports: { client: 27926, cluster: 27946 } }
+            """;
+
+    private static final String SHOP_ACCOUNT = """
+            - name: SHOP
+              users: [{ user: shop, password: { bcrypt: "%s" }, context: { name: shop, password_env: SHOP_PW } }]
             """;
 
     /** Of {@link #PASSWORD}; servers that {@code apply} starts do not have the variables of a test. */
@@ -68,23 +78,56 @@ final class SharedCluster implements AutoCloseable {
 
     private final Path home;
     private final Path out;
+    private final String url;
     private final Map<String, String> environment = new TreeMap<>(System.getenv());
     private final RealCluster servers;
     private final TestClient shop;
 
+    /** Starts the sites {@link #WEST} and {@link #EAST}. */
     SharedCluster(String version, Path home) throws Exception {
+        this(TOPOLOGY.formatted(version, home, PASSWORD_HASH), "C", "nats://127.0.0.1:27801", "sys", home);
+    }
+
+    private SharedCluster(String topology, String cluster, String url, String systemUser, Path home) throws Exception {
         this.home = home;
+        this.url = url;
         environment.put("PW", PASSWORD);
+        environment.put("STRETCH_LAB_PASSWORD", PASSWORD);
         environment.put("STRETCHC_STATE", home.resolve("state").toString());
-        out = CompiledTopologies.compileText("t.yaml", TOPOLOGY.formatted(version, home, PASSWORD_HASH), home);
-        servers = RealCluster.boot(Binaries.of(version), out.resolve("C"), home, environment);
+        out = CompiledTopologies.compileText(
+                "t.yaml",
+                topology.replace(
+                        "\naccounts:\n",
+                        "\naccounts:\n" + SHOP_ACCOUNT.formatted(PASSWORD_HASH).indent(2)),
+                home);
+        String version = String.valueOf(Topologies.resolve(topology).backbone().version());
+        servers = RealCluster.boot(Binaries.of(version), out.resolve(cluster), home, environment);
         try (var view = SystemView.connect(
-                RealCluster.clientOptions(URL).userInfo("sys", PASSWORD).build())) {
-            servers.awaitMetaGroup(
-                    view, Stream.concat(EAST.stream(), WEST.stream()).toList());
+                RealCluster.clientOptions(url).userInfo(systemUser, PASSWORD).build())) {
+            servers.awaitMetaGroup(view, servers.names());
         }
-        shop = TestClient.connect(
-                RealCluster.clientOptions(URL).userInfo("shop", PASSWORD).build());
+        shop = connectAs("shop");
+    }
+
+    /**
+     * Starts {@code topologies/three-site.yaml} on ports of its own, with the account {@code SHOP}, the process driver,
+     * replacements and arbiters. Clients connect to the site {@code witness}.
+     */
+    static SharedCluster ofThreeSites(String version, Path home) throws Exception {
+        String topology = Files.readString(Path.of("topologies/three-site.yaml"))
+                .replaceFirst("server_version: .*", "server_version: " + version)
+                .replaceAll("(client|cluster): 43", "$1: 279")
+                .replaceAll(", monitor: \\d+", "")
+                .replace("./{server}", home + "/{server}")
+                .replace("\nsites:\n", "\nlifecycle: { kind: process }\nsites:\n")
+                .replaceAll("    dc: (east|west)\n", "$0    replacements: 1\n")
+                .replace("    dc: witness\n", "    dc: witness\n" + ARBITERS.indent(4));
+        return new SharedCluster(topology, "TRIAD", "nats://127.0.0.1:27924", "admin", home);
+    }
+
+    TestClient connectAs(String user) {
+        return TestClient.connect(
+                RealCluster.clientOptions(url).userInfo(user, PASSWORD).build());
     }
 
     /** Gives stretchc the credentials of {@code SHOP} from now on. */
@@ -165,6 +208,14 @@ final class SharedCluster implements AutoCloseable {
         names.forEach(servers::kill);
     }
 
+    void restart(String name) {
+        servers.restart(name);
+    }
+
+    void shutDown(List<String> names) {
+        names.forEach(servers::shutDown);
+    }
+
     CommandRun stretchc(String command, String... options) {
         Stream<String> arguments =
                 Stream.concat(Stream.of(command, home.resolve("t.yaml").toString()), Stream.of(options));
@@ -179,13 +230,11 @@ final class SharedCluster implements AutoCloseable {
     /** Creates a plan with these options, applies it, and returns it. */
     Plan planAndApply(String... options) throws IOException {
         Path file = Files.createTempDirectory(home, "plan").resolve("plan.yaml");
-        await().untilAsserted(() -> {
-            CommandRun planned = stretchc(
-                    "plan",
-                    Stream.concat(Stream.of(options), Stream.of("-o", file.toString()))
-                            .toArray(String[]::new));
-            assertThat(planned.code()).as("%s", planned).isZero();
-        });
+        String[] planOptions = Stream.concat(Stream.of(options), Stream.of("-o", file.toString()))
+                .toArray(String[]::new);
+        CommandRun planned =
+                await().until(() -> stretchc("plan", planOptions), run -> run.code() != ExitCode.REFUSED.number());
+        assertThat(planned.code()).as("%s", planned).isZero();
         Plan plan;
         try (InputStream in = Files.newInputStream(file)) {
             plan = ((PlanCodec.Reading.Good) new PlanCodec().read(in, Integer.MAX_VALUE)).plan();
@@ -206,6 +255,14 @@ final class SharedCluster implements AutoCloseable {
         return plan;
     }
 
+    /** Runs the commands that a plan has left to the owner of {@code SHOP}. */
+    void runOwnerTasks(Plan plan) {
+        plan.accounts().stream()
+                .flatMap(account -> account.tasks().stream())
+                .flatMap(task -> task.commands().stream())
+                .forEach(this::runAsOwner);
+    }
+
     /** Runs a command that a plan has left to the owner of {@code SHOP}, until the server accepts it. */
     void runAsOwner(String command) {
         Path output = home.resolve("owner.log");
@@ -220,7 +277,7 @@ final class SharedCluster implements AutoCloseable {
                         "HOME",
                         home.toString(),
                         "NATS_URL",
-                        URL,
+                        url,
                         "NATS_USER",
                         "shop",
                         "NATS_PASSWORD",

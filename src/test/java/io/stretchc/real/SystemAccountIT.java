@@ -52,11 +52,11 @@ final class SystemAccountIT {
             assertThat(failover.streamsLeftToOwners().keySet()).isSubsetOf(new StreamId("SHOP", "tagged"));
             assertThat(cluster.publish("free")).isEqualTo(2);
             assertThat(cluster.publish("local")).isEqualTo(2);
-            runOwnerTasks(cluster, failover);
+            cluster.runOwnerTasks(failover);
             assertThat(cluster.publish("tagged")).isEqualTo(2);
             await().untilAsserted(() -> assertThat(cluster.peers("tagged")).hasSize(3));
 
-            runOwnerTasks(cluster, cluster.planAndApply());
+            cluster.runOwnerTasks(cluster.planAndApply());
 
             await().untilAsserted(() -> {
                 assertThat(sitesOf(cluster, "free")).containsExactlyInAnyOrder('e', 'w');
@@ -75,13 +75,6 @@ final class SystemAccountIT {
         cluster.removePlacement("free");
         cluster.createStream("tagged", 3, "ha:1");
         cluster.createStream("local", 3, "dc:west");
-    }
-
-    private static void runOwnerTasks(SharedCluster cluster, Plan plan) {
-        plan.accounts().stream()
-                .flatMap(account -> account.tasks().stream())
-                .flatMap(task -> task.commands().stream())
-                .forEach(cluster::runAsOwner);
     }
 
     @Test

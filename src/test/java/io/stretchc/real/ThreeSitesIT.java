@@ -1,0 +1,195 @@
+package io.stretchc.real;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.nats.client.JetStreamApiException;
+import io.nats.client.JetStreamManagement;
+import io.nats.client.PublishOptions;
+import io.nats.client.api.ClusterInfo;
+import io.nats.client.api.Replica;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.context.Lists;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * The failover and failback of {@code topologies/three-site.yaml}, as the clients of declared streams and of a tenant
+ * see them. {@code -Dserver.version} selects the version for the shutdown of one site.
+ */
+final class ThreeSitesIT {
+    private static final List<String> EAST = List.of("east_1", "east_2");
+    private static final List<String> WEST = List.of("west_1", "west_2");
+
+    @TempDir
+    private Path home = Path.of("");
+
+    @AfterEach
+    void killServers() {
+        TestProcesses.killAllUnder(home);
+    }
+
+    @Test
+    @Tag("slow")
+    void everyStreamKeepsItsMessagesAndAcceptsWritesWhenASiteShutsDown() throws Exception {
+        failOverAndBack(System.getProperty("server.version", "2.12.15"), cluster -> cluster.shutDown(EAST));
+    }
+
+    /** Up to 2.14, the failover waits for minutes until the meta leader reports crashed servers as offline. */
+    @ParameterizedTest
+    @Tag("long")
+    @ValueSource(strings = {"2.10.27", "2.12.15", "2.15.4"})
+    @Timeout(value = 15, unit = TimeUnit.MINUTES)
+    void everyStreamKeepsItsMessagesAndAcceptsWritesWhenASiteCrashes(String version) throws Exception {
+        failOverAndBack(version, cluster -> cluster.kill(EAST));
+    }
+
+    private void failOverAndBack(String version, Consumer<SharedCluster> loseSite) throws Exception {
+        try (var cluster = SharedCluster.ofThreeSites(version, home);
+                TestClient app = cluster.connectAs("app");
+                TestClient shop = cluster.connectAs("shop")) {
+            cluster.planAndApply();
+            // Both have a replica in each site. No surviving server can take the lost replica of the first.
+            cluster.createStream("tagged", 3, "spread:1");
+            cluster.createStream("free", 3, "spread:2");
+            cluster.removePlacement("free");
+            List<StreamClient> placed = List.of(
+                    new StreamClient(app, "ORDERS", "orders.new"),
+                    new StreamClient(app, "EVENTS", "events.new"),
+                    new StreamClient(shop, "tagged", "tagged"));
+            var free = new StreamClient(shop, "free", "free");
+            List<StreamClient> clients = Lists.concat(placed, List.of(free));
+            writeAndReadAll(clients, "before the loss");
+
+            loseSite.accept(cluster);
+            Plan failover = cluster.planAndApply("--lost", "east");
+            assertThat(failover.accountsWithoutCredentials()).containsExactly("SHOP");
+            writeAndReadAll(clients, "after the failover");
+            cluster.runOwnerTasks(failover);
+            assertThat(cluster.peers("free")).hasSize(3).doesNotContainAnyElementsOf(EAST);
+
+            cluster.runOwnerTasks(cluster.planAndApply());
+            writeAndReadAll(clients, "after the failback");
+            for (StreamClient client : placed) {
+                await().untilAsserted(() -> assertThat(client.sitesOfCurrentReplicas())
+                        .as(client.stream)
+                        .containsExactlyInAnyOrder("east", "west", "witness"));
+            }
+            // Without a placement, a failback only keeps a stream from being confined to one site.
+            await().untilAsserted(() ->
+                    assertThat(free.sitesOfCurrentReplicas()).hasSize(3).contains("west", "witness"));
+            assertThat(cluster.ackFloor("tagged")).isOne();
+            assertThat(cluster.ackFloor("free")).isOne();
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void theLastServerRunsAloneAfterARescue() throws Exception {
+        loseTwoSites("2.15.4", cluster -> {});
+    }
+
+    /** The restart is what the plan advises on this version. */
+    @Test
+    @Tag("long")
+    void theLastServerRunsWithAnArbiter() throws Exception {
+        loseTwoSites("2.10.27", cluster -> cluster.restart("witness_1"));
+    }
+
+    private void loseTwoSites(String version, Consumer<SharedCluster> afterSecondFailover) throws Exception {
+        try (var cluster = SharedCluster.ofThreeSites(version, home);
+                TestClient app = cluster.connectAs("app");
+                TestClient shop = cluster.connectAs("shop")) {
+            cluster.planAndApply();
+            cluster.createStream("tagged", 3, "spread:1");
+            List<StreamClient> clients =
+                    List.of(new StreamClient(app, "ORDERS", "orders.new"), new StreamClient(shop, "tagged", "tagged"));
+            writeAndReadAll(clients, "before the losses");
+
+            cluster.shutDown(EAST);
+            cluster.planAndApply("--lost", "east");
+            writeAndReadAll(clients, "after the first failover");
+            cluster.shutDown(WEST);
+            cluster.runOwnerTasks(cluster.planAndApply("--lost", "east,west"));
+            afterSecondFailover.accept(cluster);
+
+            writeAndReadAll(clients, "after the second failover");
+            cluster.createStream("new", 1, "dc:witness");
+            assertThat(cluster.publish("new")).isGreaterThan(1);
+        }
+    }
+
+    private static void writeAndReadAll(List<StreamClient> clients, String text) {
+        clients.forEach(client -> client.write(text));
+        clients.forEach(StreamClient::assertWritesAreStored);
+    }
+
+    /** An application that remembers which of its messages a stream has acknowledged. */
+    private static final class StreamClient {
+        private record Write(long sequence, String text) {}
+
+        private final TestClient client;
+        private final String stream;
+        private final String subject;
+        private final List<Write> writes = new ArrayList<>();
+
+        StreamClient(TestClient client, String stream, String subject) {
+            this.client = client;
+            this.stream = stream;
+            this.subject = subject;
+        }
+
+        void write(String text) {
+            PublishOptions once = PublishOptions.builder().messageId(text).build();
+            long sequence = repeatUntilAnswered(() -> client.connection()
+                    .jetStream()
+                    .publish(subject, text.getBytes(UTF_8), once)
+                    .getSeqno());
+            writes.add(new Write(sequence, text));
+        }
+
+        void assertWritesAreStored() {
+            for (Write write : writes) {
+                byte[] stored = repeatUntilAnswered(
+                        () -> management().getMessage(stream, write.sequence()).getData());
+                assertThat(stored).as("%s %s", stream, write).asString(UTF_8).isEqualTo(write.text());
+            }
+        }
+
+        List<String> sitesOfCurrentReplicas() {
+            ClusterInfo group =
+                    repeatUntilAnswered(() -> management().getStreamInfo(stream).getClusterInfo());
+            Stream<String> followers = Stream.ofNullable(group.getReplicas())
+                    .flatMap(List::stream)
+                    .filter(Replica::isCurrent)
+                    .map(Replica::getName);
+            return Stream.concat(Stream.ofNullable(group.getLeader()), followers)
+                    .map(server -> server.substring(0, server.indexOf('_')))
+                    .toList();
+        }
+
+        private JetStreamManagement management() throws IOException {
+            return client.connection().jetStreamManagement();
+        }
+
+        /** Requests fail during an election, so applications repeat them. */
+        private static <T> T repeatUntilAnswered(Callable<T> request) {
+            return await().ignoreExceptionsMatching(e -> e instanceof IOException || e instanceof JetStreamApiException)
+                    .until(request, answer -> true);
+        }
+    }
+}
