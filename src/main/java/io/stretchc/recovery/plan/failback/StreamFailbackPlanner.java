@@ -26,7 +26,6 @@ import io.stretchc.recovery.plan.context.SuggestedCommands;
 import io.stretchc.recovery.plan.warning.DataWarning;
 import io.stretchc.recovery.plan.warning.FollowUpWarning;
 import io.stretchc.recovery.plan.warning.PlacementWarning;
-import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.Quorum;
 import io.stretchc.release.ServerFact;
@@ -117,12 +116,7 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
         Optional<List<String>> interimTags =
                 PlacementSearch.amongSurvivors(context).findDetourTags(stream.tags(), stream.replicas());
         if (interimTags.isEmpty()) {
-            findings.addRefusal(
-                    Refusal.ofLiteral(Reason.TOO_FEW_SERVERS, """
-                Stream `%s` would lose its messages. Only stand-ins have its replicas, the servers that replace
-                them start empty, and there is no other placement to move it to first.
-
-                Scale it to three replicas: `nats stream edit %s --replicas=3`.""", stream.id(), ShellWord.quote(stream.name())));
+            refuseToEmptyStandIns(stream, "there is no other placement to move it to first");
             return;
         }
         interimPlacements.put(stream, interimTags.get());
@@ -139,16 +133,21 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
     private void decideInterimServers(StreamAssessment stream) {
         if (PlacementSearch.amongSurvivors(context).canHold(stream.tags(), stream.replicas())) {
             streamsLeavingStandIns.add(stream);
-            return;
+        } else {
+            refuseToEmptyStandIns(stream, "there are no credentials to move it to another placement");
         }
+    }
+
+    private void refuseToEmptyStandIns(StreamAssessment stream, String obstacle) {
         findings.refuse(
                 Reason.TOO_FEW_SERVERS,
                 """
                 Stream `%s` would lose its messages. Only stand-ins have its replicas, the servers that replace
-                them start empty, and there are no credentials to move it to another placement.
+                them start empty, and %s.
 
                 Rebuild the servers under new names: set `replacements` for their site, compile, and run %s.""",
                 stream.id(),
+                obstacle,
                 SuggestedCommands.rebuildUnderNewNames(returningServers.names()));
     }
 

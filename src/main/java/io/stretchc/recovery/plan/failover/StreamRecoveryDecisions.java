@@ -283,6 +283,9 @@ final class StreamRecoveryDecisions {
         boolean isRestored = stream.lastSequence() == 0 && tryRestore(toLostStream(stream));
         if (!isRestored && stream.isDegraded()) {
             findings.addLoss(LossReport.forPermanentLoss(stream));
+            if (!context.hasCredentialsFor(stream.id())) {
+                systemAccountRecovery.add(stream, NEEDS_CREDENTIALS);
+            }
         }
     }
 

@@ -101,6 +101,8 @@ class OutageSweepTest {
             1 1 3   | 2.15.4  | a    | SERVER_LOST | WITHOUT_CREDENTIALS | c_2 c_1 a_1 c_3 | c_2 c_1 a_1 c_3
             1 3 2   | 2.15.4  | a    | SERVER_DOWN | DECLARED            | a_1 b_2 b_3 b_1 c_1 | ''
             4       | 2.12.15 | a_1 a_2 | SERVER_LOST | WITHOUT_CREDENTIALS | a_3 a_1 a_4  | a_3 a_1 a_4
+            3 1 1   | 2.14.11 | a    | SERVER_LOST | DECLARED            | a_2 b_1 a_1     | a_2 b_1 a_1 a_3
+            4       | 2.12.15 | a_1 a_2 | SERVER_LOST | WITHOUT_CREDENTIALS | a_4 a_1      | a_4 a_1 a_3 a_2
             3       | 2.14.11 | a_1  | SERVER_LOST | DECLARED            | a_2 a_3 a_1     | a_2 a_3 a_1
             5       | 2.14.11 | a_1 a_2 a_3 | SERVER_LOST | DECLARED     | a_4             | ''
             """)
