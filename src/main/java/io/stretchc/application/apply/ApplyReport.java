@@ -66,12 +66,16 @@ record ApplyReport(Console console, ApplyOptions options, Plan plan) {
             return "already in this state; skipped unless an earlier step changes that";
         }
         if (unmetPrecondition.isPresent()) {
-            return "can start once " + unmetPrecondition.get().describe();
+            return "can start once " + describe(unmetPrecondition.get(), snapshot);
         }
         if (unmetPostcondition.isPresent() && step.action().is(WAITS)) {
-            return "waits until " + unmetPostcondition.get().describe();
+            return "waits until " + describe(unmetPostcondition.get(), snapshot);
         }
         return "ready";
+    }
+
+    private static String describe(Condition unmet, ClusterSnapshot snapshot) {
+        return unmet.isViolated(snapshot) ? unmet.describe() : unmet.explainUnmet(snapshot);
     }
 
     private static Optional<Condition> findUnmet(List<Condition> conditions, ClusterSnapshot snapshot) {

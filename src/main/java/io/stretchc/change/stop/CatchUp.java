@@ -1,5 +1,7 @@
 package io.stretchc.change.stop;
 
+import java.util.Optional;
+import io.stretchc.cluster.snapshot.Evidence;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
@@ -20,13 +22,15 @@ import java.util.List;
  * @param replicas the number of stream and durable consumer replicas on these servers
  * @param current how many of these replicas are reachable and keep up with their leaders
  * @param missingEntries the total lag of the other stream replicas, in Raft entries
+ * @param unknown which reports are missing, so that replicas may not have been counted
  */
 public record CatchUp(
         @JsonProperty("silent") List<ServerName> unreachable,
         @JsonProperty("not_current_in_the_meta_group") List<ServerName> notCurrentInMetaGroup,
         @JsonProperty("replicas") int replicas,
         @JsonProperty("current") int current,
-        @JsonProperty("missing_entries") long missingEntries) {
+        @JsonProperty("missing_entries") long missingEntries,
+        @JsonProperty("unknown") Optional<String> unknown) {
     /** Measures the servers in one snapshot. */
     public static CatchUp of(ResolvedTopology topology, ClusterSnapshot snapshot, Collection<ServerName> servers) {
         var membership = new MembershipView(topology.backbone(), snapshot);
@@ -55,7 +59,8 @@ public record CatchUp(
             }
         }
         int current = (int) replicas.stream().filter(r -> r).count();
-        return new CatchUp(unreachable, notCurrent, replicas.size(), current, missingEntries);
+        Optional<String> unknown = new Evidence(snapshot).ofConnectedServers().unknownReason();
+        return new CatchUp(unreachable, notCurrent, replicas.size(), current, missingEntries, unknown);
     }
 
     private static boolean isVoter(ResolvedTopology topology, ServerName server) {
@@ -68,6 +73,6 @@ public record CatchUp(
 
     /** Returns whether all servers are reachable and all their replicas are current. */
     public boolean isComplete() {
-        return unreachable.isEmpty() && notCurrentInMetaGroup.isEmpty() && current == replicas;
+        return unreachable.isEmpty() && notCurrentInMetaGroup.isEmpty() && current == replicas && unknown.isEmpty();
     }
 }

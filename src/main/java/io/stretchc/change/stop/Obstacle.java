@@ -21,6 +21,9 @@ public record Obstacle(
 
     /** The kinds of obstacles, in the order in which they are listed. */
     public enum Kind {
+        /** A server runs, but has not reported its state. */
+        @JsonProperty("incomplete_data")
+        INCOMPLETE_DATA,
         /** The meta group has no known leader. */
         @JsonProperty("no_meta_leader")
         NO_META_LEADER,

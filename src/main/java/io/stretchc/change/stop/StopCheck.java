@@ -60,6 +60,7 @@ public final class StopCheck {
             Collection<ServerName> servers,
             Set<StopTolerance> tolerances) {
         var check = new StopCheck(topology, snapshot, servers, tolerances);
+        check.checkEvidence();
         check.checkMetaGroup();
         snapshot.streams().forEach(check::checkStream);
         check.checkLeafClusters();
@@ -76,6 +77,12 @@ public final class StopCheck {
 
     private static NavigableSet<Obstacle> newObstacleSet() {
         return new TreeSet<>(Comparator.comparing(Obstacle::kind).thenComparing(Obstacle::subject));
+    }
+
+    private void checkEvidence() {
+        safety.evidence()
+                .unknownReason()
+                .ifPresent(reason -> add(Kind.INCOMPLETE_DATA, "cluster", "The effect of the stop is unknown: %s.", reason));
     }
 
     private void checkMetaGroup() {

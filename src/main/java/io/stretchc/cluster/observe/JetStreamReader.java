@@ -260,16 +260,16 @@ record JetStreamReader(
 
     /**
      * Requests RAFTZ for the meta group if it has no reachable leader (followers name a dead one for some seconds), or
-     * has entries that are not in a Raft snapshot yet. Returns a missing node otherwise, and up to 2.9, which lack
+     * may have entries that are not in a Raft snapshot yet. Returns a missing node otherwise, and up to 2.9, which lack
      * RAFTZ.
      */
     private JsonNode readMetaRaftGroup(ServerState server, JsonNode meta, List<ServerName> responding, Instant deadline)
             throws QueryFault {
         ServerName leader = RaftGroupParser.parseLeader(meta);
         boolean hasLeader = leader != null && responding.contains(leader);
-        boolean hasPendingEntries =
-                meta.path("snapshot").path("pending_entries").asLong() > 0;
-        if (meta.isMissingNode() || (hasLeader && !hasPendingEntries)) {
+        boolean needsLog = ServerFact.EMPTY_VOTES_NEED_ALL_MEMBERS.isTrueFor(server.version())
+                && !RaftGroupParser.isLogSaved(meta);
+        if (meta.isMissingNode() || (hasLeader && !needsLog)) {
             return MISSING;
         }
         return requestData(server, "RAFTZ", "{\"group\":\"_meta_\"}", deadline).findPath("_meta_");

@@ -67,7 +67,13 @@ final class RaftGroupParser {
         int size = meta.path("cluster_size").asInt();
         int needed = meta.path("quorum_needed").asInt();
         return new ServerState.MetaView(
-                parseLeader(meta), size, needed, meta.path("rescue").asBoolean(), log);
+                parseLeader(meta), size, needed, meta.path("rescue").asBoolean(), log, isLogSaved(meta));
+    }
+
+    /** Returns whether JSZ states that the meta log is all in a Raft snapshot. Not every version of 2.12 reports that. */
+    static boolean isLogSaved(JsonNode meta) {
+        JsonNode pending = meta.path("snapshot").path("pending_entries");
+        return pending.isNumber() && pending.asLong() == 0;
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.stretchc.cluster.safety;
 
+import io.stretchc.cluster.snapshot.Evidence;
+import io.stretchc.cluster.snapshot.CheckResult;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Member;
@@ -60,10 +62,25 @@ public final class RestartSafety {
      * Returns whether {@code apply} may restart the servers now: the meta group keeps its quorum, and no stream or
      * durable consumer has to be waited for.
      */
+    public CheckResult evaluate() {
+        return evidence()
+                .then(() -> impactOnMetaGroup().outcome() == QuorumImpact.Outcome.KEEPS_QUORUM
+                        && snapshot.streams().stream().noneMatch(this::mustWaitFor)
+                        && findBlockingConsumers().isEmpty());
+    }
+
+    /** Returns whether the result of {@link #evaluate} is yes. */
     public boolean allowsRestart() {
-        return impactOnMetaGroup().outcome() == QuorumImpact.Outcome.KEEPS_QUORUM
-                && snapshot.streams().stream().noneMatch(this::mustWaitFor)
-                && findBlockingConsumers().isEmpty();
+        return evaluate().isYes();
+    }
+
+    /**
+     * Returns whether the snapshot suffices for an answer. The groups that a server leads seem to have no leader while
+     * its report is missing, and only that report shows whether its own replicas have their messages.
+     */
+    public CheckResult evidence() {
+        var evidence = new Evidence(snapshot);
+        return evidence.ofConnectedServers().and(evidence.ofMetaGroup());
     }
 
     /**

@@ -17,10 +17,14 @@ import java.util.function.UnaryOperator;
 public record Gap(
         @JsonProperty("subject") String subject,
         @JsonProperty("reason") String reason) implements Comparable<Gap> {
+    private static final String ALL_ACCOUNTS = "accounts";
+
     private static final String MISSING_CREDENTIALS = "no credentials, ";
 
     /** How earlier versions began that reason. */
     private static final String FORMER_MISSING_CREDENTIALS = "No credentials for account ";
+
+    private static final String FAILED_LISTING = "cannot list ";
 
     private static final String REDACTION =
             "a value in its configuration appears to be a secret, and is redacted in output";
@@ -53,9 +57,18 @@ public record Gap(
         return ofAccount(account, MISSING_CREDENTIALS + explanation);
     }
 
+    /**
+     * Creates the gap of an account with credentials whose streams or consumers could not be listed.
+     *
+     * @param explanation what was not listed and why, such as {@code its streams: request timed out}
+     */
+    public static Gap ofFailedListing(String account, String explanation) {
+        return ofAccount(account, FAILED_LISTING + explanation);
+    }
+
     /** Creates a gap in the state of accounts that cannot be attributed to any one of them. */
     public static Gap ofAccounts(String reason) {
-        return new Gap("accounts", reason);
+        return new Gap(ALL_ACCOUNTS, reason);
     }
 
     public static Gap ofStream(String account, String stream, String reason) {
@@ -90,6 +103,16 @@ public record Gap(
     public boolean isMissingCredentials() {
         return kind() == Kind.ACCOUNT
                 && (reason.startsWith(MISSING_CREDENTIALS) || reason.startsWith(FORMER_MISSING_CREDENTIALS));
+    }
+
+    /** Returns whether the meta leader did not list the streams or consumers of an account that has credentials. */
+    public boolean isFailedListing() {
+        return kind() == Kind.ACCOUNT && reason.startsWith(FAILED_LISTING);
+    }
+
+    /** Returns whether this is a gap {@linkplain #ofAccounts in the state of accounts}. */
+    public boolean isAboutAllAccounts() {
+        return subject.equals(ALL_ACCOUNTS);
     }
 
     /** Returns whether only the output is incomplete. Updates and backups use the real configuration. */

@@ -1,5 +1,6 @@
 package io.stretchc.cluster.snapshot;
 
+import java.time.Instant;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
@@ -90,6 +91,12 @@ public record ServerState(
     /** Returns whether the server started less than a minute ago, and so may still be joining its Raft groups. */
     public boolean hasJustStarted() {
         return uptime().filter(uptime -> uptime.toMinutes() == 0).isPresent();
+    }
+
+    /** Returns the time at which it replied, by its own clock; empty if it did not report that. */
+    public Optional<Instant> time() {
+        return Optional.ofNullable(live.links())
+                .map(links -> OffsetDateTime.parse(links.serverTime()).toInstant());
     }
 
     /** Returns how long the process had run when it replied, by its own clock; empty if it did not report that. */
@@ -243,16 +250,25 @@ public record ServerState(
      * @param clusterSize the number of members; 0 if it was not reported
      * @param quorumNeeded the quorum; 0 up to 2.14, which do not report it
      * @param rescue whether META.RESCUE has lowered the quorum, from 2.15 on
-     * @param log the server's Raft log; null if it was not requested
+     * @param log the server's Raft log; null if RAFTZ was not requested, or did not respond
+     * @param isLogSaved whether the server has stated that all entries of its log are in a Raft snapshot
      */
     public record MetaView(
             @JsonProperty("leader") @Nullable ServerName leader,
             @JsonProperty("cluster_size") int clusterSize,
             @JsonProperty("quorum_needed") int quorumNeeded,
             @JsonProperty("rescue") boolean rescue,
-            @JsonProperty("log") @Nullable MetaLog log) {
+            @JsonProperty("log") @Nullable MetaLog log,
+            @JsonProperty("log_saved") @Stored(optional = true) boolean isLogSaved) {
+        /** Creates the view of a server that has saved its whole log. */
         public MetaView(@Nullable ServerName leader, int clusterSize, int quorumNeeded, boolean rescue) {
-            this(leader, clusterSize, quorumNeeded, rescue, null);
+            this(leader, clusterSize, quorumNeeded, rescue, null, /* isLogSaved= */ true);
+        }
+
+        /** Creates the view of a server about whose log only RAFTZ has reported, if anything. */
+        public MetaView(
+                @Nullable ServerName leader, int clusterSize, int quorumNeeded, boolean rescue, @Nullable MetaLog log) {
+            this(leader, clusterSize, quorumNeeded, rescue, log, /* isLogSaved= */ false);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.stretchc.cluster.status;
 
+import io.stretchc.cluster.snapshot.Evidence;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.MetaGroup;
 import io.stretchc.cluster.snapshot.ServerState;
@@ -79,6 +80,7 @@ public final class BootCheck {
                 .or(() -> inAnyPartition(this::fenceIfSiteReplaced))
                 .or(() -> inAnyPartition(this::waitIfUnsettled))
                 .or(this::waitIfSurveyIncomplete)
+                .or(() -> inAnyPartition(BootCheck::waitIfReportMissing))
                 .or(() -> inAnyPartition(this::startIfSiteKeptRunning))
                 .or(() -> inAnyPartition(this::startIfLeaderConfirms))
                 .orElseGet(() -> new Decision(Outcome.WAIT, Messages.format("""
@@ -140,6 +142,14 @@ public final class BootCheck {
                 .findFirst()
                 .flatMap(s -> waitBecause(
                         Messages.format("`%s` is running, but could not be queried. %s", s.name(), s.reason())));
+    }
+
+    /** The server that has not reported may be a meta leader that has removed the candidate, or may be in a rescue. */
+    private static Optional<Decision> waitIfReportMissing(Partition partition) {
+        return new Evidence(partition.snapshot())
+                .ofMetaGroup()
+                .unknownReason()
+                .flatMap(reason -> waitBecause("A failover cannot be ruled out: " + reason + "."));
     }
 
     private Optional<Decision> startIfSiteKeptRunning(Partition partition) {

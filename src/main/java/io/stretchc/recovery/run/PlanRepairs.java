@@ -88,7 +88,7 @@ final class PlanRepairs {
     /** Polls until the removal's postconditions hold again, within the timeout of its step. */
     private void repeatRemoval(Step removal, Peer peer) throws ApplyFailure, RecorderFault {
         String server = Messages.quote(peer.name() == null ? peer.id() : peer.name());
-        if (!new MetaLeaderElected().holds(poller.latest())
+        if (new MetaLeaderElected().isViolated(poller.latest())
                 && stepsWith(EXPIRES).isEmpty()) {
             throw ApplyFailure.stopped(Reason.REMOVED_SERVER_REJOINED, """
                     server %s rejoined the meta group after this plan removed it
@@ -229,7 +229,7 @@ final class PlanRepairs {
                             .anyMatch(condition -> condition
                                             .acceptedMetaLeaders()
                                             .containsAll(move.action().preferredLeaders())
-                                    && !condition.holds(snapshot));
+                                    && condition.isViolated(snapshot));
         }
 
         @Override

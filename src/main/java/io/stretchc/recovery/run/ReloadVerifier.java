@@ -87,9 +87,7 @@ final class ReloadVerifier {
         return Optional.of(
                 server.jetstream() == ServerState.JetStream.ENABLED
                         ? new Restarted(serverName, server.live().id())
-                        : new Reconfigured(
-                                serverName,
-                                Objects.requireNonNullElse(server.live().configLoadTime(), "")));
+                        : Reconfigured.since(server));
     }
 
     /** Describes a reload or restart that loaded the old configuration again; empty if none is known. */

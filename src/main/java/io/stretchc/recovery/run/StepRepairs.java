@@ -147,11 +147,13 @@ final class StepRepairs {
     }
 
     private boolean hasNotJoined(ServerName server, ClusterSnapshot snapshot) {
-        boolean hasMetaLeader = new MetaCondition.MetaLeaderElected().holds(snapshot);
+        var leaderElected = new MetaCondition.MetaLeaderElected();
         if (awaitsFirstMetaLeader()) {
-            return !hasMetaLeader;
+            return leaderElected.isViolated(snapshot);
         }
-        return stepHasCalled.getAsBoolean() && hasMetaLeader && !new MetaCurrent(List.of(server)).holds(snapshot);
+        return stepHasCalled.getAsBoolean()
+                && leaderElected.holds(snapshot)
+                && new MetaCurrent(List.of(server)).isViolated(snapshot);
     }
 
     private RepairRule.Request request(Call call) {

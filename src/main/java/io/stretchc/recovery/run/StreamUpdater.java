@@ -123,7 +123,7 @@ record StreamUpdater(JetStreamApi api, ClusterSnapshot snapshot) {
     private Reply withCurrentConfig(StreamState stream, Update update) throws QueryFault {
         StreamId id = StreamId.of(stream);
         int members = stream.members().size();
-        if (!new StreamCurrent(id, Quorum.of(members), 0).holds(snapshot, stream)) {
+        if (new StreamCurrent(id, Quorum.of(members), 0).evaluate(snapshot, stream).isNo()) {
             return update.apply(stream.config().json());
         }
         Response info = api.request(id.account(), subject("INFO", id), "");
@@ -131,7 +131,7 @@ record StreamUpdater(JetStreamApi api, ClusterSnapshot snapshot) {
         if (config.isObject()) {
             return update.apply(JsonText.toLine(config));
         }
-        if (!new StreamCurrent(id, members, 0).holds(snapshot, stream)) {
+        if (new StreamCurrent(id, members, 0).evaluate(snapshot, stream).isNo()) {
             return update.apply(stream.config().json());
         }
         String cause = info.error().map(JetStreamApi::describe).orElse("it is missing from the response");

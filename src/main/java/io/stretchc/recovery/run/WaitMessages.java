@@ -112,7 +112,7 @@ record WaitMessages(ApplySession session, Step step, StepConditions conditions) 
         }
         return unmet.stream()
                 .limit(MAX_LISTED)
-                .map(condition -> condition.describeUnmet(snapshot))
+                .map(condition -> condition.explainUnmet(snapshot))
                 .collect(Collectors.joining("; "));
     }
 }

@@ -1,5 +1,7 @@
 package io.stretchc.recovery.steps;
 
+import java.util.Optional;
+import io.stretchc.cluster.snapshot.CheckResult;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
@@ -12,8 +14,21 @@ public sealed interface Condition permits ServerCondition, MetaCondition, Stream
     /** Calls the visitor's method for this kind of condition. */
     <R> R accept(Visitor<R> visitor);
 
-    /** Returns whether the snapshot shows that the condition holds. Missing information counts as not holding. */
-    boolean holds(ClusterSnapshot snapshot);
+    /** Evaluates the condition. The result is unknown if a reply is missing that could change it. */
+    CheckResult evaluate(ClusterSnapshot snapshot);
+
+    /**
+     * Returns whether the snapshot shows that the condition holds. False does not show the opposite: before acting on a
+     * violation, ask {@link #isViolated}.
+     */
+    default boolean holds(ClusterSnapshot snapshot) {
+        return evaluate(snapshot).isYes();
+    }
+
+    /** Returns whether the snapshot shows that the condition does not hold. */
+    default boolean isViolated(ClusterSnapshot snapshot) {
+        return evaluate(snapshot).isNo();
+    }
 
     /** Describes the condition as a sentence without a full stop. */
     String describe();
@@ -21,6 +36,20 @@ public sealed interface Condition permits ServerCondition, MetaCondition, Stream
     /** Like {@link #describe()}, but names only the servers for which the condition does not hold in the snapshot. */
     default String describeUnmet(ClusterSnapshot snapshot) {
         return describe();
+    }
+
+    /** Like {@link #describeUnmet}, and adds the reason if the result is unknown. */
+    default String explainUnmet(ClusterSnapshot snapshot) {
+        return describeUnmet(snapshot)
+                + evaluate(snapshot)
+                        .unknownReason()
+                        .map(reason -> " (unknown: " + reason + ")")
+                        .orElse("");
+    }
+
+    /** Describes what the condition assumes for lack of an answer, in sentences for the warnings of its plan. */
+    default Optional<String> describeAssumption() {
+        return Optional.empty();
     }
 
     /** Returns whether waiting is pointless, because the condition cannot become true without an intervention. */
@@ -108,12 +137,16 @@ public sealed interface Condition permits ServerCondition, MetaCondition, Stream
                     MetaCondition.ReportedOffline {
         List<ServerName> servers();
 
-        /** Returns whether the condition holds for one server. */
-        boolean holds(ClusterSnapshot snapshot, ServerName server);
+        /** Evaluates the condition for one server. */
+        CheckResult evaluate(ClusterSnapshot snapshot, ServerName server);
 
         @Override
-        default boolean holds(ClusterSnapshot snapshot) {
-            return servers().stream().allMatch(server -> holds(snapshot, server));
+        default CheckResult evaluate(ClusterSnapshot snapshot) {
+            return servers().stream().map(server -> evaluate(snapshot, server)).reduce(CheckResult.YES, CheckResult::and);
+        }
+
+        default boolean holds(ClusterSnapshot snapshot, ServerName server) {
+            return evaluate(snapshot, server).isYes();
         }
 
         /** Describes the condition for some of its servers, as a sentence without a full stop. */

@@ -1,5 +1,7 @@
 package io.stretchc.recovery.steps;
 
+import io.stretchc.cluster.snapshot.Evidence;
+import io.stretchc.cluster.snapshot.CheckResult;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
@@ -31,7 +33,7 @@ public sealed interface ConsumerCondition extends StreamCondition {
             @JsonProperty("changes") List<StreamSettingChange> changes)
             implements ConsumerCondition {
         @Override
-        public boolean holds(ClusterSnapshot snapshot, StreamState state) {
+        public boolean isSatisfiedBy(ClusterSnapshot snapshot, StreamState state) {
             return state.consumer(consumer)
                     .filter(found -> found.live() != null
                             && changes.stream().allMatch(change -> change.isAppliedIn(found.json())))
@@ -55,10 +57,16 @@ public sealed interface ConsumerCondition extends StreamCondition {
     record ConsumerAbsent(
             StreamId stream, @JsonProperty("consumer") String consumer) implements ConsumerCondition {
         @Override
-        public boolean holds(ClusterSnapshot snapshot, StreamState state) {
-            return state.live().leader() != null
-                    && snapshot.hasAllStreamReports()
-                    && state.consumer(consumer).isEmpty();
+        public boolean isSatisfiedBy(ClusterSnapshot snapshot, StreamState state) {
+            return state.live().leader() != null && state.consumer(consumer).isEmpty();
+        }
+
+        @Override
+        public CheckResult evaluate(ClusterSnapshot snapshot, StreamState state) {
+            var evidence = new Evidence(snapshot);
+            return evidence.ofRunningServers()
+                    .and(evidence.ofListings(stream.account()::equals))
+                    .then(() -> isSatisfiedBy(snapshot, state));
         }
 
         @Override

@@ -1,5 +1,12 @@
 package io.stretchc.recovery.steps;
 
+import java.util.function.BooleanSupplier;
+import java.time.temporal.ChronoUnit;
+import java.time.Instant;
+import java.time.Duration;
+import io.stretchc.release.ServerFact;
+import io.stretchc.cluster.snapshot.Evidence;
+import io.stretchc.cluster.snapshot.CheckResult;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.stretchc.cluster.safety.RestartSafety;
@@ -23,14 +30,16 @@ public sealed interface MetaCondition extends Condition {
     @JsonTypeName("meta_led")
     record MetaLeaderElected() implements MetaCondition {
         @Override
-        public boolean holds(ClusterSnapshot snapshot) {
-            return snapshot.hasNoMetaGroup()
-                    || (hasMetaLeader(snapshot) && countReachablePeers(snapshot) >= snapshot.quorum());
+        public CheckResult evaluate(ClusterSnapshot snapshot) {
+            return new Evidence(snapshot)
+                    .ofMetaGroup()
+                    .then(() -> snapshot.hasNoMetaGroup()
+                            || (hasMetaLeader(snapshot) && countReachablePeers(snapshot) >= snapshot.quorum()));
         }
 
         private static long countReachablePeers(ClusterSnapshot snapshot) {
             return snapshot.voters().stream()
-                    .filter(server -> server.jetstream() != ServerState.JetStream.DISABLED)
+                    .filter(server -> !server.isGreetingOnly() && server.jetstream() != ServerState.JetStream.DISABLED)
                     .filter(server -> snapshot.meta().members().stream()
                             .anyMatch(member -> member.peer().equals(server.peer())))
                     .count();
@@ -54,8 +63,8 @@ public sealed interface MetaCondition extends Condition {
     @JsonTypeName("nobody_leads")
     record NoMetaLeaderClaim() implements MetaCondition {
         @Override
-        public boolean holds(ClusterSnapshot snapshot) {
-            return snapshot.meta().live().claims().isEmpty();
+        public CheckResult evaluate(ClusterSnapshot snapshot) {
+            return onAllServers(snapshot, snapshot.meta().live().claims().isEmpty());
         }
 
         @Override
@@ -82,17 +91,40 @@ public sealed interface MetaCondition extends Condition {
      * it (2.12.15).
      *
      * @param throughIndex the last entry that must be in the snapshot; 0 for all entries
+     * @param assumptions the servers that did not report their log to the planner, for example because the credentials
+     *     may not request RAFTZ. That must not make a failover impossible
      */
     @JsonTypeName("meta_saved")
     record MetaSnapshotSaved(
             @JsonProperty("servers") List<ServerName> servers,
 
             @JsonProperty("through") @Stored(optional = true)
-            long throughIndex)
+            long throughIndex,
+
+            @JsonProperty("assumed") @Stored(optional = true)
+            List<Assumption> assumptions)
             implements MetaCondition, Condition.OfServers {
-        /** Requires all entries, which takes at most a minute only if the log has stopped growing. */
+        /** The interval between two Raft snapshots, and time to write one. */
+        private static final Duration TIME_TO_SAVE = Duration.ofSeconds(75);
+
+        /** A server that still does not report its log counts as having saved it after this time, by its own clock. */
+        public record Assumption(
+                @JsonProperty("server") ServerName server,
+                @JsonProperty("after") Instant after) {}
+
+        /** Requires all entries, and a report of every server. */
         public MetaSnapshotSaved(List<ServerName> servers) {
             this(servers, 0);
+        }
+
+        /** Requires a report of every server. */
+        public MetaSnapshotSaved(List<ServerName> servers, long throughIndex) {
+            this(servers, throughIndex, List.of());
+        }
+
+        /** Requires all entries, which takes at most a minute only if the log has stopped growing. */
+        public static MetaSnapshotSaved ofAllEntries(List<ServerName> servers, ClusterSnapshot snapshot) {
+            return new MetaSnapshotSaved(servers, 0, findAssumptions(servers, snapshot));
         }
 
         /** Requires the entries that exist now. While there is a meta leader, applications keep adding others. */
@@ -101,15 +133,64 @@ public sealed interface MetaCondition extends Condition {
                     .flatMap(server -> findLog(snapshot, server).stream())
                     .mapToLong(ServerState.MetaLog::lastIndex)
                     .reduce(0, Math::max);
-            return new MetaSnapshotSaved(servers, lastIndex);
+            return new MetaSnapshotSaved(servers, lastIndex, findAssumptions(servers, snapshot));
+        }
+
+        private static List<Assumption> findAssumptions(List<ServerName> servers, ClusterSnapshot snapshot) {
+            return servers.stream()
+                    .flatMap(server -> snapshot.server(server).stream())
+                    .filter(MetaSnapshotSaved::lacksReportOfLog)
+                    .flatMap(state -> state.time().stream()
+                            .map(now -> new Assumption(
+                                    state.name(), now.truncatedTo(ChronoUnit.SECONDS).plus(TIME_TO_SAVE))))
+                    .toList();
         }
 
         @Override
-        public boolean holds(ClusterSnapshot snapshot, ServerName server) {
-            return findLog(snapshot, server)
-                    .filter(log -> log.entriesSinceSnapshot() > 0)
-                    .map(log -> throughIndex > 0 && log.lastIndex() - log.entriesSinceSnapshot() >= throughIndex)
-                    .orElse(true);
+        public CheckResult evaluate(ClusterSnapshot snapshot, ServerName server) {
+            ServerState state = snapshot.server(server).orElse(null);
+            if (state == null) {
+                return CheckResult.unknown(Messages.format("`%s` is unreachable", server));
+            }
+            if (lacksReportOfLog(state)) {
+                return isAssumedSaved(state)
+                        ? CheckResult.YES
+                        : CheckResult.unknown(Messages.format("`%s` did not respond to the RAFTZ request", server));
+            }
+            return CheckResult.of(findLog(snapshot, server).stream().allMatch(this::isSaved));
+        }
+
+        /** Up to 2.11, nothing depends on the log. */
+        private static boolean lacksReportOfLog(ServerState state) {
+            ServerState.MetaView view = state.live().meta();
+            return ServerFact.EMPTY_VOTES_NEED_ALL_MEMBERS.isTrueFor(state.version())
+                    && state.jetstream() != ServerState.JetStream.DISABLED
+                    && (view == null || (view.log() == null && !view.isLogSaved()));
+        }
+
+        private boolean isSaved(ServerState.MetaLog log) {
+            return log.entriesSinceSnapshot() == 0
+                    || (throughIndex > 0 && log.lastIndex() - log.entriesSinceSnapshot() >= throughIndex);
+        }
+
+        private boolean isAssumedSaved(ServerState state) {
+            return state.jetstream() == ServerState.JetStream.ENABLED
+                    && assumptions.stream()
+                            .anyMatch(assumption -> assumption.server().equals(state.name())
+                                    && state.time().filter(assumption.after()::isBefore).isPresent());
+        }
+
+        @Override
+        public Optional<String> describeAssumption() {
+            List<ServerName> names = assumptions.stream().map(Assumption::server).toList();
+            return names.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(Messages.format("""
+                        %s did not respond to the RAFTZ request, which shows whether the Raft log of the meta group is
+                        persisted. Without a response, `apply` assumes that it is %s s after this plan was created. If
+                        it is not, servers that start empty can elect a stream leader and discard its messages. To have
+                        this verified, allow the system user to publish to `$SYS.REQ.SERVER.*.RAFTZ`, and create a new
+                        plan.""", names, TIME_TO_SAVE.toSeconds()));
         }
 
         private static Optional<ServerState.MetaLog> findLog(ClusterSnapshot snapshot, ServerName server) {
@@ -135,11 +216,11 @@ public sealed interface MetaCondition extends Condition {
     @JsonTypeName("no_meta_leader")
     record NoMetaLeaderKnown() implements MetaCondition {
         @Override
-        public boolean holds(ClusterSnapshot snapshot) {
-            return snapshot.meta().live().claims().isEmpty()
-                    && snapshot.voters().stream()
-                            .map(server -> server.live().meta())
-                            .allMatch(view -> view == null || view.leader() == null);
+        public CheckResult evaluate(ClusterSnapshot snapshot) {
+            boolean isNamed = snapshot.voters().stream()
+                    .map(server -> server.live().meta())
+                    .anyMatch(view -> view != null && view.leader() != null);
+            return onAllServers(snapshot, snapshot.meta().live().claims().isEmpty() && !isNamed);
         }
 
         @Override
@@ -162,8 +243,8 @@ public sealed interface MetaCondition extends Condition {
     @JsonTypeName("meta_member")
     record MetaMember(@JsonProperty("server") ServerName server) implements MetaCondition {
         @Override
-        public boolean holds(ClusterSnapshot snapshot) {
-            return hasMetaLeader(snapshot) && snapshot.meta().hasMember(server);
+        public CheckResult evaluate(ClusterSnapshot snapshot) {
+            return accordingToLeader(snapshot, () -> snapshot.meta().hasMember(server));
         }
 
         @Override
@@ -182,12 +263,14 @@ public sealed interface MetaCondition extends Condition {
     record MetaCurrent(@JsonProperty("servers") List<ServerName> servers)
             implements MetaCondition, Condition.OfServers {
         @Override
-        public boolean holds(ClusterSnapshot snapshot, ServerName server) {
+        public CheckResult evaluate(ClusterSnapshot snapshot, ServerName server) {
             if (snapshot.hasNoMetaGroup()) {
-                return true;
+                return CheckResult.YES;
             }
-            return new MetaLeaderElected().holds(snapshot)
-                    && snapshot.meta().members().stream().anyMatch(member -> member.keepsUp() && member.is(server));
+            return new MetaLeaderElected()
+                    .evaluate(snapshot)
+                    .then(() -> snapshot.meta().members().stream()
+                            .anyMatch(member -> member.keepsUp() && member.is(server)));
         }
 
         @Override
@@ -213,10 +296,11 @@ public sealed interface MetaCondition extends Condition {
     @JsonTypeName("natural_quorum")
     record NaturalQuorum() implements MetaCondition {
         @Override
-        public boolean holds(ClusterSnapshot snapshot) {
-            return snapshot.voters().stream()
+        public CheckResult evaluate(ClusterSnapshot snapshot) {
+            boolean isLowered = snapshot.voters().stream()
                     .map(server -> server.live().meta())
-                    .noneMatch(view -> view != null && view.rescue());
+                    .anyMatch(view -> view != null && view.rescue());
+            return onAllServers(snapshot, !isLowered);
         }
 
         @Override
@@ -234,9 +318,10 @@ public sealed interface MetaCondition extends Condition {
     @JsonTypeName("not_meta_member")
     record NotMetaMember(@JsonProperty("server") ServerName server) implements MetaCondition {
         @Override
-        public boolean holds(ClusterSnapshot snapshot) {
+        public CheckResult evaluate(ClusterSnapshot snapshot) {
             return snapshot.hasNoMetaGroup()
-                    || (hasMetaLeader(snapshot) && !snapshot.meta().hasMember(server));
+                    ? CheckResult.YES
+                    : accordingToLeader(snapshot, () -> !snapshot.meta().hasMember(server));
         }
 
         @Override
@@ -254,8 +339,8 @@ public sealed interface MetaCondition extends Condition {
     @JsonTypeName("not_meta_peer")
     record NotMetaPeer(@JsonProperty("peer") String peerId) implements MetaCondition {
         @Override
-        public boolean holds(ClusterSnapshot snapshot) {
-            return hasMetaLeader(snapshot) && !snapshot.meta().hasMember(peerId);
+        public CheckResult evaluate(ClusterSnapshot snapshot) {
+            return accordingToLeader(snapshot, () -> !snapshot.meta().hasMember(peerId));
         }
 
         @Override
@@ -277,11 +362,12 @@ public sealed interface MetaCondition extends Condition {
     record ReportedOffline(@JsonProperty("servers") List<ServerName> servers)
             implements MetaCondition, Condition.OfServers {
         @Override
-        public boolean holds(ClusterSnapshot snapshot, ServerName server) {
-            return new MetaLeaderElected().holds(snapshot)
-                    && snapshot.meta().members().stream()
+        public CheckResult evaluate(ClusterSnapshot snapshot, ServerName server) {
+            return new MetaLeaderElected()
+                    .evaluate(snapshot)
+                    .then(() -> snapshot.meta().members().stream()
                             .filter(member -> member.is(server))
-                            .allMatch(member -> member.live().offline());
+                            .allMatch(member -> member.live().offline()));
         }
 
         @Override
@@ -305,9 +391,8 @@ public sealed interface MetaCondition extends Condition {
     @JsonTypeName("meta_leader_among")
     record MetaLeaderAmong(@JsonProperty("servers") List<ServerName> servers) implements MetaCondition {
         @Override
-        public boolean holds(ClusterSnapshot snapshot) {
-            ServerName leader = snapshot.meta().live().leader();
-            return leader != null && servers.contains(leader);
+        public CheckResult evaluate(ClusterSnapshot snapshot) {
+            return accordingToLeader(snapshot, () -> servers.contains(snapshot.meta().live().leader()));
         }
 
         @Override
@@ -328,7 +413,7 @@ public sealed interface MetaCondition extends Condition {
 
     /**
      * The server can restart without costing the meta group, a stream or a durable consumer its quorum; see {@link
-     * RestartSafety#allowsRestart}.
+     * RestartSafety#evaluate}.
      *
      * @param others the servers that restart at the same time, because they share its host
      */
@@ -350,8 +435,8 @@ public sealed interface MetaCondition extends Condition {
         }
 
         @Override
-        public boolean holds(ClusterSnapshot snapshot) {
-            return new RestartSafety(snapshot, servers()).allowsRestart();
+        public CheckResult evaluate(ClusterSnapshot snapshot) {
+            return new RestartSafety(snapshot, servers()).evaluate();
         }
 
         @Override
@@ -391,6 +476,16 @@ public sealed interface MetaCondition extends Condition {
         public boolean concerns(StreamId other) {
             return true;
         }
+    }
+
+    /** Evaluates a claim about the report of the only meta leader. A server that has not reported could be another. */
+    private static CheckResult accordingToLeader(ClusterSnapshot snapshot, BooleanSupplier claim) {
+        return new Evidence(snapshot).ofMetaGroup().then(() -> hasMetaLeader(snapshot) && claim.getAsBoolean());
+    }
+
+    /** Extends what is true of the servers that have reported to all that run. One counterexample refutes it. */
+    private static CheckResult onAllServers(ClusterSnapshot snapshot, boolean isTrueOfReports) {
+        return CheckResult.of(isTrueOfReports).and(new Evidence(snapshot).ofAllMetaViews());
     }
 
     private static boolean hasMetaLeader(ClusterSnapshot snapshot) {

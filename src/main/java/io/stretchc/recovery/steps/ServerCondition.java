@@ -1,5 +1,11 @@
 package io.stretchc.recovery.steps;
 
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import java.time.OffsetDateTime;
+import java.time.Instant;
+import io.stretchc.cluster.snapshot.Evidence;
+import io.stretchc.cluster.snapshot.CheckResult;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
@@ -20,8 +26,13 @@ public sealed interface ServerCondition extends Condition {
     record Unreachable(@JsonProperty("servers") List<ServerName> servers)
             implements ServerCondition, Condition.OfServers {
         @Override
-        public boolean holds(ClusterSnapshot snapshot, ServerName server) {
-            return snapshot.server(server).isEmpty();
+        public CheckResult evaluate(ClusterSnapshot snapshot, ServerName server) {
+            if (snapshot.server(server).isPresent()) {
+                return CheckResult.NO;
+            }
+            return snapshot.meta().hasRecentHeartbeat(server)
+                    ? CheckResult.unknown(Messages.format("the meta leader has just heard from `%s`", server))
+                    : CheckResult.YES;
         }
 
         @Override
@@ -44,8 +55,8 @@ public sealed interface ServerCondition extends Condition {
     @JsonTypeName("running")
     record Running(@JsonProperty("servers") List<ServerName> servers) implements ServerCondition, Condition.OfServers {
         @Override
-        public boolean holds(ClusterSnapshot snapshot, ServerName server) {
-            return isClusterMemberWith(snapshot, server, state -> state.jetstream() != JetStream.UNKNOWN);
+        public CheckResult evaluate(ClusterSnapshot snapshot, ServerName server) {
+            return isClusterMemberWith(snapshot, server, state -> true);
         }
 
         @Override
@@ -64,7 +75,7 @@ public sealed interface ServerCondition extends Condition {
     record JetStreamEnabled(@JsonProperty("servers") List<ServerName> servers)
             implements ServerCondition, Condition.OfServers {
         @Override
-        public boolean holds(ClusterSnapshot snapshot, ServerName server) {
+        public CheckResult evaluate(ClusterSnapshot snapshot, ServerName server) {
             return isClusterMemberWith(snapshot, server, state -> state.jetstream() == JetStream.ENABLED);
         }
 
@@ -95,11 +106,11 @@ public sealed interface ServerCondition extends Condition {
             @JsonProperty("run") @Stored(mayBeEmpty = true) String formerServerId)
             implements ServerCondition {
         @Override
-        public boolean holds(ClusterSnapshot snapshot) {
-            return new JetStreamEnabled(List.of(server)).holds(snapshot)
-                    && snapshot.server(server)
-                            .map(state -> !state.live().id().equals(formerServerId))
-                            .orElse(false);
+        public CheckResult evaluate(ClusterSnapshot snapshot) {
+            return isClusterMemberWith(
+                    snapshot,
+                    server,
+                    state -> state.jetstream() == JetStream.ENABLED && !state.live().id().equals(formerServerId));
         }
 
         @Override
@@ -118,20 +129,40 @@ public sealed interface ServerCondition extends Condition {
      * versions since 2.9 report the load time in VARZ.
      *
      * @param formerLoadTime the load time that the server reported at the time of planning; empty if it was not asked
+     * @param notBefore the server's clock at the time of planning, if it did not report a load time then
      */
     @JsonTypeName("reconfigured")
     record Reconfigured(
             @JsonProperty("server") ServerName server,
 
             @JsonProperty("before") @Stored(mayBeEmpty = true)
-            String formerLoadTime)
+            String formerLoadTime,
+            @JsonProperty("not_before") @Stored(optional = true) @Nullable Instant notBefore)
             implements ServerCondition {
+        public Reconfigured(ServerName server, String formerLoadTime) {
+            this(server, formerLoadTime, null);
+        }
+
+        /** Requires a configuration that was loaded after the server was observed in this state. */
+        public static Reconfigured since(ServerState state) {
+            String loadTime = state.live().configLoadTime();
+            return loadTime == null
+                    ? new Reconfigured(state.name(), "", state.time().orElse(null))
+                    : new Reconfigured(state.name(), loadTime);
+        }
+
         @Override
-        public boolean holds(ClusterSnapshot snapshot) {
-            return snapshot.server(server)
-                    .map(state -> state.live().configLoadTime())
-                    .filter(loadTime -> !loadTime.equals(formerLoadTime))
-                    .isPresent();
+        public CheckResult evaluate(ClusterSnapshot snapshot) {
+            Optional<ServerState> state = snapshot.server(server);
+            if (state.isEmpty()) {
+                return new Evidence(snapshot).ofServer(server).then(() -> false);
+            }
+            String loadTime = state.get().live().configLoadTime();
+            if (loadTime == null) {
+                return CheckResult.unknown(Messages.format("`%s` did not respond to the VARZ request", server));
+            }
+            return CheckResult.of(!loadTime.equals(formerLoadTime)
+                    && (notBefore == null || OffsetDateTime.parse(loadTime).toInstant().isAfter(notBefore)));
         }
 
         @Override
@@ -156,11 +187,8 @@ public sealed interface ServerCondition extends Condition {
             @JsonProperty("server") ServerName server,
             @JsonProperty("version") ServerVersion version) implements ServerCondition {
         @Override
-        public boolean holds(ClusterSnapshot snapshot) {
-            return new Running(List.of(server)).holds(snapshot)
-                    && snapshot.server(server)
-                            .map(state -> state.version().equals(version))
-                            .orElse(false);
+        public CheckResult evaluate(ClusterSnapshot snapshot) {
+            return isClusterMemberWith(snapshot, server, state -> state.version().equals(version));
         }
 
         @Override
@@ -181,7 +209,7 @@ public sealed interface ServerCondition extends Condition {
             @JsonProperty("tags") @Stored(mayBeEmpty = true) List<String> tags)
             implements ServerCondition {
         @Override
-        public boolean holds(ClusterSnapshot snapshot) {
+        public CheckResult evaluate(ClusterSnapshot snapshot) {
             return isClusterMemberWith(snapshot, server, state -> Tag.areEquivalent(state.tags(), tags));
         }
 
@@ -204,7 +232,7 @@ public sealed interface ServerCondition extends Condition {
     @JsonTypeName("switched_off")
     record JetStreamDisabled(@JsonProperty("server") ServerName server) implements ServerCondition {
         @Override
-        public boolean holds(ClusterSnapshot snapshot) {
+        public CheckResult evaluate(ClusterSnapshot snapshot) {
             return isClusterMemberWith(snapshot, server, state -> state.jetstream() == JetStream.DISABLED);
         }
 
@@ -219,9 +247,13 @@ public sealed interface ServerCondition extends Condition {
         }
     }
 
-    private static boolean isClusterMemberWith(
+    private static CheckResult isClusterMemberWith(
             ClusterSnapshot snapshot, ServerName server, Predicate<ServerState> test) {
-        return snapshot.ownClusterServers().stream()
-                .anyMatch(state -> state.name().equals(server) && test.test(state));
+        List<ServerState> reports = snapshot.ownClusterServers().stream()
+                .filter(state -> state.name().equals(server) && state.jetstream() != JetStream.UNKNOWN)
+                .toList();
+        return reports.isEmpty()
+                ? new Evidence(snapshot).ofServer(server).then(() -> false)
+                : CheckResult.of(reports.stream().anyMatch(test));
     }
 }

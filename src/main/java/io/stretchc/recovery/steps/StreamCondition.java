@@ -1,5 +1,7 @@
 package io.stretchc.recovery.steps;
 
+import io.stretchc.cluster.snapshot.Evidence;
+import io.stretchc.cluster.snapshot.CheckResult;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
@@ -40,12 +42,23 @@ public sealed interface StreamCondition extends Condition
     @Override
     Object equivalenceKey(LongUnaryOperator rank);
 
-    /** Returns whether the condition holds for the given state of its stream. */
-    boolean holds(ClusterSnapshot snapshot, StreamState state);
+    /** Returns whether the given state of its stream satisfies the condition, assuming that no report is missing. */
+    boolean isSatisfiedBy(ClusterSnapshot snapshot, StreamState state);
+
+    /** Evaluates the condition for the given state of its stream. Each of its servers that runs must have reported. */
+    default CheckResult evaluate(ClusterSnapshot snapshot, StreamState state) {
+        return new Evidence(snapshot).ofStream(state).then(() -> isSatisfiedBy(snapshot, state));
+    }
 
     @Override
-    default boolean holds(ClusterSnapshot snapshot) {
-        return stream().in(snapshot).map(state -> holds(snapshot, state)).orElse(false);
+    default CheckResult evaluate(ClusterSnapshot snapshot) {
+        return stream().in(snapshot)
+                .map(state -> evaluate(snapshot, state))
+                .orElseGet(() -> new Evidence(snapshot).ofConnectedServers().then(() -> false));
+    }
+
+    default boolean holds(ClusterSnapshot snapshot, StreamState state) {
+        return evaluate(snapshot, state).isYes();
     }
 
     /**
@@ -59,9 +72,15 @@ public sealed interface StreamCondition extends Condition
             @JsonProperty("last_sequence") long lastSequence)
             implements StreamCondition {
         @Override
-        public boolean holds(ClusterSnapshot snapshot, StreamState state) {
+        public boolean isSatisfiedBy(ClusterSnapshot snapshot, StreamState state) {
             return new JetStreamEnabled(List.of(server)).holds(snapshot)
                     && hasReachedSequence(state, server, lastSequence);
+        }
+
+        /** The report of the one server decides. */
+        @Override
+        public CheckResult evaluate(ClusterSnapshot snapshot, StreamState state) {
+            return new Evidence(snapshot).ofServer(server).then(() -> isSatisfiedBy(snapshot, state));
         }
 
         /**
@@ -76,7 +95,7 @@ public sealed interface StreamCondition extends Condition
             boolean isLeaderless = stream.in(snapshot)
                     .map(state -> state.live().leader() == null)
                     .orElse(true);
-            return isUp && isLeaderless && !holds(snapshot);
+            return isUp && isLeaderless && new Evidence(snapshot).ofConnectedServers().isYes() && isViolated(snapshot);
         }
 
         @Override
@@ -101,13 +120,13 @@ public sealed interface StreamCondition extends Condition
     @JsonTypeName("nothing_held")
     record StreamNeverWritten(StreamId stream) implements StreamCondition {
         @Override
-        public boolean holds(ClusterSnapshot snapshot) {
-            return snapshot.hasAllStreamReports()
-                    && stream.in(snapshot).map(state -> holds(snapshot, state)).orElse(true);
+        public CheckResult evaluate(ClusterSnapshot snapshot) {
+            boolean isEmpty = stream.in(snapshot).stream().allMatch(state -> isSatisfiedBy(snapshot, state));
+            return CheckResult.of(isEmpty).and(new Evidence(snapshot).ofRunningServers());
         }
 
         @Override
-        public boolean holds(ClusterSnapshot snapshot, StreamState state) {
+        public boolean isSatisfiedBy(ClusterSnapshot snapshot, StreamState state) {
             return state.live().replicas().stream()
                     .allMatch(replica -> replica.messages() == 0 && replica.lastSequence() == 0);
         }
@@ -139,7 +158,7 @@ public sealed interface StreamCondition extends Condition
             StreamId stream,
             @JsonProperty("tags") @Stored(mayBeEmpty = true) List<String> tags) implements StreamCondition {
         @Override
-        public boolean holds(ClusterSnapshot snapshot, StreamState state) {
+        public boolean isSatisfiedBy(ClusterSnapshot snapshot, StreamState state) {
             return Tag.areEquivalent(state.config().placementTags(), tags);
         }
 
@@ -164,7 +183,7 @@ public sealed interface StreamCondition extends Condition
     record StreamScaled(
             StreamId stream, @JsonProperty("replicas") int replicas) implements StreamCondition {
         @Override
-        public boolean holds(ClusterSnapshot snapshot, StreamState state) {
+        public boolean isSatisfiedBy(ClusterSnapshot snapshot, StreamState state) {
             return state.config().replicas() == replicas;
         }
 
@@ -198,7 +217,7 @@ public sealed interface StreamCondition extends Condition
             @JsonProperty("replicas") int replicas,
             @JsonProperty("last_sequence") long lastSequence) implements StreamCondition {
         @Override
-        public boolean holds(ClusterSnapshot snapshot, StreamState state) {
+        public boolean isSatisfiedBy(ClusterSnapshot snapshot, StreamState state) {
             return state.live().leader() != null
                     && state.members().size() == replicas
                     && state.members().stream().allMatch(member -> isCaughtUp(snapshot, state, member, lastSequence))
@@ -247,7 +266,7 @@ public sealed interface StreamCondition extends Condition
             @JsonProperty("last_sequence") long lastSequence)
             implements StreamCondition {
         @Override
-        public boolean holds(ClusterSnapshot snapshot, StreamState state) {
+        public boolean isSatisfiedBy(ClusterSnapshot snapshot, StreamState state) {
             List<Member> reachable = state.members().stream()
                     .filter(member -> mayRunJetStream(snapshot, member))
                     .toList();
@@ -286,12 +305,12 @@ public sealed interface StreamCondition extends Condition
     record NewPeersFilled(
             StreamId stream, @JsonProperty("last_sequence") long lastSequence) implements StreamCondition {
         @Override
-        public boolean holds(ClusterSnapshot snapshot, StreamState state) {
+        public boolean isSatisfiedBy(ClusterSnapshot snapshot, StreamState state) {
             long reachable = state.members().stream()
                     .filter(member -> mayRunJetStream(snapshot, member))
                     .count();
             return !Quorum.isReached(reachable, state.config().replicas())
-                    || new StreamCurrent(stream, 1, lastSequence).holds(snapshot, state);
+                    || new StreamCurrent(stream, 1, lastSequence).isSatisfiedBy(snapshot, state);
         }
 
         @Override
@@ -322,7 +341,7 @@ public sealed interface StreamCondition extends Condition
     record StreamNotOnServers(
             StreamId stream, @JsonProperty("servers") List<ServerName> servers) implements StreamCondition {
         @Override
-        public boolean holds(ClusterSnapshot snapshot, StreamState state) {
+        public boolean isSatisfiedBy(ClusterSnapshot snapshot, StreamState state) {
             return !state.members().isEmpty()
                     && state.members().stream()
                             .noneMatch(member -> servers.stream().anyMatch(member::is));
@@ -367,7 +386,7 @@ public sealed interface StreamCondition extends Condition
             int remaining)
             implements StreamCondition {
         @Override
-        public boolean holds(ClusterSnapshot snapshot, StreamState state) {
+        public boolean isSatisfiedBy(ClusterSnapshot snapshot, StreamState state) {
             boolean isMoving = state.members().size() > state.config().replicas();
             return isMoving
                     || (!state.members().isEmpty()
@@ -403,7 +422,7 @@ public sealed interface StreamCondition extends Condition
     record ConsumerLeadersAmong(
             StreamId stream, @JsonProperty("servers") List<ServerName> servers) implements StreamCondition {
         @Override
-        public boolean holds(ClusterSnapshot snapshot, StreamState state) {
+        public boolean isSatisfiedBy(ClusterSnapshot snapshot, StreamState state) {
             return findLedElsewhere(state).isEmpty();
         }
 
@@ -443,7 +462,7 @@ public sealed interface StreamCondition extends Condition
     record StreamLeaderAmong(
             StreamId stream, @JsonProperty("servers") List<ServerName> servers) implements StreamCondition {
         @Override
-        public boolean holds(ClusterSnapshot snapshot, StreamState state) {
+        public boolean isSatisfiedBy(ClusterSnapshot snapshot, StreamState state) {
             ServerName leader = state.live().leader();
             return leader != null && servers.contains(leader);
         }
@@ -470,7 +489,7 @@ public sealed interface StreamCondition extends Condition
     record StreamWithoutPeer(
             StreamId stream, @JsonProperty("peer") String peerId) implements StreamCondition {
         @Override
-        public boolean holds(ClusterSnapshot snapshot, StreamState state) {
+        public boolean isSatisfiedBy(ClusterSnapshot snapshot, StreamState state) {
             Stream<Member> consumerMembers =
                     state.consumers().stream().flatMap(consumer -> consumer.members().stream());
             return !state.members().isEmpty()

@@ -42,6 +42,9 @@ public final class StopView {
         if (!progress.unreachable().isEmpty()) {
             return Messages.quoteAllWithSuffix(progress.unreachable(), " is", " are") + " unreachable";
         }
+        if (progress.unknown().isPresent()) {
+            return progress.unknown().get();
+        }
         if (!progress.notCurrentInMetaGroup().isEmpty()) {
             return Messages.quoteAllWithSuffix(progress.notCurrentInMetaGroup(), " is", " are")
                     + " catching up in the meta group";

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan.builder;
 
+import io.stretchc.recovery.plan.warning.ServerWarning;
 import static io.stretchc.recovery.steps.Trait.CHECKS_REACHABILITY;
 import static io.stretchc.recovery.steps.Trait.CONFIGURES_SERVER;
 import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
@@ -373,6 +374,11 @@ public abstract class AbstractScenarioPlanner {
      * #addCommonWarnings}.
      */
     protected final PlanResult finish(Strategy strategy) {
+        steps.sequence().steps().stream()
+                .flatMap(step -> step.before().stream())
+                .flatMap(condition -> condition.describeAssumption().stream())
+                .distinct()
+                .forEach(text -> findings.warn(new ServerWarning.UnverifiedPrecondition(text)));
         return new PlanAssembler(context, scenario, steps, findings).assemble(strategy);
     }
 

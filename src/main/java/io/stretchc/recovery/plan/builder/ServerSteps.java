@@ -133,13 +133,10 @@ public final class ServerSteps {
     private Condition hasRestarted(ServerState server) {
         return isInMetaGroup(server.name())
                 ? new Restarted(server.name(), server.live().id())
-                : hasReloaded(server);
+                : Reconfigured.since(server);
     }
 
-    private static Condition hasReloaded(ServerState server) {
-        return new Reconfigured(
-                server.name(), Objects.requireNonNullElse(server.live().configLoadTime(), ""));
-    }
+    
 
     private static String describeProcess(ServerName server) {
         return "the nats-server process of " + server + " on its host";
@@ -186,7 +183,7 @@ public final class ServerSteps {
                         isInMetaGroup(server)
                                 ? List.of(new MetaLeaderElected(), new JetStreamEnabled(self))
                                 : List.of(new Running(self)))
-                .ensures(hasReloaded(observed))
+                .ensures(Reconfigured.since(observed))
                 .safe(undo)
                 .manually(instructions.configure(model, action));
     }

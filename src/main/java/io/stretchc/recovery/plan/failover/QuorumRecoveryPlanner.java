@@ -63,7 +63,7 @@ abstract class QuorumRecoveryPlanner extends AbstractScenarioPlanner {
         UnassignedStreams.warnAboutEmptyLeaders(context, findings);
         // With stand-ins of an earlier plan, the meta group may have a leader, and its log keeps growing.
         MetaSnapshotSaved snapshotIsSaved = context.standInsForSite().isEmpty()
-                ? new MetaSnapshotSaved(context.survivors())
+                ? MetaSnapshotSaved.ofAllEntries(context.survivors(), context.snapshot())
                 : MetaSnapshotSaved.ofPresentEntries(context.survivors(), context.snapshot());
         // Stand-ins that start before a leader has noticed its loss can leave streams without a leader (2.12.15).
         List<Condition> lossWasNoticed = context.standInsForSite().isEmpty()

@@ -11,6 +11,9 @@ import java.util.stream.Collectors;
 
 /** What the operator must do, or must not do, with servers and their configurations. */
 public sealed interface ServerWarning extends PlanWarning {
+    /** What a precondition assumes about servers that did not respond to the request that would show it. */
+    record UnverifiedPrecondition(String text) implements ServerWarning {}
+
     record DerivedStandbys(List<ServerModel> standbys) implements ServerWarning {
         @Override
         public String text() {
