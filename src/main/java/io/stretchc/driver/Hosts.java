@@ -59,6 +59,11 @@ public interface Hosts extends AutoCloseable {
         return List.of();
     }
 
+    /** Returns the certificates in a file that the configurations on a host refer to, as PEM; empty if unknown. */
+    default String readCertificates(String host, String path) {
+        return "";
+    }
+
     /** Returns the running servers whose pods were created from an earlier template, and need a restart. */
     default List<ServerName> findOutdatedPods() {
         return List.of();

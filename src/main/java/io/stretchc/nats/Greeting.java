@@ -107,7 +107,7 @@ public record Greeting(
     }
 
     /** Reads the first line, or as much of it as arrives within the size limit. */
-    private static String readLine(InputStream in) throws IOException {
+    static String readLine(InputStream in) throws IOException {
         var line = new ByteArrayOutputStream();
         int next = in.read();
         while (next >= 0 && next != '\n' && line.size() < MAX_LINE_BYTES) {

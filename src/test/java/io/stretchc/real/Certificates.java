@@ -35,7 +35,7 @@ record Certificates(Path directory) {
                 "ec_paramgen_curve:prime256v1",
                 "-nodes",
                 "-days",
-                "2",
+                "3650",
                 "-subj",
                 "/CN=stretchc test",
                 "-keyout",
@@ -47,7 +47,13 @@ record Certificates(Path directory) {
 
     /** Issues a certificate and key for a server on loopback. */
     void issue(String name) throws IOException, InterruptedException {
-        issue(name, "IP:127.0.0.1,DNS:localhost", 2);
+        issue(name, "IP:127.0.0.1,DNS:localhost", 365);
+    }
+
+    /** Replaces the certificate of the authority with one for the same key. */
+    void renewAuthority(int days) throws IOException, InterruptedException {
+        openssl(List.of(
+                "req", "-x509", "-key", "ca.key", "-days", String.valueOf(days), "-subj", "/CN=stretchc test", "-out", "ca.crt"));
     }
 
     /**

@@ -43,12 +43,7 @@ final class MirroredStatusIT {
                 assertThat(ordersIn(healthy).path("lag_messages").asLong(-1)).isZero();
                 assertThat(healthy.at("/mirroring/problems")).isEmpty();
                 assertThat(healthy.findValues("mirrors_and_sources")).hasSize(2).allMatch(JsonNode::isEmpty);
-                assertThat(runForJson(sites, "verify", ExitCode.DIFFERENT).path("findings"))
-                        .filteredOn(finding -> finding.path("verdict").asText().equals("broken"))
-                        .as("only the short-lived certificates fail a check")
-                        .extracting(finding -> finding.path("site").asText() + " "
-                                + finding.path("code").asText())
-                        .containsOnly("east IV403", "west IV403");
+                assertThat(runForJson(sites, "verify", ExitCode.OK).path("broken").asInt(-1)).isZero();
                 assertThat(runForJson(sites, "drift", ExitCode.OK).path("sites"))
                         .hasSize(2);
 

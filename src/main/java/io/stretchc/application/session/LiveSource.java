@@ -1,5 +1,6 @@
 package io.stretchc.application.session;
 
+import io.stretchc.nats.Tunnels;
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
@@ -28,7 +29,7 @@ public final class LiveSource implements AutoCloseable {
     private final ResolvedTopology topology;
     private @Nullable Session session;
 
-    private record Session(LiveCluster cluster, PartitionSearch search) {}
+    private record Session(LiveCluster cluster, PartitionSearch search, Optional<LocalCluster> lab, Tunnels tunnels) {}
 
     public LiveSource(Connection connection, Console console, ResolvedTopology topology) {
         this.connection = connection;
@@ -76,9 +77,22 @@ public final class LiveSource implements AutoCloseable {
         ClusterSnapshot snapshot = first.snapshot();
         boolean isOutage = snapshot.meta().live().leader() == null && !snapshot.hasNoMetaGroup();
         if (isOutage || !HealthChecks.needsSecondSnapshot(topology, snapshot)) {
-            return withMessageFlow(first);
+            return withCertificateFiles(withMessageFlow(first));
         }
-        return withMessageFlow(survey().after(snapshot));
+        return withCertificateFiles(withMessageFlow(survey().after(snapshot)));
+    }
+
+    /** Monitoring runs often, and so does not connect to the ports: servers log each such handshake as an error. */
+    private Survey withCertificateFiles(Survey survey) {
+        var reader = new CertificateReader(
+                topology, Objects.requireNonNull(session).lab(), Optional.empty(), Optional.empty());
+        return survey.withConnected(reader.addTo(survey.partitions().get(0).snapshot()));
+    }
+
+    /** Adds the certificates in the servers' files, and those on the ports of servers that do not report their expiry. */
+    public ClusterSnapshot withCertificates(ClusterSnapshot snapshot, Optional<LiveHosts> hosts) {
+        Session open = Objects.requireNonNull(session);
+        return new CertificateReader(topology, open.lab(), hosts, Optional.of(open.tunnels())).addTo(snapshot);
     }
 
     /** Adds to the latest survey whether mirrors, sources and work queues make progress. */
@@ -113,11 +127,11 @@ public final class LiveSource implements AutoCloseable {
         if (credentials.system().credentials() instanceof Credentials.UserJwt jwt) {
             jwt.expiryWarning(console.clock().now()).ifPresent(console::say);
         }
-        var search = new PartitionSearch(
-                topology, connection.findLocalCluster(console, topology), credentials, console.clock());
+        Optional<LocalCluster> lab = connection.findLocalCluster(console, topology);
+        var search = new PartitionSearch(topology, lab, credentials, console.clock());
         Greetings others = search.probeOthers(); // the wait for a dead site passes while the cluster is observed
         LiveCluster cluster = LiveCluster.connect(console.clock(), credentials);
-        session = new Session(cluster, search);
+        session = new Session(cluster, search, lab, credentials.system().tunnels());
         console.showActivity("Querying the cluster");
         return search.completeSurvey(cluster.observe(LiveCluster.expected(topology)), cluster::greetings, others);
     }

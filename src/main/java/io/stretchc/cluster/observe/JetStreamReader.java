@@ -135,12 +135,11 @@ record JetStreamReader(
         Instant deadline = clock.instant().plus(timeouts.perServer());
         JsonNode varz = readsConfigurations ? requestData(server, "VARZ", "{}", deadline) : MISSING;
         var accounts = new TreeMap<String, Boolean>();
+        boolean hasAccounts = true;
         if (!varz.isEmpty() && !ReportedSettings.isOperatorMode(varz)) {
             JsonNode names = requestData(server, "ACCOUNTZ", "{}", deadline).path("accounts");
             names.forEach(name -> accounts.put(name.asText(), pages.accounts().contains(name.asText())));
-            if (names.isMissingNode()) {
-                varz = MISSING; // settings without accounts would suggest that the accounts were removed
-            }
+            hasAccounts = !names.isMissingNode();
         }
         List<String> leafNodes = readLeafNodes(server, varz, deadline);
         JsonNode routes = varz.path("routes").asInt() > 0
@@ -154,7 +153,7 @@ record JetStreamReader(
                         pages.isComplete(),
                         jsz,
                         varz,
-                        accounts,
+                        hasAccounts ? accounts : null,
                         leafNodes,
                         routes,
                         parseMetaLog(server, raftGroup))

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param hasAllStreams whether all pages of the JSZ reply were read
  * @param jsz the first page of the JSZ reply
  * @param varz the data of the VARZ reply
- * @param accounts the server's accounts, and whether each has JetStream
+ * @param accounts the server's accounts, and whether each has JetStream; null if ACCOUNTZ did not respond
  * @param leafNodes the names of the connected leaf nodes; null if unknown
  * @param routes the routes of the ROUTEZ reply
  */
@@ -30,7 +30,7 @@ record ServerReplies(
         boolean hasAllStreams,
         JsonNode jsz,
         JsonNode varz,
-        SortedMap<String, Boolean> accounts,
+        @Nullable SortedMap<String, Boolean> accounts,
         @Nullable List<String> leafNodes,
         JsonNode routes,
         @Nullable MetaLog metaLog) {
@@ -65,7 +65,8 @@ record ServerReplies(
                 varz.path("config_load_time").textValue(),
                 meta.isMissingNode() ? null : RaftGroupParser.parseMetaView(meta, metaLog),
                 usage,
-                ReportedSettings.of(varz, accounts),
+                // Settings without accounts would suggest that the accounts were removed.
+                accounts == null ? null : ReportedSettings.of(varz, accounts),
                 links(),
                 limits(data.path("limits")),
                 null);

@@ -1,5 +1,6 @@
 package io.stretchc.cluster.observe;
 
+import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Member;
@@ -72,7 +73,7 @@ public final class UnsettledGroups {
         }
         return snapshot.streams().stream()
                 .noneMatch(stream ->
-                        isUnsettled(stream) || stream.consumers().stream().anyMatch(this::isUnsettled));
+                        isUnsettled(stream) || stream.consumers().stream().anyMatch(consumer -> isUnsettled(stream, consumer)));
     }
 
     /** Returns the snapshot with the later state of its unsettled groups, and without those that are gone. */
@@ -84,7 +85,10 @@ public final class UnsettledGroups {
         List<StreamState> streams = snapshot.streams().stream()
                 .flatMap(stream -> update(stream, later.stream(stream.account(), stream.name())).stream())
                 .toList();
-        return snapshot.with(snapshot.servers(), snapshot.meta(), streams);
+        // What a later listing did not confirm is unknown, and not gone.
+        List<Gap> gaps = Stream.concat(snapshot.gaps().stream(), later.gaps().stream().filter(Gap::isFailedListing))
+                .toList();
+        return snapshot.with(snapshot.servers(), snapshot.meta(), streams).withGaps(gaps);
     }
 
     private Optional<StreamState> update(StreamState stream, Optional<StreamState> later) {
@@ -92,7 +96,7 @@ public final class UnsettledGroups {
             return later;
         }
         List<ConsumerState> consumers = stream.consumers().stream()
-                .flatMap(consumer -> isUnsettled(consumer)
+                .flatMap(consumer -> isUnsettled(stream, consumer)
                         ? later.flatMap(state -> state.consumer(consumer.name())).stream()
                         : Stream.of(consumer))
                 .toList();
@@ -112,7 +116,11 @@ public final class UnsettledGroups {
         return Quorum.isReachedAmong(members, member -> respondingPeers.contains(member.peer()));
     }
 
-    private boolean isUnsettled(ConsumerState consumer) {
+    /** The meta leader lists an ephemeral consumer a moment longer than its server runs it. */
+    private boolean isUnsettled(StreamState stream, ConsumerState consumer) {
+        if (consumer.isListedOnly()) {
+            return allRespond(stream.members());
+        }
         boolean isIncomplete =
                 consumer.live() == null || !consumer.members().stream().allMatch(Member::keepsUp);
         return consumer.durable() && isIncomplete && allRespond(consumer.members());

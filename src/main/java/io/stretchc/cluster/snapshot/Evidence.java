@@ -29,22 +29,41 @@ public record Evidence(ClusterSnapshot snapshot) {
         return ofConnectedServers().and(lackOfStreams(findGreetingOnly()));
     }
 
-    /** Returns whether the servers of a stream have reported it. Only its leader knows for certain which those are. */
-    public CheckResult ofStream(StreamState stream) {
-        return lackOfStreams(snapshot.partiallyObservedServers().stream()
-                .filter(server -> stream.live().leader() == null || stream.hasMember(server))
-                .toList());
+    /** Returns whether every server that runs has responded to the ping, which shows its version, tags and routes. */
+    public CheckResult ofPings() {
+        List<ServerName> missing = Stream.concat(
+                        snapshot.partiallyObservedServers().stream()
+                                .filter(server -> snapshot.server(server).isEmpty()),
+                        findGreetingOnly().stream())
+                .toList();
+        if (!missing.isEmpty()) {
+            return CheckResult.unknown(Messages.format("%s [runs|run], but did not respond to the ping", missing));
+        }
+        List<ServerName> silentLeaders = findNamedLeaders().filter(leader -> snapshot.server(leader).isEmpty()).toList();
+        return silentLeaders.isEmpty()
+                ? CheckResult.YES
+                : CheckResult.unknown(Messages.format(
+                        "%s did not respond to the ping, but [is|are] still named as the meta leader", silentLeaders));
     }
 
-    /** Returns whether every connected server has reported its view of the meta group. */
+    /** Returns whether the servers of a stream have reported it. Only its leader knows for certain which those are. */
+    public CheckResult ofStream(StreamState stream) {
+        if (stream.live().leader() == null) {
+            return ofRunningServers();
+        }
+        return lackOfStreams(snapshot.partiallyObservedServers().stream().filter(stream::hasMember).toList());
+    }
+
+    /** Returns whether every connected server, and each that they name as leader, has reported on the meta group. */
     public CheckResult ofMetaGroup() {
         Stream<ServerName> partners = snapshot.connectedClusterVoters().stream()
                 .filter(server -> server.jetstream() == ServerState.JetStream.UNKNOWN)
                 .map(ServerState::name);
-        return lackOfMetaViews(Stream.concat(snapshot.partiallyObservedServers().stream(), partners)
-                .filter(server -> snapshot.server(server)
-                        .map(state -> state.live().meta())
-                        .isEmpty())
+        Stream<ServerName> namedLeaders = findNamedLeaders().filter(leader -> snapshot.server(leader).isPresent());
+        return lackOfMetaViews(Stream.of(snapshot.partiallyObservedServers().stream(), partners, namedLeaders)
+                .flatMap(servers -> servers)
+                .distinct()
+                .filter(server -> snapshot.server(server).stream().allMatch(Evidence::lacksMetaView))
                 .toList());
     }
 
@@ -65,6 +84,17 @@ public record Evidence(ClusterSnapshot snapshot) {
         return failures.isEmpty()
                 ? CheckResult.YES
                 : CheckResult.unknown(DisplayedGaps.describe(snapshot, failures).get(0));
+    }
+
+    private static boolean lacksMetaView(ServerState server) {
+        return server.jetstream() == ServerState.JetStream.UNKNOWN && server.live().meta() == null;
+    }
+
+    private Stream<ServerName> findNamedLeaders() {
+        return snapshot.ownClusterServers().stream()
+                .flatMap(server -> Stream.ofNullable(server.live().meta()))
+                .flatMap(view -> Stream.ofNullable(view.leader()))
+                .distinct();
     }
 
     private List<ServerName> findGreetingOnly() {

@@ -1,5 +1,10 @@
 package io.stretchc.cluster.snapshot;
 
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.SortedMap;
+import io.stretchc.compiler.resolve.HostPort;
+import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.language.topology.ServerName;
@@ -160,6 +165,10 @@ public record ServerState(
             this(id, started, configDigest, null, meta, new Usage(storage, memory, 0, 0), null, null);
         }
 
+        public Live withLinks(Links newLinks) {
+            return new Live(id, started, configDigest, configLoadTime, meta, usage, settings, newLinks);
+        }
+
         public Live with(MetaView view) {
             return new Live(id, started, configDigest, configLoadTime, view, usage, settings, links, limits, health);
         }
@@ -221,6 +230,7 @@ public record ServerState(
      *     version does not report that (before 2.11.12, 2.12.4 and 2.14.0)
      * @param slowLinkCount how many routes and gateways it has closed as slow consumers since it started
      * @param roundTrips the round-trip times of its routes; empty if ROUTEZ was not requested
+     * @param certificates those that were read from its ports and files; empty if none was
      */
     public record Links(
             @JsonProperty("at") String serverTime,
@@ -229,8 +239,27 @@ public record ServerState(
             @JsonProperty("leafs") @Nullable List<String> leafNodes,
             @JsonProperty("certificate_ends") @Nullable String certificateExpiry,
             @JsonProperty("slow") @Stored(optional = true) long slowLinkCount,
-            @JsonProperty("trips") @Stored(optional = true) List<RoundTrip> roundTrips) {
+            @JsonProperty("trips") @Stored(optional = true) List<RoundTrip> roundTrips,
+            @JsonProperty("certificates") @Stored(optional = true) List<ObservedCertificate> certificates) {
+        /** Creates the connections as the server alone reports them. */
+        public Links(
+                String serverTime,
+                List<String> routes,
+                List<String> gateways,
+                @Nullable List<String> leafNodes,
+                @Nullable String certificateExpiry,
+                long slowLinkCount,
+                List<RoundTrip> roundTrips) {
+            this(serverTime, routes, gateways, leafNodes, certificateExpiry, slowLinkCount, roundTrips, List.of());
+        }
+
+        public Links withCertificates(List<ObservedCertificate> observed) {
+            return new Links(
+                    serverTime, routes, gateways, leafNodes, certificateExpiry, slowLinkCount, roundTrips, observed);
+        }
+
         public Links {
+            certificates = List.copyOf(certificates);
             roundTrips = List.copyOf(roundTrips);
             routes = List.copyOf(routes);
             gateways = List.copyOf(gateways);
@@ -299,6 +328,26 @@ public record ServerState(
 
     public boolean claimsMetaLeadership() {
         return live.meta() != null && name.equals(live.meta().leader());
+    }
+
+    /** Returns the ports on which the server reports that it uses TLS, by the keys of {@code tls} in the topology. */
+    public SortedMap<String, Integer> tlsPorts() {
+        JsonNode settings = JsonText.parseOrMissing(live.settings() == null ? "{}" : live.settings());
+        Map<String, JsonNode> listeners = Map.of(
+                "client", settings,
+                "cluster", settings.path("cluster"),
+                "leaf", settings.path("leafnodes"),
+                "gateway", settings.path("gateway"),
+                "websocket", settings.path("websocket"));
+        var ports = new TreeMap<String, Integer>();
+        listeners.forEach((kind, block) -> {
+            Long port = HostPort.parsePort(block.path("listen").textValue());
+            boolean usesTls = kind.equals("websocket") ? !block.path("no_tls").asBoolean() : block.has("tls");
+            if (port != null && usesTls) {
+                ports.put(kind, port.intValue());
+            }
+        });
+        return ports;
     }
 
     /** Returns whether the server is known to run with a gateway configuration. */

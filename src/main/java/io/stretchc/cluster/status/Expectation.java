@@ -1,5 +1,8 @@
 package io.stretchc.cluster.status;
 
+import io.stretchc.cluster.snapshot.CheckResult;
+import java.util.stream.Stream;
+import io.stretchc.cluster.snapshot.Evidence;
 import static io.stretchc.cluster.status.Invariant.IV101;
 import static io.stretchc.cluster.status.Invariant.IV103;
 import static io.stretchc.cluster.status.Invariant.IV104;
@@ -80,13 +83,19 @@ public enum Expectation {
                 .toList();
         Set<Finding> intended =
                 IntendedState.of(context, removed).limitedTo(staysAsItIs).findExplained(findings);
-        return findings.stream()
+        Stream<String> violations = findings.stream()
                 .filter(f -> !intended.contains(f))
                 .filter(f -> this != FAILED_BACK || !isPendingEdit(f))
                 .filter(f -> f.verdict() == Verdict.BROKEN && isExpected.test(f.invariant()))
                 .filter(f -> f.about().stream().isEmpty() || !isExempt.test(f))
                 .filter(f -> f.invariant() != IV103 || !MetaChecks.areOnlyPartnersUnreachable(context))
-                .map(f -> f.invariant().describeViolation(f.subject(), f.text()))
+                .map(f -> f.invariant().describeViolation(f.subject(), f.text()));
+        return Stream.concat(violations, describeUnknown(new Evidence(context.snapshot()).ofConnectedServers()))
                 .toList();
+    }
+
+    /** Describes a lack of evidence like a violation, because it must not let a verification pass. */
+    public static Stream<String> describeUnknown(CheckResult evidence) {
+        return evidence.unknownReason().map(reason -> "The health checks are incomplete: " + reason + ".").stream();
     }
 }

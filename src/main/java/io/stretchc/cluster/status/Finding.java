@@ -1,5 +1,6 @@
 package io.stretchc.cluster.status;
 
+import java.util.List;
 import io.stretchc.language.diag.Issue;
 import io.stretchc.language.diag.Severity;
 import java.util.Comparator;
@@ -10,13 +11,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param evidence a sentence with names and numbers
  * @param problem the same defect as {@code status} reports it; null if it reports none, or only its cause
+ * @param notChecked what an invariant that holds does not cover, as noun phrases
  */
 public record Finding(
         Invariant invariant,
         Subject about,
         Verdict verdict,
         String evidence,
-        @Nullable Problem problem) implements Issue, Comparable<Finding> {
+        @Nullable Problem problem,
+        List<String> notChecked) implements Issue, Comparable<Finding> {
     private static final Comparator<Finding> ORDER = Comparator.comparing(Finding::verdict)
             .thenComparing(Finding::invariant)
             .thenComparing(finding -> finding.about().text())
@@ -37,6 +40,11 @@ public record Finding(
         static Subject of(String text) {
             return new Subject(text, text, "", "", "");
         }
+    }
+
+    /** Creates a finding that leaves nothing out. */
+    public Finding(Invariant invariant, Subject about, Verdict verdict, String evidence, @Nullable Problem problem) {
+        this(invariant, about, verdict, evidence, problem, List.of());
     }
 
     /** Creates a finding about servers, hosts or the whole cluster. */

@@ -1,5 +1,7 @@
 package io.stretchc.cluster.status;
 
+import java.util.Map;
+import java.util.EnumMap;
 import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
 import io.stretchc.cluster.snapshot.ConsumerState;
@@ -19,14 +21,15 @@ import org.jspecify.annotations.Nullable;
  * strings of {@link Messages#format}.
  *
  * @param unconfirmed those of the unknown findings that a second snapshot can decide
+ * @param notChecked what the checks of each invariant leave out
  */
 record FindingCollector(
-        CheckContext context, List<Finding> findings, List<Problem> problems, List<Finding> unconfirmed) {
+        CheckContext context, List<Finding> findings, List<Problem> problems, List<Finding> unconfirmed, Map<Invariant, List<String>> notChecked) {
     static final String META_GROUP = "meta group";
     static final String SERVERS = "servers";
 
     FindingCollector(CheckContext context) {
-        this(context, new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        this(context, new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new EnumMap<>(Invariant.class));
     }
 
     /** Formats like {@link Messages#format}, and writes a list of {@link Member}s as their sorted names. */
@@ -156,6 +159,12 @@ record FindingCollector(
     void addUnknown(
             Invariant invariant, Finding.Subject subject, @FormatString String text, @Nullable Object... values) {
         findings.add(new Finding(invariant, subject, Verdict.UNKNOWN, text(text, values), null));
+    }
+
+    /** Names something that a check cannot cover with these credentials, on this version or from this machine. */
+    @FormatMethod
+    void addNotChecked(Invariant invariant, @FormatString String nounPhrase, @Nullable Object... values) {
+        notChecked.computeIfAbsent(invariant, key -> new ArrayList<>()).add(text(nounPhrase, values));
     }
 
     /** Reports what is a violation only if the stream is idle, which takes a second snapshot to show. */

@@ -16,7 +16,7 @@ record HealthAssessment(StatusInputs inputs) {
         if (meta.rescue()) {
             return ClusterState.RESCUED;
         }
-        if (!inputs.membership().partiallyObserved().isEmpty() && inputs.hasNoDegradingProblem()) {
+        if (inputs.isIncomplete() && inputs.hasNoDegradingProblem()) {
             return ClusterState.UNCLEAR;
         }
         boolean catchingUp = inputs.hasNoDegradingProblem() && inputs.isCatchingUp();
@@ -38,7 +38,7 @@ record HealthAssessment(StatusInputs inputs) {
                 .anyMatch(p -> p.kind().isDegrading() && !inputs.intended().explains(p))) {
             return Health.DEGRADED;
         }
-        if (!inputs.membership().partiallyObserved().isEmpty()) {
+        if (inputs.isIncomplete()) {
             return Health.UNKNOWN;
         }
         if (!inputs.intended().lost().isEmpty()) {

@@ -1,5 +1,7 @@
 package io.stretchc.cluster.status;
 
+import java.util.stream.Stream;
+import java.util.Optional;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.resolve.ResolvedTopology;
@@ -26,6 +28,9 @@ import java.util.List;
  *       Invariant#isEstablishedByPlans plans must establish it}. If no plan repairs it, choose {@code ENVIRONMENT}
  *       (IV4xx), even for streams or consumers. Also review {@link Invariant#isRequiredForHealth}, {@link
  *       Invariant#canBeTransient} and {@link Expectation}.
+ *   <li>Unknown is never yes. {@link Coverage} lets an invariant pass only with the replies that its checks read. If
+ *       a check reads another one, report its absence with {@link FindingCollector#addUnknown}, and what it can never
+ *       cover with {@link FindingCollector#addNotChecked}. {@code WithheldRepliesIT} withholds each reply in turn.
  *   <li>Add a case to {@code HealthChecksTest}, and for a new invariant to {@code StatusAgreesWithVerifyTest}.
  *   <li>Run {@code ScriptTest} with {@code -Dgolden=write}, and review the new output of {@code verify}, {@code status}
  *       and {@code explain}. A new kind is also a label of the metrics; if it needs an alert, add a rule to {@code
@@ -57,7 +62,7 @@ public final class HealthChecks {
             LinkChecks::checkRoutes,
             LinkChecks::checkGateways,
             LinkChecks::checkLeafNodes,
-            LinkChecks::checkCertificates,
+            CertificateChecks::checkExpiry,
             StreamChecks::checkDeclaredStreamsExist);
 
     /**
@@ -98,38 +103,31 @@ public final class HealthChecks {
     public static List<Finding> evaluateInvariants(CheckContext context) {
         FindingCollector reported = runChecks(context);
         var findings = new ArrayList<>(reported.findings());
-        boolean isInconclusive =
-                reported.problems().stream().anyMatch(p -> p.kind().isInconclusive());
-        long unchecked = context.snapshot().streams().stream()
-                .filter(stream -> !StreamChecks.canRunStreamChecks(context, stream)
-                        || AccountChecks.explains(context.snapshot(), stream))
-                .count();
-        String checked = Messages.formatCount(context.membership().responding().size(), "server") + " and "
-                + Messages.formatCount(context.snapshot().streams().size(), "stream") + " checked.";
         for (Invariant invariant : Invariant.values()) {
             boolean isApplicable = !invariant.needsHosts()
                     && !invariant.needsBothSites()
                     && (!invariant.needsBaseline() || context.baseline() != null);
-            if (!isApplicable || reported.findings().stream().anyMatch(f -> f.invariant() == invariant)) {
-                continue;
-            }
-            if (isInconclusive && invariant.isUnknownIfStreamsAreUnobserved()) {
-                findings.add(new Finding(
-                        invariant,
-                        "cluster",
-                        Verdict.UNKNOWN,
-                        context.uncertaintyPrefix() + "some streams could not be checked."));
-            } else if (unchecked > 0 && invariant.isUnknownIfStreamsAreUnobserved() && invariant != Invariant.IV201) {
-                findings.add(new Finding(
-                        invariant,
-                        "cluster",
-                        Verdict.UNKNOWN,
-                        Messages.format("%s [stream|streams] could not be checked.", unchecked)));
-            } else {
-                findings.add(new Finding(invariant, "cluster", Verdict.HOLDS, checked));
+            if (isApplicable && reported.findings().stream().noneMatch(f -> f.invariant() == invariant)) {
+                findings.add(concludeWithoutFinding(context, invariant, reported));
             }
         }
         return findings.stream().sorted().toList();
+    }
+
+    private static Finding concludeWithoutFinding(CheckContext context, Invariant invariant, FindingCollector reported) {
+        var coverage = new Coverage(context);
+        Optional<String> lack = coverage.evidenceFor(invariant).unknownReason();
+        if (lack.isPresent()) {
+            return new Finding(invariant, "cluster", Verdict.UNKNOWN, lack.get() + ".");
+        }
+        String checked = Messages.formatCount(context.membership().responding().size(), "server") + " and "
+                + Messages.formatCount(context.snapshot().streams().size(), "stream") + " checked.";
+        List<String> notChecked = Stream.concat(
+                        coverage.describeNotChecked(invariant).stream(),
+                        reported.notChecked().getOrDefault(invariant, List.of()).stream())
+                .distinct()
+                .toList();
+        return new Finding(invariant, Finding.Subject.of("cluster"), Verdict.HOLDS, checked, null, notChecked);
     }
 
     /** Returns whether the snapshot shows something that is a violation if a second one shows the stream to be idle. */

@@ -110,10 +110,6 @@ public enum Invariant {
         };
     }
 
-    boolean isUnknownIfStreamsAreUnobserved() {
-        return category == Category.STREAMS;
-    }
-
     /** Returns whether the invariant is about hosts, which no snapshot shows. */
     public boolean needsHosts() {
         return this == IV408;

@@ -30,13 +30,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Checks the routes, gateways and leaf node connections of servers, and the expiry of their certificates. */
+/** Checks the routes, gateways and leaf node connections of servers. */
 final class LinkChecks {
-    /** Automatic renewal usually happens about this long before expiry, so it is only a warning. */
-    private static final int CERTIFICATE_WARNING_DAYS = 30;
-
-    private static final int CERTIFICATE_CRITICAL_DAYS = 7;
-
     private LinkChecks() {}
 
     /** Returns the connections of the reachable servers. Older snapshots have none. */
@@ -55,6 +50,10 @@ final class LinkChecks {
     static void checkRoutes(CheckContext context, FindingCollector findings) {
         var routes = new TreeMap<ServerName, Set<String>>();
         linksByServer(context).forEach((name, links) -> routes.put(name, new HashSet<>(links.routes())));
+        List<ServerName> unreported = context.membership().respondingNames(s -> s.live().links() == null);
+        if (!unreported.isEmpty() && context.membership().responding().size() > 1) {
+            findings.addUnknown(IV402, SERVERS, "%s did not report [its|their] routes.", unreported);
+        }
         var running = new TreeSet<>(routes.keySet());
         running.addAll(routes.isEmpty() ? List.of() : context.membership().partiallyObserved());
         var missingRoutes = new ArrayList<String>();
@@ -96,6 +95,11 @@ final class LinkChecks {
             return;
         }
         SortedMap<ServerName, Links> linksByServer = linksByServer(context);
+        List<ServerName> unreported = context.membership()
+                .respondingNames(s -> s.live().links() == null || s.live().settings() == null);
+        if (!unreported.isEmpty()) {
+            findings.addUnknown(IV404, SERVERS, "%s did not report [its|their] gateways.", unreported);
+        }
         // The servers of a lab run without the declared gateways.
         linksByServer
                 .keySet()
@@ -115,61 +119,25 @@ final class LinkChecks {
     }
 
     static void checkLeafNodes(CheckContext context, FindingCollector findings) {
-        SortedMap<ServerName, Links> linksByServer = linksByServer(context);
-        if (linksByServer.isEmpty()) {
-            return;
-        }
         var connected = new HashSet<String>();
-        for (Links links : linksByServer.values()) {
-            List<String> leafNodes = links.leafNodes();
-            if (leafNodes == null) {
-                return; // any leaf node may be connected to this server
-            }
-            connected.addAll(leafNodes);
+        var unreported = new ArrayList<ServerName>();
+        for (ServerState server : context.membership().responding()) {
+            Optional.ofNullable(server.live().links())
+                    .map(Links::leafNodes)
+                    .ifPresentOrElse(connected::addAll, () -> unreported.add(server.name()));
         }
         for (ClusterModel leaf : context.topology().leafClusters()) {
             List<ServerName> disconnected = leaf.servers().stream()
                     .map(ServerModel::name)
                     .filter(n -> !leaf.remotes().isEmpty() && !connected.contains(n.text()))
                     .toList();
+            if (!disconnected.isEmpty() && !unreported.isEmpty()) {
+                findings.addUnknown(IV404, SERVERS, """
+                        %s may be connected to %s, which did not report [its|their] leaf nodes.""", disconnected, unreported);
+                continue;
+            }
             String text = "Disconnected servers of leaf cluster " + Messages.quote(leaf.name()) + ":";
             findings.addProblemOfServers(IV404, LINK_LOST, disconnected, text);
         }
-    }
-
-    static void checkCertificates(CheckContext context, FindingCollector findings) {
-        SortedMap<ServerName, String> critical = findExpiring(context, CERTIFICATE_CRITICAL_DAYS);
-        SortedMap<ServerName, String> soon = findExpiring(context, CERTIFICATE_WARNING_DAYS);
-        if (!critical.isEmpty()) {
-            findings.addProblemOfServers(
-                    IV403,
-                    CERTIFICATE_EXPIRY_CRITICAL,
-                    critical.keySet(),
-                    describeExpiry(critical, CERTIFICATE_CRITICAL_DAYS));
-        } else if (!soon.isEmpty()) {
-            findings.addProblemOfServers(
-                    null, CERTIFICATE_EXPIRY_WARNING, soon.keySet(), describeExpiry(soon, CERTIFICATE_WARNING_DAYS));
-        }
-    }
-
-    /** Returns the expiry times that are less than the given number of days away, by each server's own clock. */
-    private static SortedMap<ServerName, String> findExpiring(CheckContext context, int days) {
-        var expiries = new TreeMap<ServerName, String>();
-        linksByServer(context).forEach((server, links) -> {
-            String expiry = links.certificateExpiry();
-            if (expiry != null && timeBetween(links.serverTime(), expiry).toDays() < days) {
-                expiries.put(server, expiry);
-            }
-        });
-        return expiries;
-    }
-
-    private static String describeExpiry(SortedMap<ServerName, String> expiries, int days) {
-        String firstDate = Collections.min(expiries.values()).substring(0, "YYYY-MM-DD".length());
-        return "TLS certificates expire within " + days + " days (earliest: " + firstDate + ") on";
-    }
-
-    private static Duration timeBetween(String now, String end) {
-        return Duration.between(OffsetDateTime.parse(now), OffsetDateTime.parse(end));
     }
 }

@@ -51,6 +51,7 @@ final class PlacementChecks {
             }
             return;
         }
+        findings.addNotChecked(IV205, "limits and other settings of streams, which `stretchc drift` compares");
         var differences = new ArrayList<String>();
         addIfDifferent(differences, "replicas", List.of(actual.replicas()), List.of(spec.replicas()));
         List<String> tags = Tag.normalizeAll(actual.placementTags());

@@ -1,5 +1,6 @@
 package io.stretchc.cluster.status;
 
+import io.stretchc.cluster.snapshot.CheckResult;
 import io.stretchc.cluster.snapshot.Census;
 import io.stretchc.language.topology.ServerName;
 import java.util.List;
@@ -66,6 +67,16 @@ record StatusInputs(
     /** Returns the violations that rule out a healthy cluster. */
     Stream<Finding> damage() {
         return violations.stream().filter(finding -> finding.invariant().isRequiredForHealth());
+    }
+
+    /** Returns whether the replies arrived that could show damage, apart from the reports of the servers' streams. */
+    CheckResult furtherReplies() {
+        return new Coverage(context).ofRepliesNeededForHealth();
+    }
+
+    /** Returns whether a reply is missing that could show damage. */
+    boolean isIncomplete() {
+        return !membership().partiallyObserved().isEmpty() || !furtherReplies().isYes();
     }
 
     boolean hasProblem(ProblemKind kind) {

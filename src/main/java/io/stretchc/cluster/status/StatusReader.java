@@ -288,6 +288,8 @@ public final class StatusReader {
         return Stream.of(
                         clusterProblems,
                         ConfinedStreams.of(inputs).warning().stream(),
+                        CertificateChecks.describeUnknownExpiry(context).stream()
+                                .map(text -> text + " `stretchc verify` also connects to the ports."),
                         CopyStatus.describeUnconfirmed(CopyStatus.of(context.snapshot())).stream(),
                         DisplayedGaps.describe(context.snapshot(), gaps).stream()
                                 .map(g -> "Incomplete data for " + g))

@@ -1,5 +1,6 @@
 package io.stretchc.cluster.status;
 
+import java.util.Set;
 import static io.stretchc.cluster.status.Invariant.IV407;
 import static io.stretchc.cluster.status.ProblemKind.BEYOND_THRESHOLD;
 
@@ -22,6 +23,17 @@ import java.util.regex.Pattern;
  */
 record ThresholdChecks(FindingCollector findings, StreamState stream, Map<String, String> metadata) {
     private static final String PREFIX = "io.nats.monitor.";
+    private static final Set<String> UNSUPPORTED = Set.of(
+            "msgs-warn",
+            "seen-critical",
+            "peer-seen-critical",
+            "subjects-warn",
+            "subjects-critical",
+            "waiting-critical",
+            "last-delivery-critical",
+            "last-ack-critical",
+            "redelivery-critical",
+            "pinned");
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,18}");
 
     static void checkThresholds(CheckContext context, StreamState stream, FindingCollector findings) {
@@ -39,6 +51,7 @@ record ThresholdChecks(FindingCollector findings, StreamState stream, Map<String
     }
 
     private void checkStream(StreamState.Replica leader) {
+        reportUnsupported();
         List<Origin> origins = stream.live().origins();
         int peers = stream.members().size();
         long originLag = origins.stream().mapToLong(Origin::lag).max().orElse(0);
@@ -53,6 +66,7 @@ record ThresholdChecks(FindingCollector findings, StreamState stream, Map<String
     }
 
     private void checkConsumer(String name, ConsumerState.Live position) {
+        reportUnsupported();
         String ofConsumer = " in consumer " + Messages.quote(name);
         long unacknowledged = position.ackPending();
         long pending = position.pending();
@@ -62,6 +76,13 @@ record ThresholdChecks(FindingCollector findings, StreamState stream, Map<String
                 "outstanding acks" + ofConsumer,
                 threshold -> unacknowledged >= threshold);
         check("unprocessed-critical", pending, "unprocessed messages" + ofConsumer, threshold -> pending >= threshold);
+    }
+
+    private void reportUnsupported() {
+        metadata.keySet().stream()
+                .filter(key -> key.startsWith(PREFIX) && UNSUPPORTED.contains(key.substring(PREFIX.length())))
+                .sorted()
+                .forEach(key -> findings.addNotChecked(IV407, "the threshold `%s`", key));
     }
 
     private void check(String key, long value, String unit, LongPredicate violates) {

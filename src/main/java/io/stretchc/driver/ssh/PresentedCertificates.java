@@ -20,12 +20,6 @@ import javax.net.ssl.SSLException;
  * since the other ports than that for clients need not be open to this machine.
  */
 record PresentedCertificates(SshHosts hosts, CompiledServer server) {
-    /** On these ports, a server sends its greeting before the handshake, unless it has {@code handshake_first}. */
-    private static final Set<String> GREETING_KINDS = Set.of("client", "leaf");
-
-    /** A server that wants other key shares than the first request has sends its certificate only in TLS 1.2. */
-    private static final List<String> PROTOCOLS = List.of("TLSv1.3", "TLSv1.2");
-
     /** Before 2.10, a reload is a signal, and nothing reports its end. */
     private static final Duration RELOAD_TIME = Duration.ofSeconds(10);
 
@@ -41,7 +35,7 @@ record PresentedCertificates(SshHosts hosts, CompiledServer server) {
             if (tls != null) {
                 listeners.add(new Listener(
                         port,
-                        GREETING_KINDS.contains(kind) && !tls.handshakeFirst(),
+                        TlsBlock.greetsFirst(kind, tls),
                         server.model().expandPlaceholders(tls.certFiles().get(0))));
             }
         });
@@ -68,7 +62,7 @@ record PresentedCertificates(SshHosts hosts, CompiledServer server) {
 
     private CertificateSummary read(Listener listener) throws HostException {
         try {
-            for (String protocol : PROTOCOLS) {
+            for (String protocol : HandshakeProbe.PROTOCOLS) {
                 var probe = new HandshakeProbe(protocol);
                 Optional<CertificateSummary> presented = probe.readResponse(exchange(listener, probe.createRequest()));
                 if (presented.isPresent()) {

@@ -140,6 +140,11 @@ public final class SshHosts implements Hosts {
         return Threads.await(Objects.requireNonNull(reports.get(host)), HostException.class, SshHosts::interrupted);
     }
 
+    @Override
+    public String readCertificates(String host, String path) {
+        return findReport(host).map(report -> report.certificates(path)).orElse("");
+    }
+
     Optional<HostReport> findReport(String host) {
         try {
             return Optional.of(report(host));

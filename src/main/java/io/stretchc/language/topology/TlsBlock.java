@@ -25,6 +25,11 @@ public record TlsBlock(
         return certificates.stream().map(KeyPairFiles::certFile).toList();
     }
 
+    /** Returns whether a server sends its greeting before the handshake, on the port for a kind of connection. */
+    public static boolean greetsFirst(String kind, @Nullable TlsBlock tls) {
+        return (kind.equals("client") || kind.equals("leaf")) && (tls == null || !tls.handshakeFirst());
+    }
+
     /** Returns whether a route or gateway is admitted if its certificate names the host of a configured URL. */
     public boolean checksKnownUrls() {
         return Setting.Literal.TRUE.equals(extra.get("verify_cert_and_check_known_urls"));

@@ -34,6 +34,13 @@ public record CertificateSummary(String issuer, Instant expiry, String fingerpri
 
     /** Returns the certificates in any text, in order. Keys and damaged blocks are left out. */
     public static List<CertificateSummary> findAll(String text) {
+        return parseAll(text).stream()
+                .flatMap(certificate -> summarize(certificate).stream())
+                .toList();
+    }
+
+    /** Like {@link #findAll}, but returns the whole certificates. */
+    public static List<X509Certificate> parseAll(String text) {
         return PEM_BLOCK
                 .matcher(text)
                 .results()
@@ -42,12 +49,19 @@ public record CertificateSummary(String issuer, Instant expiry, String fingerpri
                 .toList();
     }
 
-    private static Optional<CertificateSummary> parse(String block) {
+    private static Optional<X509Certificate> parse(String block) {
         try {
             var input = new ByteArrayInputStream(block.getBytes(StandardCharsets.UTF_8));
-            return Optional.of(
-                    of((X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(input)));
+            return Optional.of((X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(input));
         } catch (CertificateException e) {
+            return Optional.empty();
+        }
+    }
+
+    static Optional<CertificateSummary> summarize(X509Certificate certificate) {
+        try {
+            return Optional.of(of(certificate));
+        } catch (CertificateEncodingException e) {
             return Optional.empty();
         }
     }

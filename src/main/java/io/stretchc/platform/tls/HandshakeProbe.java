@@ -1,5 +1,6 @@
 package io.stretchc.platform.tls;
 
+import java.util.List;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
@@ -19,11 +20,14 @@ import org.jspecify.annotations.Nullable;
  * completes, so it needs no trust and no client certificate. An instance is for one exchange.
  */
 public final class HandshakeProbe {
+    /** A server that wants other key shares than the first request has sends its certificate only in TLS 1.2. */
+    public static final List<String> PROTOCOLS = List.of("TLSv1.3", "TLSv1.2");
+
     /** Makes the server close the connection once it has responded, instead of waiting for its timeout. */
     private static final byte[] FATAL_ALERT = {21, 3, 3, 0, 2, 2, 40};
 
     private final SSLEngine engine;
-    private @Nullable CertificateSummary presented;
+    private List<X509Certificate> presented = List.of();
 
     /** Creates a probe for a protocol such as {@code TLSv1.3}. */
     public HandshakeProbe(String protocol) throws GeneralSecurityException {
@@ -42,11 +46,16 @@ public final class HandshakeProbe {
 
     /** Returns the certificate in the response; empty if the server has sent none. */
     public Optional<CertificateSummary> readResponse(byte[] response) {
+        return readChain(response).stream().findFirst().flatMap(CertificateSummary::summarize);
+    }
+
+    /** Returns all certificates in the response, that of the server first. */
+    public List<X509Certificate> readChain(byte[] response) {
         ByteBuffer input = ByteBuffer.wrap(response);
         int bufferSize = engine.getSession().getPacketBufferSize();
         try {
             boolean canContinue = true;
-            while (canContinue && presented == null) {
+            while (canContinue && presented.isEmpty()) {
                 canContinue = switch (engine.getHandshakeStatus()) {
                     case NEED_TASK -> runTask();
                     case NEED_WRAP -> isOk(engine.wrap(ByteBuffer.allocate(0), ByteBuffer.allocate(bufferSize)));
@@ -57,7 +66,7 @@ public final class HandshakeProbe {
         } catch (SSLException e) {
             // The server has refused the handshake.
         }
-        return Optional.ofNullable(presented);
+        return presented;
     }
 
     private boolean runTask() {
@@ -73,8 +82,8 @@ public final class HandshakeProbe {
     private final class Recorder implements X509TrustManager {
         @Override
         public void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
-            presented = CertificateSummary.of(chain[0]);
-            throw new CertificateException("only its summary is needed");
+            presented = List.of(chain);
+            throw new CertificateException("the handshake need not complete");
         }
 
         @Override

@@ -1,5 +1,8 @@
 package io.stretchc.recovery.run;
 
+import java.util.stream.Collectors;
+import io.stretchc.cluster.status.Expectation;
+import io.stretchc.cluster.snapshot.Evidence;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.IncompleteReplicas;
 import io.stretchc.cluster.snapshot.ServerState;
@@ -71,11 +74,21 @@ public record PlannedEnd(ResolvedTopology topology, Plan plan, Comparison compar
     @Override
     public EndCheck since(ClusterSnapshot start, Set<StreamId> verifiedCopies) {
         var inherited = new InheritedCopyProblems(topology, plan, start);
-        return (snapshot, earlier, without) -> describeViolations(
-                snapshot,
-                earlier,
-                finding -> finding.invariant() == Invariant.IV211
-                        && (verifiedCopies.contains(streamOf(finding)) || inherited.contains(finding)));
+        Predicate<Finding> isExempt = finding -> finding.invariant() == Invariant.IV211
+                && (verifiedCopies.contains(streamOf(finding)) || inherited.contains(finding));
+        Set<String> listedAccounts = findListedAccounts(start);
+        return (snapshot, earlier, without) -> Stream.concat(
+                        describeViolations(snapshot, earlier, isExempt).stream(),
+                        Expectation.describeUnknown(new Evidence(snapshot).ofListings(listedAccounts::contains)))
+                .toList();
+    }
+
+    /** The plan warns of the other accounts, whose streams could not be listed before it either. */
+    private static Set<String> findListedAccounts(ClusterSnapshot start) {
+        return start.streams().stream()
+                .filter(stream -> stream.live().listed() != null)
+                .map(StreamState::account)
+                .collect(Collectors.toSet());
     }
 
     private static StreamId streamOf(Finding finding) {

@@ -163,6 +163,13 @@ public sealed interface StreamCondition extends Condition
         }
 
         @Override
+        public CheckResult evaluate(ClusterSnapshot snapshot, StreamState state) {
+            return state.members().isEmpty()
+                    ? CheckResult.unknown("no reachable server has a replica")
+                    : StreamCondition.super.evaluate(snapshot, state);
+        }
+
+        @Override
         public String describe() {
             return Messages.format("stream `%s` has the placement tags %s", stream.path(), tags);
         }

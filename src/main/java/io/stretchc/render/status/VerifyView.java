@@ -1,5 +1,6 @@
 package io.stretchc.render.status;
 
+import java.util.Collection;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.cluster.status.Finding;
 import io.stretchc.cluster.status.Invariant;
@@ -64,6 +65,7 @@ public record VerifyView(
             @JsonProperty("account_name") Optional<String> accountName,
             @JsonProperty("expected") Optional<Boolean> expected,
             @JsonProperty("evidence") String evidence,
+            @JsonProperty("not_checked") Optional<List<String>> notChecked,
             @JsonProperty("way_out") Optional<String> remedy) {}
 
     /** Creates the view without the violations that the topology accepts. Only IV108 can be accepted. */
@@ -181,6 +183,7 @@ public record VerifyView(
                         .filter(name -> !name.equals(finding.about().account())),
                 expected.contains(finding) ? Optional.of(true) : Optional.empty(),
                 finding.text(),
+                Optional.of(finding.notChecked()).filter(parts -> !parts.isEmpty()),
                 remedy);
     }
 
@@ -192,13 +195,10 @@ public record VerifyView(
     public String renderText(Screen screen, String commandArguments) {
         var text = new TextLines();
         findingsWith(Verdict.HOLDS).forEach(finding -> text.add(renderPassed(finding, screen)));
-        for (Verdict verdict : List.of(Verdict.UNKNOWN, Verdict.BROKEN)) {
-            Map<Invariant, List<Finding>> byInvariant = findingsWith(verdict).stream()
-                    .collect(Collectors.groupingBy(Finding::invariant, TreeMap::new, Collectors.toList()));
-            byInvariant
-                    .values()
-                    .forEach(ofInvariant -> text.add("\n" + renderInvariant(ofInvariant, screen, commandArguments)));
-        }
+        text.add(renderNotChecked(screen));
+        text.add(renderUnknown(screen, commandArguments));
+        groupByInvariant(Verdict.BROKEN)
+                .forEach(ofInvariant -> text.add("\n" + renderInvariant(ofInvariant, screen, commandArguments)));
         text.add("\n");
         text.addLine(
                 "%s: %s passed, %s failed%s, %s unknown%s",
@@ -209,6 +209,44 @@ public record VerifyView(
                 countInvariants(Verdict.UNKNOWN),
                 accepted == 0 ? "" : ", " + accepted + " accepted in the topology");
         return screen.wrapLines(text.toString());
+    }
+
+    private Collection<List<Finding>> groupByInvariant(Verdict verdict) {
+        return findingsWith(verdict).stream()
+                .collect(Collectors.groupingBy(Finding::invariant, TreeMap::new, Collectors.toList()))
+                .values();
+    }
+
+    /** Lists once each thing that passed checks do not cover. */
+    private String renderNotChecked(Screen screen) {
+        var invariantsByPart = new LinkedHashMap<String, List<String>>();
+        findings.forEach(finding -> finding.notChecked()
+                .forEach(part -> invariantsByPart
+                        .computeIfAbsent(part, key -> new ArrayList<>())
+                        .add(finding.invariant().name())));
+        var text = new TextLines();
+        invariantsByPart.forEach((part, invariants) ->
+                text.add(screen.wrapParagraph("    ", "      ", String.join(", ", invariants) + ": " + part + ".")));
+        return invariantsByPart.isEmpty() ? "" : "\nNot checked:\n" + text;
+    }
+
+    /** Invariants that are unknown for the same reasons share one explanation. */
+    private String renderUnknown(Screen screen, String commandArguments) {
+        var byReasons = new LinkedHashMap<List<String>, List<List<Finding>>>();
+        for (List<Finding> ofInvariant : groupByInvariant(Verdict.UNKNOWN)) {
+            List<String> reasons = ofInvariant.stream()
+                    .map(finding -> finding.subject() + ": " + finding.text())
+                    .toList();
+            byReasons.computeIfAbsent(reasons, key -> new ArrayList<>()).add(ofInvariant);
+        }
+        var text = new TextLines();
+        for (List<List<Finding>> invariants : byReasons.values()) {
+            int last = invariants.size() - 1;
+            text.add("\n");
+            invariants.subList(0, last).forEach(ofInvariant -> text.add(renderHeading(ofInvariant.get(0), screen)));
+            text.add(renderInvariant(invariants.get(last), screen, commandArguments));
+        }
+        return text.toString();
     }
 
     /** Renders findings that have the same invariant and the same verdict. */

@@ -1,5 +1,7 @@
 package io.stretchc.recovery.steps;
 
+import org.jspecify.annotations.Nullable;
+import io.stretchc.cluster.snapshot.CheckResult;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
@@ -38,14 +40,57 @@ final class MetaSnapshotSavedTest {
         assertThat(condition.holds(withLog(101, 0))).isTrue();
     }
 
+    @Test
+    void aLogThatWasNotReportedIsUnknown() {
+        var condition = new MetaSnapshotSaved(SERVERS);
+        ClusterSnapshot snapshot = at("12:00:00", "2.12.15", null);
+
+        assertThat(condition.evaluate(snapshot)).isInstanceOf(CheckResult.Unknown.class);
+        assertThat(condition.explainUnmet(snapshot)).contains("RAFTZ");
+        assertThat(condition.holds(at("12:00:00", "2.11.17", null))).isTrue();
+    }
+
+    @Test
+    void aPlanThatGotNoReportWaitsForOneSnapshotIntervalAndSaysSo() {
+        var condition = MetaSnapshotSaved.ofAllEntries(SERVERS, at("12:00:00", "2.12.15", null));
+
+        assertThat(condition.describeAssumption()).isPresent();
+        assertThat(condition.holds(at("12:01:00", "2.12.15", null))).isFalse();
+        assertThat(condition.holds(at("12:01:16", "2.12.15", null))).isTrue();
+        assertThat(condition.holds(at("12:01:16", "2.12.15", new ServerState.MetaLog(9, 1))))
+                .isFalse();
+    }
+
+    @Test
+    void aPlanThatGotAReportNeverAssumesOne() {
+        var condition =
+                MetaSnapshotSaved.ofAllEntries(SERVERS, at("12:00:00", "2.12.15", new ServerState.MetaLog(9, 1)));
+
+        assertThat(condition.describeAssumption()).isEmpty();
+        assertThat(condition.holds(at("13:00:00", "2.12.15", null))).isFalse();
+    }
+
+    private static ClusterSnapshot at(String time, String version, ServerState.@Nullable MetaLog log) {
+        ClusterFixture cluster = ClusterFixture.healthy();
+        for (ServerName name : SERVERS) {
+            cluster.server(name.text()).version = version;
+            cluster.server(name.text()).links =
+                    new ServerState.Links("2026-01-01T" + time + "Z", List.of(), List.of(), null, null, 0, List.of());
+        }
+        return withLog(cluster.snapshot(), log);
+    }
+
     private static ClusterSnapshot withLog(long lastIndex, long entriesSinceSnapshot) {
-        ClusterSnapshot healthy = ClusterFixture.healthy().snapshot();
+        return withLog(ClusterFixture.healthy().snapshot(), new ServerState.MetaLog(lastIndex, entriesSinceSnapshot));
+    }
+
+    private static ClusterSnapshot withLog(ClusterSnapshot healthy, ServerState.@Nullable MetaLog log) {
         var view = new ServerState.MetaView(
                 healthy.meta().live().leader(),
                 healthy.meta().size(),
                 0,
                 /* rescue= */ false,
-                new ServerState.MetaLog(lastIndex, entriesSinceSnapshot));
+                log);
         List<ServerState> servers = healthy.servers().stream()
                 .map(server -> server.with(server.jetstream(), server.live().with(view)))
                 .toList();

@@ -39,7 +39,7 @@ class ShellPlanTest {
 
     /**
      * The fake CLI. The servers in {@code UP} are reachable. {@code LEADER} claims to lead a meta group of {@code SIZE}
-     * peers, and lists {@code OTHERS} as its followers.
+     * peers, and lists {@code OTHERS} as its followers. Those in {@code SILENT} respond only to a ping.
      */
     private static final String FAKE_NATS = """
             #!/bin/sh
@@ -59,6 +59,8 @@ class ShellPlanTest {
             case "$1 $2 $3" in
               "server request jetstream")
                 for name in $UP; do answer "$name"; done ;;
+              "request --raw --replies=0")
+                for name in $UP $SILENT; do printf '{"server":{"name":"%s","cluster":"STRETCH","domain":"hub"}}\\n' "$name"; done ;;
               "stream info --json")
                 printf '  "leader": "emea_1",\\n "current": true,\\n  "current": true\\n  "last_seq": %s,\\n' "$LAST"
                 printf '  "consumer_count": %s\\n' "$CONSUMERS" ;;
@@ -250,6 +252,31 @@ class ShellPlanTest {
         assertThat(runSteps(LostSite.recover(version), "remove-us_1")).isEqualTo(EXIT_STOPPED);
         assertLastStepMatches("removal-of-reachable-server.txt");
         assertThat(readCalls()).noneMatch(c -> c.contains("peer-remove"));
+    }
+
+    @Test
+    void serverThatRespondsOnlyToThePingIsNotRemoved() throws Exception {
+        environment.put("OTHERS", "emea_2 emea_3 us_1 us_2 us_3");
+        environment.put("SILENT", "us_1");
+
+        assertThat(runSteps(LostSite.recover("2.15.1"), "remove-us_1")).isEqualTo(EXIT_STOPPED);
+        assertThat(readCalls()).noneMatch(c -> c.contains("peer-remove"));
+    }
+
+    @Test
+    void waitForTheLossOfTheMetaLeaderGoesOnWhileARunningServerDoesNotReport() throws Exception {
+        environment.put("LEADER", "");
+        environment.put("UP", "emea_2 emea_3");
+        environment.put("SILENT", "emea_1");
+        Plan plan = LostSite.recover("2.15.1");
+        Step rescue = plan.steps().stream()
+                .filter(step -> step.before().stream().anyMatch(Condition::forbidsLeader))
+                .findFirst()
+                .orElseThrow();
+
+        assertThat(runSteps(plan, rescue.id().text())).isEqualTo(EXIT_STOPPED);
+        assertThat(readOutput()).contains("Unknown: emea_1 runs, but did not report.");
+        assertThat(readCalls()).noneMatch(c -> c.contains("RESCUE"));
     }
 
     @Test
