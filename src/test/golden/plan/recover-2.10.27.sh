@@ -75,9 +75,23 @@ await() {
     sleep 1
   done
 }
+# pings: the responses of all running servers to a ping, one on each line
+pings() { nats request --raw --replies=0 --timeout=2s --reply-timeout=750ms "$SYSTEM" '$SYS.REQ.SERVER.PING' '' 2>/dev/null; }
 # ours [OPTION...]: the reports of the servers in the cluster's JetStream domain, one on each line
-ours() {
-  nats server request jetstream --timeout=2s "$SYSTEM" "$@" 2>/dev/null | CLUSTER=$CLUSTER awk '
+ours() { nats server request jetstream --timeout=2s "$SYSTEM" "$@" 2>/dev/null | in_domain | grep -F '"data":{'; }
+# all_ours [OPTION...]: the same, but fails if a server runs and does not report. Only then does silence mean anything
+all_ours() {
+  all_reports=$(ours "$@") || return 1
+  all_running=$(pings | in_domain | sed -n 's/^{"server":{"name":"\([^"]*\)".*/\1/p')
+  [ -n "$all_running" ] || { printf '   Unknown: no server responds to a ping.\n' >&2; return 1; }
+  printf '%s\n' "$all_running" | while IFS= read -r name; do
+    listed "$all_reports" "$name" || { printf '   Unknown: %s runs, but did not report.\n' "$name" >&2; exit 1; }
+  done || return 1
+  printf '%s\n' "$all_reports"
+}
+# in_domain: keeps the responses of the servers in the cluster's JetStream domain
+in_domain() {
+  CLUSTER=$CLUSTER awk '
     function text(key, at, rest) {
       if (!(at = index($0, key))) return ""
       rest = substr($0, at + length(key))
@@ -90,7 +104,7 @@ ours() {
 # meta: the report of the meta leader, if one server claims leadership and a quorum of peers is up;
 # else fails with 1, or with 10 when no server names a leader, or 11 when only other servers name one
 meta() {
-  ours | awk '
+  all_ours | awk '
     function text(from, key, at, rest) {
       if (!(at = index(from, key))) return ""
       rest = substr(from, at + length(key))
@@ -136,7 +150,7 @@ without() {
   ! printf '%s' "$seen" | grep -qF "\"name\":\"$1\""
 }
 # everyone: the reports of all servers that respond within two seconds
-everyone() { nats server request jetstream --timeout=2s "$SYSTEM" 9999 2>/dev/null; }
+everyone() { nats server request jetstream --timeout=2s "$SYSTEM" 9999 2>/dev/null | grep -F '"data":{'; }
 # report NAME: the report of that server; fails if it is unreachable
 report() { everyone | grep -F "\"server\":{\"name\":\"$1\""; }
 # listed REPORTS NAME...: there is a report of each of them
@@ -156,9 +170,9 @@ switched_off() { report "$1" | grep -qF '"disabled":true'; }
 runs_version() { report "$1" | grep -qF "\"ver\":\"$2\""; }
 # restarted NAME ID: it is up with JetStream enabled, and no longer has that server id
 restarted() { report "$1" | grep -vF '"disabled":true' | grep -qvF "\"id\":\"$2\""; }
-# unreachable NAME...: other servers are up, but none of these responds within two seconds
+# unreachable NAME...: other servers are up, but none of these responds to a ping or to a request for its report
 unreachable() {
-  seen=$(everyone)
+  seen=$(pings; everyone)
   printf '%s' "$seen" | grep -qF '"server":{' || fail 'no server is reachable'
   for name in "$@"; do
     printf '%s' "$seen" | grep -qF "\"server\":{\"name\":\"$name\"" && return 1
@@ -197,7 +211,7 @@ joined() {
 }
 # natural: servers are up, and no quorum is lowered
 natural() {
-  seen=$(ours) || return 1
+  seen=$(all_ours) || return 1
   printf '%s' "$seen" | grep -q '"meta_cluster"' || return 1
   ! printf '%s' "$seen" | grep -q '"rescue":true'
 }
@@ -250,6 +264,7 @@ most() {
 off() {
   gone=$1; shift
   seen=$(info "$@") || return 1
+  printf '%s' "$seen" | grep -Eq '"leader": "[^"]|"current": ' || return 1
   ! printf '%s' "$seen" | grep -qF -e "\"name\": \"$gone\"" -e "\"leader\": \"$gone\"" -e "(peerID: $gone)"
 }
 # led_by NAME nats stream info ...: that server leads the stream
@@ -260,9 +275,9 @@ led_by() {
 # no_consumers nats stream info ...: the stream is available, and has no consumer
 no_consumers() { info "$@" | grep -Eq '^ *"consumer_count": 0,?$'; }
 # replicas ACCOUNT STREAM: a line for each server that holds the stream, whether it has a leader or not: the server,
-# its last sequence, the configured number of replicas and the placement tags, separated by tabs. Fails if no server is reachable.
+# its last sequence, the configured number of replicas and the placement tags, separated by tabs. Fails unless all running servers report.
 replicas() {
-  ours --account="$1" --streams --config | STREAM=$2 awk '
+  all_ours --account="$1" --streams --config | STREAM=$2 awk '
     function after(from, key, at) { return (at = index(from, key)) ? substr(from, at + length(key)) : "" }
     function before(from, key, at) { return (at = index(from, key)) ? substr(from, 1, at - 1) : "" }
     {

@@ -53,7 +53,16 @@ record Certificates(Path directory) {
     /** Replaces the certificate of the authority with one for the same key. */
     void renewAuthority(int days) throws IOException, InterruptedException {
         openssl(List.of(
-                "req", "-x509", "-key", "ca.key", "-days", String.valueOf(days), "-subj", "/CN=stretchc test", "-out", "ca.crt"));
+                "req",
+                "-x509",
+                "-key",
+                "ca.key",
+                "-days",
+                String.valueOf(days),
+                "-subj",
+                "/CN=stretchc test",
+                "-out",
+                "ca.crt"));
     }
 
     /**

@@ -52,7 +52,8 @@ record EveryCheck(ResolvedTopology topology, ClusterSnapshot complete) {
         if (StatusReader.read(topology, snapshot, null, "", List.of()).state() == ClusterState.HEALTHY) {
             passing.add("status");
         }
-        if (Expectation.CHANGING.describeViolations(context).isEmpty()) {
+        if (Expectation.CHANGING.describeViolations(context).isEmpty()
+                && Expectation.describeFailedListings(complete, snapshot).isEmpty()) {
             passing.add("verification of a plan");
         }
         for (ServerModel server : topology.backbone().servers()) {
@@ -86,6 +87,7 @@ record EveryCheck(ResolvedTopology topology, ClusterSnapshot complete) {
             complete.server(server).ifPresent(state -> conditions.addAll(aboutChangesOf(state)));
             complete.streams().forEach(stream -> conditions.addAll(about(StreamId.of(stream), server)));
         }
+        conditions.addAll(about(new ServerName("absent")));
         complete.streams().forEach(stream -> conditions.addAll(about(stream)));
         return conditions;
     }

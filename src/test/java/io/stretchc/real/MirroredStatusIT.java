@@ -43,7 +43,10 @@ final class MirroredStatusIT {
                 assertThat(ordersIn(healthy).path("lag_messages").asLong(-1)).isZero();
                 assertThat(healthy.at("/mirroring/problems")).isEmpty();
                 assertThat(healthy.findValues("mirrors_and_sources")).hasSize(2).allMatch(JsonNode::isEmpty);
-                assertThat(runForJson(sites, "verify", ExitCode.OK).path("broken").asInt(-1)).isZero();
+                assertThat(runForJson(sites, "verify", ExitCode.OK)
+                                .path("broken")
+                                .asInt(-1))
+                        .isZero();
                 assertThat(runForJson(sites, "drift", ExitCode.OK).path("sites"))
                         .hasSize(2);
 

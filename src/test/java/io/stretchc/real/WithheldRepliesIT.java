@@ -3,6 +3,7 @@ package io.stretchc.real;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.Topologies;
 import io.stretchc.application.session.LiveCluster;
@@ -21,6 +22,8 @@ import io.stretchc.nats.JnatsQuery;
 import io.stretchc.real.RecordedReplies.Filter;
 import io.stretchc.real.RecordedReplies.Request;
 import io.stretchc.recovery.steps.Condition;
+import io.stretchc.recovery.steps.MetaCondition;
+import io.stretchc.release.ServerFact;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,6 +33,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -52,7 +56,6 @@ final class WithheldRepliesIT {
     private static final String PASSWORD = "withheld";
     private static final String URL = "nats://127.0.0.1:28301";
     private static final String PING = "$SYS.REQ.SERVER.PING";
-    private static final BiConsumer<Request, ObjectNode> UNEDITED = (request, reply) -> {};
 
     private static final List<Reply> FAILURES = List.of(
             new Reply.TimedOut(),
@@ -98,7 +101,7 @@ final class WithheldRepliesIT {
 
             cluster.servers.kill("n3");
             assertThat(cluster.withholdEach(
-                            UNEDITED,
+                            WithheldRepliesIT::keep,
                             snapshot -> snapshot.meta().live().leader() != null
                                     && snapshot.stream("APP", "WIDE")
                                             .filter(stream -> stream.live().leader() != null)
@@ -111,7 +114,8 @@ final class WithheldRepliesIT {
 
             cluster.servers.kill("n2");
             assertThat(cluster.withholdEach(
-                            UNEDITED, snapshot -> snapshot.meta().live().leader() == null))
+                            WithheldRepliesIT::keep,
+                            snapshot -> snapshot.meta().live().leader() == null))
                     .doesNotContain("IV101", "IV105");
         }
     }
@@ -119,7 +123,7 @@ final class WithheldRepliesIT {
     private void withholdWhileAllServersRun(Cluster cluster) throws Exception {
         Predicate<ClusterSnapshot> isSettled = snapshot ->
                 new EveryCheck(cluster.topology, snapshot).findPassing(snapshot).contains("ok-to-stop n1");
-        assertThat(cluster.withholdEach(UNEDITED, isSettled))
+        assertThat(cluster.withholdEach(WithheldRepliesIT::keep, isSettled))
                 .contains("IV101", "IV201", "IV210")
                 .doesNotContain("IV403", "IV405", "IV410", "status");
 
@@ -128,14 +132,27 @@ final class WithheldRepliesIT {
         assertThat(cluster.withholdEach(WithheldRepliesIT::delayFollowers, snapshot -> true))
                 .doesNotContain("IV203", "ok-to-stop n1", "verification of a plan");
 
+        assertThat(cluster.withholdEach(WithheldRepliesIT::loseConsumers, snapshot -> true))
+                .doesNotContain("IV210");
+
+        if (!ServerFact.EMPTY_VOTES_NEED_ALL_MEMBERS.isTrueFor(
+                Objects.requireNonNull(cluster.topology.backbone().version()))) {
+            refutedKinds.add(MetaCondition.MetaSnapshotSaved.class); // It always holds on such a version.
+        }
         assertThat(refutedKinds)
                 .as("each kind of condition is false in some state, where a missing reply could make it true")
                 .containsAll(findKinds(Condition.class).toList());
     }
 
-    /** Two servers claim to be the meta leader, and one has further defects that only its own replies show. */
+    private static void keep(Request request, ObjectNode reply) {}
+
+    /** Two servers claim to be the meta leader, none has saved its log, and single servers have further defects. */
     private static void splitAndFill(Request request, ObjectNode reply) {
+        if (reply.findPath("_meta_") instanceof ObjectNode log) {
+            log.put("applied", log.path("pindex").asLong() + 1);
+        }
         if (reply.at("/data/meta_cluster") instanceof ObjectNode meta) {
+            meta.withObject("/snapshot").put("pending_entries", 1);
             String follower = meta.path("leader").asText().equals("n2") ? "n3" : "n2";
             if (request.server().equals(follower)) {
                 meta.put("leader", follower).put("rescue", true).put("quorum_needed", 1);
@@ -143,19 +160,32 @@ final class WithheldRepliesIT {
                         .put("storage", reply.at("/data/config/max_storage").asLong());
             }
         }
-        if (reply.at("/statsz") instanceof ObjectNode statistics && !request.server().equals("n1")) {
+        if (reply.at("/statsz") instanceof ObjectNode statistics
+                && !request.server().equals("n1")) {
             statistics.putArray("routes").addObject().put("name", "n1");
-            reply.withObject("/server").put("ver", "2.99.0");
+            reply.withObject("/server").put("ver", "2.10.26");
         }
     }
 
     /** The followers of streams lack all messages, although their leaders report them as current. */
     private static void delayFollowers(Request request, ObjectNode reply) {
-        reply.findValues("stream_detail").forEach(streams -> streams.forEach(stream -> {
-            if (!stream.at("/cluster/leader").asText().equals(request.server())) {
-                stream.withObject("/state").put("messages", 0).put("last_seq", 0);
-            }
-        }));
+        reply.findValues("stream_detail")
+                .forEach(streams -> streams.forEach(stream -> {
+                    if (!stream.at("/cluster/leader").asText().equals(request.server())) {
+                        stream.withObject("/state")
+                                .put("messages", 0)
+                                .put("last_seq", 0)
+                                .remove("last_ts");
+                    }
+                }));
+    }
+
+    /** The meta leader lists the consumers, but no server runs them. */
+    private static void loseConsumers(Request request, ObjectNode reply) {
+        reply.findValues("consumer_detail").forEach(consumers -> ((ArrayNode) consumers).removeAll());
+        if (request.endpoint().startsWith("$JS.API.CONSUMER.INFO.")) {
+            reply.removeAll().putObject("error").put("code", 404).put("err_code", 10014);
+        }
     }
 
     private static Stream<Class<?>> findKinds(Class<?> type) {
@@ -222,7 +252,9 @@ final class WithheldRepliesIT {
         private void createStreams() {
             createStream("WIDE", "\"num_replicas\":3");
             createStream("FULL", "\"placement\":{\"tags\":[\"on:3\"]},\"discard\":\"new\",\"max_msgs\":1");
-            createStream("QUEUE", "\"placement\":{\"tags\":[\"on:2\"]},\"retention\":\"workqueue\",\"subjects\":[\"QUEUE\",\"other\"]");
+            createStream(
+                    "QUEUE",
+                    "\"placement\":{\"tags\":[\"on:2\"]},\"retention\":\"workqueue\",\"subjects\":[\"QUEUE\",\"other\"]");
             createConsumer("WIDE", "everywhere", "\"num_replicas\":3");
             createConsumer("WIDE", "single", "\"num_replicas\":1");
             createConsumer("QUEUE", "crew", "\"filter_subject\":\"other\"");
@@ -304,7 +336,9 @@ final class WithheldRepliesIT {
             boolean leaderResponds = Optional.ofNullable(complete.meta().live().leader())
                     .filter(leader -> !isWithheld.test(new Request(leader.text(), PING, "")))
                     .isPresent();
-            return missesPing && leaderResponds ? List.of(replies.greetings(), List.of()) : List.of(replies.greetings());
+            return missesPing && leaderResponds
+                    ? List.of(replies.greetings(), List.of())
+                    : List.of(replies.greetings());
         }
 
         private Optional<ClusterSnapshot> observeIfPossible(

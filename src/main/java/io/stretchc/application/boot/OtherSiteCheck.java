@@ -5,6 +5,7 @@ import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LiveSource;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.Evidence;
 import io.stretchc.cluster.status.BootCheck.Decision;
 import io.stretchc.cluster.status.BootCheck.Outcome;
 import io.stretchc.compiler.mirroring.MirroredTopology;
@@ -45,6 +46,12 @@ record OtherSiteCheck(Console console, Connection connection, MirroredTopology t
                         Outcome.FENCED,
                         Messages.format(
                                 "Site `%s` was declared lost, and site `%s` is the primary. Its streams would accept writes in both.",
-                                site, other)));
+                                site, other)))
+                .or(() -> new Evidence(snapshot)
+                        .ofConnectedServers()
+                        .unknownReason()
+                        .map(reason -> new Decision(
+                                Outcome.WAIT,
+                                Messages.format("Site `%s` may have taken over:", other) + " " + reason + ".")));
     }
 }

@@ -47,13 +47,15 @@ record CertificateReader(
         if (snapshot.servers().stream().allMatch(server -> server.tlsPorts().isEmpty())) {
             return snapshot;
         }
-        ClusterModel cluster = ReplacementResolver.of(topology, snapshot).topology().backbone();
+        ClusterModel cluster =
+                ReplacementResolver.of(topology, snapshot).topology().backbone();
         var membership = new MembershipView(cluster, snapshot);
         var tasks = new ArrayList<Callable<ServerState>>();
         for (ServerState server : snapshot.servers()) {
             Optional<ServerModel> model = membership
                     .declarationOf(server)
-                    .filter(declared -> declared.isDeclared() && server.cluster().equals(snapshot.cluster()));
+                    .filter(declared ->
+                            declared.isDeclared() && server.cluster().equals(snapshot.cluster()));
             tasks.add(() -> model.map(declared -> addTo(server, declared)).orElse(server));
         }
         List<ServerState> servers = Threads.runAll(
@@ -85,7 +87,9 @@ record CertificateReader(
         }
         return server.with(
                 server.jetstream(),
-                server.live().withLinks(links.withCertificates(certificates.stream().distinct().toList())));
+                server.live()
+                        .withLinks(links.withCertificates(
+                                certificates.stream().distinct().toList())));
     }
 
     private @Nullable TlsBlock tlsOf(String kind) {
@@ -98,11 +102,13 @@ record CertificateReader(
             return List.of();
         }
         var certificates = new ArrayList<ObservedCertificate>();
-        certificates.add(new ObservedCertificate(kind, source, chain.get(0).getNotAfter().toInstant()));
+        certificates.add(
+                new ObservedCertificate(kind, source, chain.get(0).getNotAfter().toInstant()));
         List<X509Certificate> candidates =
                 Stream.concat(chain.stream(), authorities.stream()).toList();
         for (X509Certificate issuer : Issuers.of(chain.get(0), candidates)) {
-            certificates.add(new ObservedCertificate(kind, Source.AUTHORITY, issuer.getNotAfter().toInstant()));
+            certificates.add(new ObservedCertificate(
+                    kind, Source.AUTHORITY, issuer.getNotAfter().toInstant()));
         }
         return certificates;
     }

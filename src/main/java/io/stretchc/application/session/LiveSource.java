@@ -1,6 +1,5 @@
 package io.stretchc.application.session;
 
-import io.stretchc.nats.Tunnels;
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
@@ -14,6 +13,7 @@ import io.stretchc.nats.ClusterConnectionSettings;
 import io.stretchc.nats.Credentials;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.nats.Greetings;
+import io.stretchc.nats.Tunnels;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,7 +1,6 @@
 package io.stretchc.change.stop;
 
-import java.util.Optional;
-import io.stretchc.cluster.snapshot.Evidence;
+import io.stretchc.cluster.safety.RestartSafety;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
@@ -13,6 +12,7 @@ import io.stretchc.language.topology.ServerName;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * How far servers have caught up after a restart.
@@ -34,7 +34,10 @@ public record CatchUp(
     /** Measures the servers in one snapshot. */
     public static CatchUp of(ResolvedTopology topology, ClusterSnapshot snapshot, Collection<ServerName> servers) {
         var membership = new MembershipView(topology.backbone(), snapshot);
-        List<Member> voters = snapshot.meta().members();
+        // Without exactly one meta leader, nobody knows which peers are current.
+        List<Member> voters = snapshot.meta().live().leader() == null
+                ? List.of()
+                : snapshot.meta().members();
         List<ServerName> unreachable = servers.stream()
                 .filter(server -> membership.server(server).isEmpty())
                 .toList();
@@ -59,7 +62,7 @@ public record CatchUp(
             }
         }
         int current = (int) replicas.stream().filter(r -> r).count();
-        Optional<String> unknown = new Evidence(snapshot).ofConnectedServers().unknownReason();
+        Optional<String> unknown = new RestartSafety(snapshot, servers).evidence().unknownReason();
         return new CatchUp(unreachable, notCurrent, replicas.size(), current, missingEntries, unknown);
     }
 

@@ -82,7 +82,8 @@ public final class StopCheck {
     private void checkEvidence() {
         safety.evidence()
                 .unknownReason()
-                .ifPresent(reason -> add(Kind.INCOMPLETE_DATA, "cluster", "The effect of the stop is unknown: %s.", reason));
+                .ifPresent(reason ->
+                        add(Kind.INCOMPLETE_DATA, "cluster", "The effect of the stop is unknown: %s.", reason));
     }
 
     private void checkMetaGroup() {

@@ -179,7 +179,8 @@ public final class VerifyCommand extends AbstractCommand {
             boolean shouldRetry = source.isLive() && observations < MAX_OBSERVATIONS && hasTransientViolation(findings);
             if (!shouldRetry || !Watcher.trySleep(OBSERVATION_INTERVAL)) {
                 if (source.isLive()) {
-                    snapshot = scope.apply(live.withCertificates(live.withMessageFlow(survey).snapshot(), declared.hosts()));
+                    snapshot = scope.apply(
+                            live.withCertificates(live.withMessageFlow(survey).snapshot(), declared.hosts()));
                     context = new CheckContext(current.topology(), snapshot, previous, baseline, configurations);
                     findings = HealthChecks.evaluateInvariants(context);
                 }

@@ -214,9 +214,13 @@ final class AccountReader {
         }
         ClusterQuery.Reply reply = ServerReplyParser.request(
                 system, server, request.endpoint(), JsonText.toLine(request.options()), timeouts.request());
-        if (!(reply instanceof ClusterQuery.Reply.Answer)) {
+        JsonNode data = reply.tree().path("data");
+        // An error is an answer only about a single account, which the server may not know.
+        boolean isAnswered =
+                request.options().has("account") ? reply instanceof ClusterQuery.Reply.Answer : data.isObject();
+        if (!isAnswered) {
             unresponsive.put(server.live().id(), server);
         }
-        return reply.tree().path("data");
+        return data;
     }
 }

@@ -1,8 +1,8 @@
 package io.stretchc.cluster.observe;
 
-import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
+import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
@@ -72,8 +72,8 @@ public final class UnsettledGroups {
                     || !Quorum.isReached(respondingPeers.size(), snapshot.meta().size());
         }
         return snapshot.streams().stream()
-                .noneMatch(stream ->
-                        isUnsettled(stream) || stream.consumers().stream().anyMatch(consumer -> isUnsettled(stream, consumer)));
+                .noneMatch(stream -> isUnsettled(stream)
+                        || stream.consumers().stream().anyMatch(consumer -> isUnsettled(stream, consumer)));
     }
 
     /** Returns the snapshot with the later state of its unsettled groups, and without those that are gone. */
@@ -86,7 +86,8 @@ public final class UnsettledGroups {
                 .flatMap(stream -> update(stream, later.stream(stream.account(), stream.name())).stream())
                 .toList();
         // What a later listing did not confirm is unknown, and not gone.
-        List<Gap> gaps = Stream.concat(snapshot.gaps().stream(), later.gaps().stream().filter(Gap::isFailedListing))
+        List<Gap> gaps = Stream.concat(
+                        snapshot.gaps().stream(), later.gaps().stream().filter(Gap::isFailedListing))
                 .toList();
         return snapshot.with(snapshot.servers(), snapshot.meta(), streams).withGaps(gaps);
     }

@@ -1,9 +1,9 @@
 package io.stretchc.cluster.safety;
 
-import io.stretchc.cluster.snapshot.Evidence;
 import io.stretchc.cluster.snapshot.CheckResult;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
+import io.stretchc.cluster.snapshot.Evidence;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.MetaGroup;
 import io.stretchc.cluster.snapshot.ServerState;

@@ -39,7 +39,9 @@ public record Evidence(ClusterSnapshot snapshot) {
         if (!missing.isEmpty()) {
             return CheckResult.unknown(Messages.format("%s [runs|run], but did not respond to the ping", missing));
         }
-        List<ServerName> silentLeaders = findNamedLeaders().filter(leader -> snapshot.server(leader).isEmpty()).toList();
+        List<ServerName> silentLeaders = findNamedLeaders()
+                .filter(leader -> snapshot.server(leader).isEmpty())
+                .toList();
         return silentLeaders.isEmpty()
                 ? CheckResult.YES
                 : CheckResult.unknown(Messages.format(
@@ -51,7 +53,9 @@ public record Evidence(ClusterSnapshot snapshot) {
         if (stream.live().leader() == null) {
             return ofRunningServers();
         }
-        return lackOfStreams(snapshot.partiallyObservedServers().stream().filter(stream::hasMember).toList());
+        return lackOfStreams(snapshot.partiallyObservedServers().stream()
+                .filter(stream::hasMember)
+                .toList());
     }
 
     /** Returns whether every connected server, and each that they name as leader, has reported on the meta group. */
@@ -59,7 +63,8 @@ public record Evidence(ClusterSnapshot snapshot) {
         Stream<ServerName> partners = snapshot.connectedClusterVoters().stream()
                 .filter(server -> server.jetstream() == ServerState.JetStream.UNKNOWN)
                 .map(ServerState::name);
-        Stream<ServerName> namedLeaders = findNamedLeaders().filter(leader -> snapshot.server(leader).isPresent());
+        Stream<ServerName> namedLeaders =
+                findNamedLeaders().filter(leader -> snapshot.server(leader).isPresent());
         return lackOfMetaViews(Stream.of(snapshot.partiallyObservedServers().stream(), partners, namedLeaders)
                 .flatMap(servers -> servers)
                 .distinct()
@@ -87,7 +92,8 @@ public record Evidence(ClusterSnapshot snapshot) {
     }
 
     private static boolean lacksMetaView(ServerState server) {
-        return server.jetstream() == ServerState.JetStream.UNKNOWN && server.live().meta() == null;
+        return server.jetstream() == ServerState.JetStream.UNKNOWN
+                && server.live().meta() == null;
     }
 
     private Stream<ServerName> findNamedLeaders() {

@@ -1,12 +1,8 @@
 package io.stretchc.cluster.snapshot;
 
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.SortedMap;
-import io.stretchc.compiler.resolve.HostPort;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.time.Instant;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.stretchc.compiler.resolve.HostPort;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
@@ -15,9 +11,13 @@ import io.stretchc.platform.json.Inline;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.json.Stored;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -240,7 +240,9 @@ public record ServerState(
             @JsonProperty("certificate_ends") @Nullable String certificateExpiry,
             @JsonProperty("slow") @Stored(optional = true) long slowLinkCount,
             @JsonProperty("trips") @Stored(optional = true) List<RoundTrip> roundTrips,
-            @JsonProperty("certificates") @Stored(optional = true) List<ObservedCertificate> certificates) {
+
+            @JsonProperty("certificates") @Stored(optional = true)
+            List<ObservedCertificate> certificates) {
         /** Creates the connections as the server alone reports them. */
         public Links(
                 String serverTime,
@@ -288,7 +290,9 @@ public record ServerState(
             @JsonProperty("quorum_needed") int quorumNeeded,
             @JsonProperty("rescue") boolean rescue,
             @JsonProperty("log") @Nullable MetaLog log,
-            @JsonProperty("log_saved") @Stored(optional = true) boolean isLogSaved) {
+
+            @JsonProperty("log_saved") @Stored(optional = true)
+            boolean isLogSaved) {
         /** Creates the view of a server that has saved its whole log. */
         public MetaView(@Nullable ServerName leader, int clusterSize, int quorumNeeded, boolean rescue) {
             this(leader, clusterSize, quorumNeeded, rescue, null, /* isLogSaved= */ true);

@@ -1,7 +1,7 @@
 package io.stretchc.cluster.status;
 
-import io.stretchc.cluster.snapshot.Evidence;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.Evidence;
 import io.stretchc.cluster.snapshot.MetaGroup;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.resolve.ServerModel;

@@ -32,7 +32,8 @@ final class CauseText {
             addStreams();
         }
         addServers(inputs.membership().partiallyObserved(), "sent an incomplete response", "sent incomplete responses");
-        if (inputs.hasNoDegradingProblem() && inputs.membership().partiallyObserved().isEmpty()) {
+        if (inputs.hasNoDegradingProblem()
+                && inputs.membership().partiallyObserved().isEmpty()) {
             inputs.furtherReplies().unknownReason().ifPresent(clauses::add);
         }
         addServers(inputs.intended().lost(), "was declared lost", "were declared lost");

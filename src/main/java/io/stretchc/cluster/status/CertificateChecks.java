@@ -36,7 +36,8 @@ final class CertificateChecks {
         reportExpiring(context, findings, "TLS certificates", CertificateChecks::ownExpiries);
         reportExpiring(context, findings, "CA certificates", server -> expiries(server, Set.of(Source.AUTHORITY)));
         List<ServerName> withoutSettings = context.membership()
-                .respondingNames(server -> server.live().settings() == null || server.live().links() == null);
+                .respondingNames(server ->
+                        server.live().settings() == null || server.live().links() == null);
         if (!withoutSettings.isEmpty()) {
             findings.addUnknown(IV403, SERVERS, "%s did not report [its|their] TLS settings.", withoutSettings);
         }
@@ -49,9 +50,7 @@ final class CertificateChecks {
         Set<Source> own = Set.of(Source.HANDSHAKE, Source.FILE);
         List<ServerName> servers =
                 context.membership().respondingNames(server -> !reportsExpiry(server) && lacks(server, own));
-        return servers.isEmpty()
-                ? Optional.empty()
-                : Optional.of(Messages.format("""
+        return servers.isEmpty() ? Optional.empty() : Optional.of(Messages.format("""
                     The expiry of the TLS certificates of %s is unknown: this version of nats-server does not report
                     it, and not all of them were read from their ports or files.""", servers));
     }
@@ -60,24 +59,28 @@ final class CertificateChecks {
         List<ServerName> fromFiles = context.membership()
                 .respondingNames(server -> !reportsExpiry(server) && lacks(server, Set.of(Source.HANDSHAKE)));
         if (!fromFiles.isEmpty()) {
-            findings.addNotChecked(IV403, "whether %s [has|have] loaded the certificates in [its|their] files", fromFiles);
+            findings.addNotChecked(
+                    IV403, "whether %s [has|have] loaded the certificates in [its|their] files", fromFiles);
         }
         List<ServerName> withoutAuthority =
                 context.membership().respondingNames(server -> lacks(server, Set.of(Source.AUTHORITY)));
         if (!withoutAuthority.isEmpty()) {
-            findings.addNotChecked(IV403, "the CA certificates of %s, which were not found in a readable file", withoutAuthority);
+            findings.addNotChecked(
+                    IV403, "the CA certificates of %s, which were not found in a readable file", withoutAuthority);
         }
         boolean hasLists = context.declaredCluster().tls().blocks().values().stream()
                 .map(TlsBlock::certFiles)
                 .anyMatch(files -> files.size() > 1);
-        List<ServerName> withoutFiles = context.membership().respondingNames(server -> lacks(server, Set.of(Source.FILE)));
+        List<ServerName> withoutFiles =
+                context.membership().respondingNames(server -> lacks(server, Set.of(Source.FILE)));
         if (hasLists && !withoutFiles.isEmpty()) {
             findings.addNotChecked(IV403, "all but the first certificate of each list in `certs` on %s", withoutFiles);
         }
         boolean hasListeners = context.membership().responding().stream()
                 .anyMatch(server -> !server.tlsPorts().isEmpty());
         if (hasListeners || !context.declaredCluster().tls().blocks().isEmpty()) {
-            findings.addNotChecked(IV403, "certificates of clients, of outgoing connections, and of MQTT or optional TLS");
+            findings.addNotChecked(
+                    IV403, "certificates of clients, of outgoing connections, and of MQTT or optional TLS");
         }
     }
 
@@ -136,7 +139,8 @@ final class CertificateChecks {
             for (ServerState server : context.membership().responding()) {
                 server.time()
                         .map(now -> now.plus(Duration.ofDays(days)))
-                        .flatMap(horizon -> expiries.apply(server).filter(horizon::isAfter).min(Instant::compareTo))
+                        .flatMap(horizon ->
+                                expiries.apply(server).filter(horizon::isAfter).min(Instant::compareTo))
                         .ifPresent(expiry -> byServer.put(server.name(), expiry));
             }
         }

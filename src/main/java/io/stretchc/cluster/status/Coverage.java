@@ -104,7 +104,8 @@ record Coverage(CheckContext context) {
 
     private CheckResult ofSettings() {
         List<ServerName> servers = context.membership()
-                .respondingNames(server -> server.live().links() != null && server.live().settings() == null);
+                .respondingNames(
+                        server -> server.live().links() != null && server.live().settings() == null);
         return servers.isEmpty()
                 ? CheckResult.YES
                 : CheckResult.unknown(Messages.format("%s did not report [its|their] settings", servers));

@@ -1,8 +1,5 @@
 package io.stretchc.cluster.status;
 
-import io.stretchc.cluster.snapshot.CheckResult;
-import java.util.stream.Stream;
-import io.stretchc.cluster.snapshot.Evidence;
 import static io.stretchc.cluster.status.Invariant.IV101;
 import static io.stretchc.cluster.status.Invariant.IV103;
 import static io.stretchc.cluster.status.Invariant.IV104;
@@ -20,11 +17,17 @@ import static io.stretchc.cluster.status.Invariant.IV209;
 import static io.stretchc.cluster.status.Invariant.IV210;
 import static io.stretchc.cluster.status.Invariant.IV212;
 
+import io.stretchc.cluster.snapshot.CheckResult;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.Evidence;
+import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The state in which a plan leaves a cluster, as the set of invariants that must then hold. */
 @SuppressWarnings("ImmutableEnumChecker") // the sets are never changed
@@ -94,8 +97,21 @@ public enum Expectation {
                 .toList();
     }
 
+    /**
+     * Describes the accounts that could be listed at the start of a plan, and cannot now. The plan has warned of those
+     * that could not be listed before it either.
+     */
+    public static List<String> describeFailedListings(ClusterSnapshot start, ClusterSnapshot snapshot) {
+        Set<String> listedAtStart = start.streams().stream()
+                .filter(stream -> stream.live().listed() != null)
+                .map(StreamState::account)
+                .collect(Collectors.toSet());
+        return describeUnknown(new Evidence(snapshot).ofListings(listedAtStart::contains))
+                .toList();
+    }
+
     /** Describes a lack of evidence like a violation, because it must not let a verification pass. */
-    public static Stream<String> describeUnknown(CheckResult evidence) {
+    private static Stream<String> describeUnknown(CheckResult evidence) {
         return evidence.unknownReason().map(reason -> "The health checks are incomplete: " + reason + ".").stream();
     }
 }

@@ -1,9 +1,9 @@
 package io.stretchc.cluster.status;
 
-import java.util.List;
 import io.stretchc.language.diag.Issue;
 import io.stretchc.language.diag.Severity;
 import java.util.Comparator;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +19,8 @@ public record Finding(
         Verdict verdict,
         String evidence,
         @Nullable Problem problem,
-        List<String> notChecked) implements Issue, Comparable<Finding> {
+        List<String> notChecked)
+        implements Issue, Comparable<Finding> {
     private static final Comparator<Finding> ORDER = Comparator.comparing(Finding::verdict)
             .thenComparing(Finding::invariant)
             .thenComparing(finding -> finding.about().text())

@@ -1,7 +1,5 @@
 package io.stretchc.cluster.status;
 
-import java.util.Map;
-import java.util.EnumMap;
 import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
 import io.stretchc.cluster.snapshot.ConsumerState;
@@ -12,7 +10,9 @@ import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +24,11 @@ import org.jspecify.annotations.Nullable;
  * @param notChecked what the checks of each invariant leave out
  */
 record FindingCollector(
-        CheckContext context, List<Finding> findings, List<Problem> problems, List<Finding> unconfirmed, Map<Invariant, List<String>> notChecked) {
+        CheckContext context,
+        List<Finding> findings,
+        List<Problem> problems,
+        List<Finding> unconfirmed,
+        Map<Invariant, List<String>> notChecked) {
     static final String META_GROUP = "meta group";
     static final String SERVERS = "servers";
 

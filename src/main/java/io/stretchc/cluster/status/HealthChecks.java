@@ -1,13 +1,13 @@
 package io.stretchc.cluster.status;
 
-import java.util.stream.Stream;
-import java.util.Optional;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Runs all health checks on a snapshot. {@code status}, {@code verify}, the metrics and the end of each plan share this
@@ -114,7 +114,8 @@ public final class HealthChecks {
         return findings.stream().sorted().toList();
     }
 
-    private static Finding concludeWithoutFinding(CheckContext context, Invariant invariant, FindingCollector reported) {
+    private static Finding concludeWithoutFinding(
+            CheckContext context, Invariant invariant, FindingCollector reported) {
         var coverage = new Coverage(context);
         Optional<String> lack = coverage.evidenceFor(invariant).unknownReason();
         if (lack.isPresent()) {

@@ -2,10 +2,7 @@ package io.stretchc.cluster.status;
 
 import static io.stretchc.cluster.status.FindingCollector.SERVERS;
 import static io.stretchc.cluster.status.Invariant.IV402;
-import static io.stretchc.cluster.status.Invariant.IV403;
 import static io.stretchc.cluster.status.Invariant.IV404;
-import static io.stretchc.cluster.status.ProblemKind.CERTIFICATE_EXPIRY_CRITICAL;
-import static io.stretchc.cluster.status.ProblemKind.CERTIFICATE_EXPIRY_WARNING;
 import static io.stretchc.cluster.status.ProblemKind.LINK_LOST;
 import static io.stretchc.cluster.status.ProblemKind.ROUTE_MISSING;
 
@@ -17,10 +14,7 @@ import io.stretchc.language.topology.GatewaySpec;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
-import java.time.Duration;
-import java.time.OffsetDateTime;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +44,8 @@ final class LinkChecks {
     static void checkRoutes(CheckContext context, FindingCollector findings) {
         var routes = new TreeMap<ServerName, Set<String>>();
         linksByServer(context).forEach((name, links) -> routes.put(name, new HashSet<>(links.routes())));
-        List<ServerName> unreported = context.membership().respondingNames(s -> s.live().links() == null);
+        List<ServerName> unreported =
+                context.membership().respondingNames(s -> s.live().links() == null);
         if (!unreported.isEmpty() && context.membership().responding().size() > 1) {
             findings.addUnknown(IV402, SERVERS, "%s did not report [its|their] routes.", unreported);
         }

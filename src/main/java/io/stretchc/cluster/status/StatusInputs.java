@@ -1,7 +1,7 @@
 package io.stretchc.cluster.status;
 
-import io.stretchc.cluster.snapshot.CheckResult;
 import io.stretchc.cluster.snapshot.Census;
+import io.stretchc.cluster.snapshot.CheckResult;
 import io.stretchc.language.topology.ServerName;
 import java.util.List;
 import java.util.function.Predicate;

@@ -1,6 +1,5 @@
 package io.stretchc.cluster.status;
 
-import java.util.Set;
 import static io.stretchc.cluster.status.Invariant.IV407;
 import static io.stretchc.cluster.status.ProblemKind.BEYOND_THRESHOLD;
 
@@ -10,6 +9,7 @@ import io.stretchc.cluster.snapshot.StreamState.Origin;
 import io.stretchc.platform.text.Messages;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -52,7 +52,8 @@ public record CertificateSummary(String issuer, Instant expiry, String fingerpri
     private static Optional<X509Certificate> parse(String block) {
         try {
             var input = new ByteArrayInputStream(block.getBytes(StandardCharsets.UTF_8));
-            return Optional.of((X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(input));
+            return Optional.of(
+                    (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(input));
         } catch (CertificateException e) {
             return Optional.empty();
         }

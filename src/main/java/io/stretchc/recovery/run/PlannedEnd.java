@@ -1,14 +1,12 @@
 package io.stretchc.recovery.run;
 
-import java.util.stream.Collectors;
-import io.stretchc.cluster.status.Expectation;
-import io.stretchc.cluster.snapshot.Evidence;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.IncompleteReplicas;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.status.CheckContext;
 import io.stretchc.cluster.status.ConfigComparison;
+import io.stretchc.cluster.status.Expectation;
 import io.stretchc.cluster.status.Finding;
 import io.stretchc.cluster.status.Invariant;
 import io.stretchc.cluster.status.ReplacementResolver;
@@ -76,19 +74,10 @@ public record PlannedEnd(ResolvedTopology topology, Plan plan, Comparison compar
         var inherited = new InheritedCopyProblems(topology, plan, start);
         Predicate<Finding> isExempt = finding -> finding.invariant() == Invariant.IV211
                 && (verifiedCopies.contains(streamOf(finding)) || inherited.contains(finding));
-        Set<String> listedAccounts = findListedAccounts(start);
         return (snapshot, earlier, without) -> Stream.concat(
                         describeViolations(snapshot, earlier, isExempt).stream(),
-                        Expectation.describeUnknown(new Evidence(snapshot).ofListings(listedAccounts::contains)))
+                        Expectation.describeFailedListings(start, snapshot).stream())
                 .toList();
-    }
-
-    /** The plan warns of the other accounts, whose streams could not be listed before it either. */
-    private static Set<String> findListedAccounts(ClusterSnapshot start) {
-        return start.streams().stream()
-                .filter(stream -> stream.live().listed() != null)
-                .map(StreamState::account)
-                .collect(Collectors.toSet());
     }
 
     private static StreamId streamOf(Finding finding) {

@@ -123,7 +123,9 @@ record StreamUpdater(JetStreamApi api, ClusterSnapshot snapshot) {
     private Reply withCurrentConfig(StreamState stream, Update update) throws QueryFault {
         StreamId id = StreamId.of(stream);
         int members = stream.members().size();
-        if (new StreamCurrent(id, Quorum.of(members), 0).evaluate(snapshot, stream).isNo()) {
+        if (new StreamCurrent(id, Quorum.of(members), 0)
+                .evaluate(snapshot, stream)
+                .isNo()) {
             return update.apply(stream.config().json());
         }
         Response info = api.request(id.account(), subject("INFO", id), "");

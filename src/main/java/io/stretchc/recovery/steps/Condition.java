@@ -1,11 +1,11 @@
 package io.stretchc.recovery.steps;
 
-import java.util.Optional;
 import io.stretchc.cluster.snapshot.CheckResult;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -142,7 +142,9 @@ public sealed interface Condition permits ServerCondition, MetaCondition, Stream
 
         @Override
         default CheckResult evaluate(ClusterSnapshot snapshot) {
-            return servers().stream().map(server -> evaluate(snapshot, server)).reduce(CheckResult.YES, CheckResult::and);
+            return servers().stream()
+                    .map(server -> evaluate(snapshot, server))
+                    .reduce(CheckResult.YES, CheckResult::and);
         }
 
         default boolean holds(ClusterSnapshot snapshot, ServerName server) {

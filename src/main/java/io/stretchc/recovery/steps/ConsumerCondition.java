@@ -1,10 +1,10 @@
 package io.stretchc.recovery.steps;
 
-import io.stretchc.cluster.snapshot.Evidence;
-import io.stretchc.cluster.snapshot.CheckResult;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import io.stretchc.cluster.snapshot.CheckResult;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.Evidence;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.platform.text.Messages;

@@ -1,23 +1,21 @@
 package io.stretchc.recovery.steps;
 
-import java.util.function.BooleanSupplier;
-import java.time.temporal.ChronoUnit;
-import java.time.Instant;
-import java.time.Duration;
-import io.stretchc.release.ServerFact;
-import io.stretchc.cluster.snapshot.Evidence;
-import io.stretchc.cluster.snapshot.CheckResult;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.stretchc.cluster.safety.RestartSafety;
+import io.stretchc.cluster.snapshot.CheckResult;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.Evidence;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.Stored;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.release.ServerFact;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** A condition on the meta group. */
@@ -107,10 +105,10 @@ public sealed interface MetaCondition extends Condition {
         /** The interval between two Raft snapshots, and time to write one. */
         private static final Duration TIME_TO_SAVE = Duration.ofSeconds(75);
 
-        /** A server that still does not report its log counts as having saved it after this time, by its own clock. */
+        /** A server that still does not report its log counts as having saved it after this Unix time, by its own clock. */
         public record Assumption(
                 @JsonProperty("server") ServerName server,
-                @JsonProperty("after") Instant after) {}
+                @JsonProperty("after") long afterSecond) {}
 
         /** Requires all entries, and a report of every server. */
         public MetaSnapshotSaved(List<ServerName> servers) {
@@ -142,7 +140,7 @@ public sealed interface MetaCondition extends Condition {
                     .filter(MetaSnapshotSaved::lacksReportOfLog)
                     .flatMap(state -> state.time().stream()
                             .map(now -> new Assumption(
-                                    state.name(), now.truncatedTo(ChronoUnit.SECONDS).plus(TIME_TO_SAVE))))
+                                    state.name(), now.plus(TIME_TO_SAVE).getEpochSecond())))
                     .toList();
         }
 
@@ -177,12 +175,15 @@ public sealed interface MetaCondition extends Condition {
             return state.jetstream() == ServerState.JetStream.ENABLED
                     && assumptions.stream()
                             .anyMatch(assumption -> assumption.server().equals(state.name())
-                                    && state.time().filter(assumption.after()::isBefore).isPresent());
+                                    && state.time()
+                                            .filter(now -> now.getEpochSecond() > assumption.afterSecond())
+                                            .isPresent());
         }
 
         @Override
         public Optional<String> describeAssumption() {
-            List<ServerName> names = assumptions.stream().map(Assumption::server).toList();
+            List<ServerName> names =
+                    assumptions.stream().map(Assumption::server).toList();
             return names.isEmpty()
                     ? Optional.empty()
                     : Optional.of(Messages.format("""
@@ -392,7 +393,8 @@ public sealed interface MetaCondition extends Condition {
     record MetaLeaderAmong(@JsonProperty("servers") List<ServerName> servers) implements MetaCondition {
         @Override
         public CheckResult evaluate(ClusterSnapshot snapshot) {
-            return accordingToLeader(snapshot, () -> servers.contains(snapshot.meta().live().leader()));
+            return accordingToLeader(
+                    snapshot, () -> servers.contains(snapshot.meta().live().leader()));
         }
 
         @Override

@@ -1,14 +1,10 @@
 package io.stretchc.recovery.steps;
 
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
-import java.time.OffsetDateTime;
-import java.time.Instant;
-import io.stretchc.cluster.snapshot.Evidence;
-import io.stretchc.cluster.snapshot.CheckResult;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import io.stretchc.cluster.snapshot.CheckResult;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.Evidence;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.ServerState.JetStream;
 import io.stretchc.language.topology.ServerName;
@@ -16,7 +12,10 @@ import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.platform.json.Stored;
 import io.stretchc.platform.text.Messages;
+import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** A condition on whether servers are reachable, and on what they report about themselves. */
@@ -110,7 +109,8 @@ public sealed interface ServerCondition extends Condition {
             return isClusterMemberWith(
                     snapshot,
                     server,
-                    state -> state.jetstream() == JetStream.ENABLED && !state.live().id().equals(formerServerId));
+                    state -> state.jetstream() == JetStream.ENABLED
+                            && !state.live().id().equals(formerServerId));
         }
 
         @Override
@@ -129,7 +129,8 @@ public sealed interface ServerCondition extends Condition {
      * versions since 2.9 report the load time in VARZ.
      *
      * @param formerLoadTime the load time that the server reported at the time of planning; empty if it was not asked
-     * @param notBefore the server's clock at the time of planning, if it did not report a load time then
+     * @param notBefore the server's clock at the time of planning in Unix milliseconds, if it did not report a load
+     *     time then; otherwise 0
      */
     @JsonTypeName("reconfigured")
     record Reconfigured(
@@ -137,17 +138,22 @@ public sealed interface ServerCondition extends Condition {
 
             @JsonProperty("before") @Stored(mayBeEmpty = true)
             String formerLoadTime,
-            @JsonProperty("not_before") @Stored(optional = true) @Nullable Instant notBefore)
+
+            @JsonProperty("not_before") @Stored(optional = true)
+            long notBefore)
             implements ServerCondition {
         public Reconfigured(ServerName server, String formerLoadTime) {
-            this(server, formerLoadTime, null);
+            this(server, formerLoadTime, 0);
         }
 
         /** Requires a configuration that was loaded after the server was observed in this state. */
         public static Reconfigured since(ServerState state) {
             String loadTime = state.live().configLoadTime();
             return loadTime == null
-                    ? new Reconfigured(state.name(), "", state.time().orElse(null))
+                    ? new Reconfigured(
+                            state.name(),
+                            "",
+                            state.time().map(Instant::toEpochMilli).orElse(0L))
                     : new Reconfigured(state.name(), loadTime);
         }
 
@@ -162,7 +168,8 @@ public sealed interface ServerCondition extends Condition {
                 return CheckResult.unknown(Messages.format("`%s` did not respond to the VARZ request", server));
             }
             return CheckResult.of(!loadTime.equals(formerLoadTime)
-                    && (notBefore == null || OffsetDateTime.parse(loadTime).toInstant().isAfter(notBefore)));
+                    && (notBefore == 0
+                            || OffsetDateTime.parse(loadTime).toInstant().toEpochMilli() > notBefore));
         }
 
         @Override
@@ -188,7 +195,8 @@ public sealed interface ServerCondition extends Condition {
             @JsonProperty("version") ServerVersion version) implements ServerCondition {
         @Override
         public CheckResult evaluate(ClusterSnapshot snapshot) {
-            return isClusterMemberWith(snapshot, server, state -> state.version().equals(version));
+            return isClusterMemberWith(
+                    snapshot, server, state -> state.version().equals(version));
         }
 
         @Override

@@ -1,9 +1,9 @@
 package io.stretchc.recovery.steps;
 
-import io.stretchc.cluster.snapshot.Evidence;
-import io.stretchc.cluster.snapshot.CheckResult;
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import io.stretchc.cluster.snapshot.CheckResult;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.Evidence;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.platform.text.Messages;
 import java.util.function.LongUnaryOperator;

@@ -1,11 +1,11 @@
 package io.stretchc.recovery.steps;
 
-import io.stretchc.cluster.snapshot.Evidence;
-import io.stretchc.cluster.snapshot.CheckResult;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import io.stretchc.cluster.snapshot.CheckResult;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
+import io.stretchc.cluster.snapshot.Evidence;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.ServerState.JetStream;
 import io.stretchc.cluster.snapshot.StreamState;
@@ -52,7 +52,8 @@ public sealed interface StreamCondition extends Condition
 
     @Override
     default CheckResult evaluate(ClusterSnapshot snapshot) {
-        return stream().in(snapshot)
+        return stream()
+                .in(snapshot)
                 .map(state -> evaluate(snapshot, state))
                 .orElseGet(() -> new Evidence(snapshot).ofConnectedServers().then(() -> false));
     }
@@ -95,7 +96,10 @@ public sealed interface StreamCondition extends Condition
             boolean isLeaderless = stream.in(snapshot)
                     .map(state -> state.live().leader() == null)
                     .orElse(true);
-            return isUp && isLeaderless && new Evidence(snapshot).ofConnectedServers().isYes() && isViolated(snapshot);
+            return isUp
+                    && isLeaderless
+                    && new Evidence(snapshot).ofConnectedServers().isYes()
+                    && isViolated(snapshot);
         }
 
         @Override

@@ -1,6 +1,5 @@
 package io.stretchc.render.status;
 
-import java.util.Collection;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.cluster.status.Finding;
 import io.stretchc.cluster.status.Invariant;
@@ -16,11 +15,11 @@ import io.stretchc.render.FindingGroup;
 import io.stretchc.render.Screen;
 import io.stretchc.render.TextLines;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;

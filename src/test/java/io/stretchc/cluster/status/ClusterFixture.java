@@ -355,7 +355,8 @@ public final class ClusterFixture {
                 claims.contains(name) ? name : claims.stream().findFirst().orElse(null);
         long lastEntry = empty.contains(name) ? 0 : 9;
         var log = empty.isEmpty() ? null : new ServerState.MetaLog(lastEntry, 0);
-        var view = new MetaView(claimant == null ? null : new ServerName(claimant), size, needed, rescue, log);
+        var view = new MetaView(
+                claimant == null ? null : new ServerName(claimant), size, needed, rescue, log, /* isLogSaved= */ true);
         return new ServerState(
                 new ServerName(name),
                 new ServerName(name).peerId(),

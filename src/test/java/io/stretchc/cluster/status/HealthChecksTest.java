@@ -84,14 +84,14 @@ final class HealthChecksTest {
     }
 
     @Test
-    void healthyClusterSatisfiesAllInvariantsExceptTheUnknownConfiguration() {
+    void healthyClusterSatisfiesAllInvariantsExceptThoseAboutUnreportedSettingsAndLinks() {
         List<Finding> findings = evaluate(
                 ClusterFixture.healthy(), null, ClusterFixture.healthy().snapshot());
 
         assertThat(subjects(findings, Verdict.BROKEN)).isEmpty();
         assertThat(findings.stream().filter(f -> f.verdict() == Verdict.UNKNOWN))
                 .extracting(Finding::invariant)
-                .containsExactly(Invariant.IV108);
+                .containsExactly(Invariant.IV108, Invariant.IV402, Invariant.IV403);
         assertThat(findings)
                 .extracting(Finding::invariant)
                 .containsExactlyInAnyOrderElementsOf(Stream.of(Invariant.values())
@@ -599,9 +599,8 @@ final class HealthChecksTest {
                 "sha256:222222222222",
                 "`servers/us_1.conf`");
         assertThat(findings)
-                .filteredOn(f -> f.verdict() == Verdict.UNKNOWN)
+                .filteredOn(f -> f.verdict() == Verdict.UNKNOWN && f.invariant() == Invariant.IV108)
                 .singleElement()
-                .returns(Invariant.IV108, Finding::invariant)
                 .returns(FindingCollector.SERVERS, Finding::subject)
                 .satisfies(f -> assertThat(f.evidence()).contains("`us_2`"));
     }
@@ -616,7 +615,7 @@ final class HealthChecksTest {
         differences.put(new ServerName("us_1"), List.of("max_payload", "cluster.pool_size"));
         var other = new ConfigComparison(new TreeMap<>(), differences, /* coversAllSettings= */ true);
 
-        assertThat(evaluate(world, same)).noneMatch(f -> f.verdict() != Verdict.HOLDS);
+        assertThat(invariants(evaluate(world, same), Verdict.HOLDS)).contains(Invariant.IV108);
         assertThat(invariants(evaluate(world, other), Verdict.BROKEN)).containsExactly(Invariant.IV108);
         assertViolated(
                 evaluate(world, other),

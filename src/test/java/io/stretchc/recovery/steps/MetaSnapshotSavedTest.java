@@ -1,15 +1,15 @@
 package io.stretchc.recovery.steps;
 
-import org.jspecify.annotations.Nullable;
-import io.stretchc.cluster.snapshot.CheckResult;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.cluster.snapshot.CheckResult;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.steps.MetaCondition.MetaSnapshotSaved;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 final class MetaSnapshotSavedTest {
@@ -86,11 +86,7 @@ final class MetaSnapshotSavedTest {
 
     private static ClusterSnapshot withLog(ClusterSnapshot healthy, ServerState.@Nullable MetaLog log) {
         var view = new ServerState.MetaView(
-                healthy.meta().live().leader(),
-                healthy.meta().size(),
-                0,
-                /* rescue= */ false,
-                log);
+                healthy.meta().live().leader(), healthy.meta().size(), 0, /* rescue= */ false, log);
         List<ServerState> servers = healthy.servers().stream()
                 .map(server -> server.with(server.jetstream(), server.live().with(view)))
                 .toList();

@@ -1,6 +1,5 @@
 package io.stretchc.recovery.plan.builder;
 
-import io.stretchc.recovery.plan.warning.ServerWarning;
 import static io.stretchc.recovery.steps.Trait.CHECKS_REACHABILITY;
 import static io.stretchc.recovery.steps.Trait.CONFIGURES_SERVER;
 import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
@@ -24,6 +23,7 @@ import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.plan.warning.AvailabilityWarning;
 import io.stretchc.recovery.plan.warning.DataWarning;
 import io.stretchc.recovery.plan.warning.PlanWarning;
+import io.stretchc.recovery.plan.warning.ServerWarning;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.MetaCondition.MetaCurrent;

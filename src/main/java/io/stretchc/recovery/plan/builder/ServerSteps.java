@@ -136,8 +136,6 @@ public final class ServerSteps {
                 : Reconfigured.since(server);
     }
 
-    
-
     private static String describeProcess(ServerName server) {
         return "the nats-server process of " + server + " on its host";
     }
