@@ -39,11 +39,15 @@ public record Evidence(ClusterSnapshot snapshot) {
         if (!missing.isEmpty()) {
             return CheckResult.unknown(Messages.format("%s [runs|run], but did not respond to the ping", missing));
         }
+        if (!snapshot.meta().live().claims().isEmpty()) {
+            return CheckResult.YES;
+        }
+        // Without the heartbeats that a leader reports, only its followers show that it may still run.
         List<ServerName> silentLeaders = findNamedLeaders()
                 .filter(leader -> snapshot.server(leader).isEmpty())
                 .toList();
         return silentLeaders.isEmpty()
-                ? CheckResult.YES
+                ? ofMetaGroup()
                 : CheckResult.unknown(Messages.format(
                         "%s did not respond to the ping, but [is|are] still named as the meta leader", silentLeaders));
     }
