@@ -73,6 +73,9 @@ public record CheckContext(
 
     /** Returns the beginning of a sentence about what is uncertain because of partially observed servers. */
     String uncertaintyPrefix() {
+        if (membership.partiallyObserved().isEmpty()) {
+            return "No response from a connected cluster: ";
+        }
         return "Incomplete response from " + Messages.quoteAll(membership.partiallyObserved()) + ": ";
     }
 

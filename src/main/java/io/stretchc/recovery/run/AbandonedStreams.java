@@ -8,7 +8,6 @@ import io.stretchc.compiler.compile.JsonRedaction;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Entry;
-import io.stretchc.recovery.plan.ApprovalLimits;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
@@ -30,14 +29,6 @@ import org.jspecify.annotations.Nullable;
 record AbandonedStreams(ApplySession session) {
     /** The meta leader waits four seconds for the replicas of a stream before it lists the others. */
     private static final Duration LISTING_TIMEOUT = Duration.ofSeconds(10);
-
-    /** Returns whether the approval covers the loss of this stream although the plan does not list it. */
-    boolean isAllowed(StreamId stream) {
-        return session.plan().allows(ApprovalLimits.Allowance.ABANDON_UNLISTED_REPLICAS)
-                && session.setup.topology().source().streams().stream()
-                        .map(StreamId::of)
-                        .noneMatch(stream::equals);
-    }
 
     /** Names a stream for the operator and in the journal, unless that was done before. */
     void add(Step step, StreamId stream) throws RecorderFault {

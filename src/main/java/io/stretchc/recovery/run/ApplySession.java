@@ -44,7 +44,7 @@ final class ApplySession {
     /** One sentence for each invariant that is still violated at the end of the plan. */
     final List<String> brokenInvariants = new ArrayList<>();
 
-    final DependentStreams unplannedStreams;
+    final DependentStreams dependentStreams;
     final ApprovalGuard approvalGuard;
     final AbandonedStreams abandonedStreams;
     final DeletedStreams deletedStreams;
@@ -85,7 +85,7 @@ final class ApplySession {
         this.poller = new ClusterPoller(this);
         this.abandonedStreams = new AbandonedStreams(this);
         var approval = ApprovalCheck.of(setup.plan(), setup.topology());
-        this.unplannedStreams = new DependentStreams(setup.plan(), approval);
+        this.dependentStreams = new DependentStreams(setup.plan(), approval);
         this.approvalGuard = new ApprovalGuard(this, approval);
         this.deletedStreams =
                 new DeletedStreams(setup.plan(), setup.cluster(), setup.clock(), permanentlyLostServers());

@@ -4,7 +4,9 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.snapshot.StreamState.Replica;
+import io.stretchc.cluster.status.ConnectedClusters;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.ApprovalLimits.Allowance;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.MessageEffect;
@@ -171,8 +173,13 @@ final class ApprovalGuard {
             throw QueryFault.unreachable("A server has stopped responding while the streams were listed.");
         }
         refuseUnlistedLosses(withoutReplica.streams(), snapshot);
+        var connected = new ConnectedClusters(session.setup.topology(), snapshot);
         for (StreamState stream : withoutReplica.streams()) {
-            if (mayBeAbandoned(stream, snapshot)) {
+            if (connected.mayBeIntact(stream)) {
+                session.note(step, Messages.format("""
+                        Warning: stream `%s` has no reachable replica. Do not delete it: it may be intact in a
+                        connected cluster that is unreachable.""", StreamId.of(stream)));
+            } else if (mayBeAbandoned(stream, snapshot)) {
                 session.abandonedStreams.add(step, StreamId.of(stream));
             }
         }

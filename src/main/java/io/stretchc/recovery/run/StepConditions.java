@@ -58,7 +58,7 @@ final class StepConditions {
         return Stream.of(
                         unmet(step.before(), snapshot),
                         unmet(survivorsRun(), snapshot),
-                        session.unplannedStreams.findUnmetConditions(step.action(), snapshot))
+                        session.dependentStreams.findUnmetConditions(step.action(), snapshot))
                 .flatMap(List::stream)
                 .toList();
     }

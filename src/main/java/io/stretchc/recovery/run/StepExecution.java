@@ -416,7 +416,7 @@ final class StepExecution {
         current.addAll(session.copies.findViolations(snapshot));
         current.addAll(replicaGuard.describeUnverified(snapshot));
         session.poller.recordActivity();
-        session.unplannedStreams
+        session.dependentStreams
                 .findUnmetConditions(step.action(), snapshot)
                 .forEach(condition -> current.add(Messages.format(
                         "Stream `%s` would be unavailable without the drained servers.",

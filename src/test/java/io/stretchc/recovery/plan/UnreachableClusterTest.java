@@ -28,6 +28,7 @@ import io.stretchc.recovery.plan.diagnosis.ScenarioSelector;
 import io.stretchc.recovery.plan.warning.ObservationWarning;
 import io.stretchc.recovery.simulate.PlanVerifier;
 import io.stretchc.recovery.steps.Backup;
+import io.stretchc.recovery.steps.ClusterAction;
 import io.stretchc.recovery.steps.StreamId;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -207,6 +208,18 @@ final class UnreachableClusterTest {
 
         assertThat(plan.losses()).extracting(LossEntry::id).containsExactly(ORDERS, LossEntry.UNLISTED_STREAMS);
         assertThat(plan.needsApprovalById()).isTrue();
+    }
+
+    @Test
+    void rescueCountsTheVotesOfConnectedClusters() {
+        ClusterSnapshot snapshot = clusters(VERSION, "east", "south", "north")
+                .killed("e1", "e2", "e3", "n1", "n2", "n3")
+                .leaderless()
+                .snapshot();
+
+        Plan plan = LostSite.planned(lose(input(west(VERSION, ""), snapshot), "e1,e2,e3,n1,n2,n3"));
+
+        assertThat(plan.steps()).anyMatch(step -> step.action().equals(new ClusterAction.RescueQuorum(6)));
     }
 
     @Test

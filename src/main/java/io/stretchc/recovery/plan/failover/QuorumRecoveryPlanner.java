@@ -34,7 +34,7 @@ abstract class QuorumRecoveryPlanner extends AbstractScenarioPlanner {
      */
     protected final void restoreMetaQuorum(String rescueDuration) {
         if (quorumChoice.uses(Technique.RESCUE)) {
-            int quorum = context.votingMembers().size();
+            int quorum = context.countVotes(context.votingMembers());
             steps.cluster()
                     .rescue(quorum)
                     .addWithReason("Lowers the quorum to " + quorum
