@@ -544,9 +544,13 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         return servers;
     }
 
-    /** Returns the arbiters that an evacuation left behind, the unreachable ones first. A partial change keeps them. */
+    /**
+     * Returns the arbiters that an evacuation left behind, the unreachable ones first. A partial change keeps them, and
+     * so does the only survivor of a failover, which could commit nothing alone.
+     */
     private List<ServerName> arbitersToRemove() {
-        if (change.partial()) {
+        if (change.partial()
+                || (!change.lostServers().isEmpty() && context.survivors().size() == 1)) {
             return List.of();
         }
         var arbiters = new TreeSet<>(context.reachableArbiters());

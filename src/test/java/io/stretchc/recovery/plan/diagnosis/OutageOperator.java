@@ -143,6 +143,9 @@ final class OutageOperator {
             repeatUntilDone(this::planFailover);
         }
         surviving.forEach(this::assertWritable);
+        if (!Technique.RESCUE.worksOn(design.version())) {
+            assertThat(cluster.world().meta().peers()).as("the meta group").hasSizeGreaterThan(1);
+        }
     }
 
     private void failBack() {
