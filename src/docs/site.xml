@@ -41,6 +41,7 @@
       <item name="Backup and restore" href="backup.html"/>
       <item name="Disaster recovery" href="disaster-recovery.html"/>
       <item name="Mirrored clusters" href="mirrored-clusters.html"/>
+      <item name="Damaged replicas" href="damaged-replicas.html"/>
       <item name="Super-clusters" href="super-clusters.html"/>
       <item name="Application and tenant streams" href="tenants.html"/>
       <item name="Labs and drills" href="labs.html"/>
