@@ -1,7 +1,7 @@
 package io.stretchc.change.stop;
 
-import io.stretchc.cluster.safety.RestartSafety;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.stretchc.cluster.safety.RestartSafety;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Member;
@@ -62,7 +62,8 @@ public record CatchUp(
             }
         }
         int current = (int) replicas.stream().filter(r -> r).count();
-        Optional<String> unknown = new RestartSafety(snapshot, servers).evidence().unknownReason();
+        Optional<String> unknown =
+                new RestartSafety(snapshot, servers).evidence().unknownReason();
         return new CatchUp(unreachable, notCurrent, replicas.size(), current, missingEntries, unknown);
     }
 
