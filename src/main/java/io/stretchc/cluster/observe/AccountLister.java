@@ -1,5 +1,6 @@
 package io.stretchc.cluster.observe;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.stretchc.cluster.observe.JetStreamList.ListingException;
 import io.stretchc.cluster.snapshot.Gap;
@@ -14,6 +15,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -211,9 +213,8 @@ final class AccountLister {
     private SortedMap<String, SortedSet<String>> findLostConsumers(
             String account, StreamCollector replicas, Collection<Gap> gaps) {
         SortedMap<String, Set<String>> observed = replicas.consumerNames(account);
-        if (observed.isEmpty()
-                || countConsumers(account)
-                        <= observed.values().stream().mapToLong(Set::size).sum()) {
+        long reported = observed.values().stream().mapToLong(Set::size).sum();
+        if (observed.isEmpty() || countConsumers(account).stream().anyMatch(count -> count <= reported)) {
             return new TreeMap<>();
         }
         SortedMap<String, SortedSet<String>> listed = listConsumers(account, new TreeSet<>(observed.keySet()), gaps);
@@ -224,6 +225,9 @@ final class AccountLister {
         });
         // Consumers that were created since the servers replied respond; those that were deleted are not listed again.
         SortedMap<String, Boolean> responds = requestForEach(account, paths, this::isResponding);
+        if (responds.size() < paths.size()) {
+            gaps.add(Gap.ofFailedListing(account, "its consumers without a replica: the requests timed out"));
+        }
         listed.forEach((stream, names) -> names.removeIf(name -> responds.getOrDefault(stream + "." + name, true)));
         listed.values().removeIf(Set::isEmpty);
         SortedMap<String, SortedSet<String>> listedAgain = listConsumers(account, new TreeSet<>(listed.keySet()), gaps);
@@ -231,16 +235,29 @@ final class AccountLister {
         return listed;
     }
 
-    /** Returns 0 if there is no reply; listing the streams has then failed too, or the user lacks the permission. */
-    private long countConsumers(String account) {
+    /** Returns empty if there is no reply, for example because the user lacks the permission. */
+    private OptionalLong countConsumers(String account) {
         try {
-            return Objects.requireNonNull(accounts.get(account))
+            JsonNode count = Objects.requireNonNull(accounts.get(account))
                     .ask("$JS.API.INFO", "", confirmationTimeout)
                     .tree()
-                    .path("consumers")
-                    .asLong();
+                    .path("consumers");
+            return count.isNumber() ? OptionalLong.of(count.asLong()) : OptionalLong.empty();
         } catch (QueryFault e) {
-            return 0;
+            return OptionalLong.empty();
+        }
+    }
+
+    /** A stream that was deleted since the servers replied has no consumers. */
+    private SortedSet<String> readConsumerNames(ClusterQuery account, String stream)
+            throws QueryFault, ListingException {
+        try {
+            return JetStreamList.readNames(account, "CONSUMER.NAMES." + stream, "consumers", requestTimeout);
+        } catch (ListingException e) {
+            if (e.isStreamNotFound()) {
+                return new TreeSet<>();
+            }
+            throw e;
         }
     }
 
@@ -251,16 +268,12 @@ final class AccountLister {
 
     private SortedMap<String, SortedSet<String>> listConsumers(
             String account, SortedSet<String> streams, Collection<Gap> gaps) {
-        SortedMap<String, SortedSet<String>> consumers = requestForEach(
-                account,
-                streams,
-                (query, stream) ->
-                        JetStreamList.readNames(query, "CONSUMER.NAMES." + stream, "consumers", requestTimeout));
+        SortedMap<String, SortedSet<String>> consumers = requestForEach(account, streams, this::readConsumerNames);
         int failed = streams.size() - consumers.size();
         if (failed > 0) {
-            gaps.add(Gap.ofAccount(
+            gaps.add(Gap.ofFailedListing(
                     account,
-                    "cannot list the consumers of " + Messages.formatCount(failed, "stream")
+                    "the consumers of " + Messages.formatCount(failed, "stream")
                             + ", so consumers without a reachable replica cannot be detected"));
         }
         return consumers;
@@ -270,13 +283,13 @@ final class AccountLister {
         var streams = new TreeMap<String, SortedSet<String>>();
         accounts.forEach((account, query) -> {
             if (lacksQuorum) {
-                gaps.add(Gap.ofAccount(account, "cannot list its streams: the meta group has no quorum"));
+                gaps.add(Gap.ofFailedListing(account, "its streams: the meta group has no quorum"));
                 return;
             }
             try {
                 streams.put(account, JetStreamList.readNames(query, "STREAM.NAMES", "streams", requestTimeout));
             } catch (QueryFault | ListingException e) {
-                gaps.add(Gap.ofAccount(account, "cannot list its streams: " + e.getMessage()));
+                gaps.add(Gap.ofFailedListing(account, "its streams: " + e.getMessage()));
             }
         });
         return streams;

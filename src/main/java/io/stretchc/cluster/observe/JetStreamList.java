@@ -15,8 +15,20 @@ public final class JetStreamList {
 
     /** A listing could not be read to its end. The message says why, as the end of a sentence. */
     public static final class ListingException extends Exception {
+        private final boolean isStreamNotFound;
+
         private ListingException(String reason) {
+            this(reason, /* isStreamNotFound= */ false);
+        }
+
+        private ListingException(String reason, boolean isStreamNotFound) {
             super(reason);
+            this.isStreamNotFound = isStreamNotFound;
+        }
+
+        /** Returns whether the listing was of the consumers of a stream that does not exist. */
+        boolean isStreamNotFound() {
+            return isStreamNotFound;
         }
     }
 
@@ -37,7 +49,8 @@ public final class JetStreamList {
             Reply reply = account.ask("$JS.API." + endpoint, "{\"offset\":" + offset + "}", timeout);
             JsonNode response = reply.tree();
             if (!response.isObject() || response.path("error").isObject()) {
-                throw new ListingException(describeFailure(reply, response));
+                throw new ListingException(
+                        describeFailure(reply, response), reply.hasError(ErrorCode.STREAM_NOT_FOUND));
             }
             response.path(key).forEach(onEntry);
             response.path("missing").forEach(name -> missing.add(name.asText()));
