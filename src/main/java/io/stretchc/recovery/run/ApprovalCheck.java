@@ -121,9 +121,22 @@ public final class ApprovalCheck {
                 excesses.add(kind + " is needed: " + StepLabels.idAndTitle(step));
             }
         }
+        if (findAssumption(approved).isEmpty()) {
+            findAssumption(present)
+                    .ifPresent(step -> excesses.add(
+                            "a precondition of step " + StepLabels.idAndTitle(step) + " can no longer be verified"));
+        }
         actionsByStream(present.steps())
                 .forEach((stream, actions) -> excesses.addAll(findOtherValues(stream, actions, snapshot)));
         return excesses;
+    }
+
+    /** Finds a step that would assume a precondition which the servers do not report. */
+    private static Optional<Step> findAssumption(Risks risks) {
+        return risks.steps().stream()
+                .filter(step -> step.before().stream()
+                        .anyMatch(condition -> condition.describeAssumption().isPresent()))
+                .findFirst();
     }
 
     /**

@@ -3,6 +3,7 @@ package io.stretchc.recovery.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.Topologies;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
@@ -14,7 +15,10 @@ import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlannedScenario;
+import io.stretchc.recovery.steps.Condition;
+import io.stretchc.recovery.steps.MetaCondition.MetaSnapshotSaved;
 import io.stretchc.recovery.steps.RestartServer;
+import io.stretchc.recovery.steps.Step;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,6 +66,42 @@ class ApprovalCheckTest {
                 .singleElement()
                 .asString()
                 .contains("`" + step + "`");
+    }
+
+    @Test
+    void aPreconditionThatWasToBeVerifiedIsNotAssumed() {
+        var scenario = PlannedScenario.of("recover", "2.12.15");
+        Step start = scenario.plan().steps().stream()
+                .filter(step -> step.action().startedServer() != null)
+                .findFirst()
+                .orElseThrow();
+        var server = new ServerName("emea_1");
+        Risks verified = onlyStep(start, new MetaSnapshotSaved(List.of(server)));
+        Risks assumed = onlyStep(
+                start, new MetaSnapshotSaved(List.of(server), 0, List.of(new MetaSnapshotSaved.Assumption(server, 1))));
+        var check = new ApprovalCheck(
+                verified, scenario.plan().limits(), scenario.topology().source());
+        ClusterSnapshot snapshot = AfterRecovery.observe(scenario.start());
+
+        assertThat(check.findExcesses(verified, verified.steps(), snapshot)).isEmpty();
+        assertThat(check.findExcesses(assumed, verified.steps(), snapshot))
+                .singleElement()
+                .asString()
+                .contains("can no longer be verified");
+    }
+
+    private static Risks onlyStep(Step step, Condition precondition) {
+        var guarded = new Step(
+                step.id(),
+                step.action(),
+                List.of(precondition),
+                step.after(),
+                step.within(),
+                step.risk(),
+                step.undo(),
+                step.byHand(),
+                step.reason());
+        return new Risks(List.of(guarded), List.of(), List.of(), List.of());
     }
 
     @Test
