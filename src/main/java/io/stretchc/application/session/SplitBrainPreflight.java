@@ -1,7 +1,6 @@
 package io.stretchc.application.session;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.status.SplitBrain;
 import io.stretchc.nats.ClusterConnectionSettings;
 import io.stretchc.nats.Greetings;
 import io.stretchc.recovery.run.Clock;
@@ -20,8 +19,8 @@ public final class SplitBrainPreflight {
         others = search.probeOthers();
     }
 
-    /** Returns why nothing may be changed, with the remedy; empty unless the snapshot is one side of a split-brain. */
+    /** Returns why nothing may be changed, with the remedy; empty if a split-brain is ruled out. */
     public Optional<String> findRefusal(ClusterSnapshot snapshot) {
-        return search.completeSurvey(snapshot, () -> given, others).splitBrain().map(SplitBrain::refusal);
+        return search.completeSurvey(snapshot, () -> given, others).findRefusal();
     }
 }

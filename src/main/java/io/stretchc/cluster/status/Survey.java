@@ -77,6 +77,11 @@ public record Survey(
         return main.with(List.copyOf(byId.values()), main.meta(), main.streams());
     }
 
+    /** Returns why nothing may be changed, with the remedy: there is a split-brain, or it cannot be ruled out. */
+    public Optional<String> findRefusal() {
+        return splitBrain().map(SplitBrain::refusal).or(this::describeUnqueried);
+    }
+
     /** Returns a warning that split-brain cannot be ruled out; empty if every running server was queried. */
     public Optional<String> describeUnqueried() {
         if (unqueried.isEmpty()) {

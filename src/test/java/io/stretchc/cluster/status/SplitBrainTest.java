@@ -109,6 +109,7 @@ class SplitBrainTest {
         String caveat = survey.describeUnqueried().orElseThrow();
         assertThat(caveat).contains("`a1`", "TLS fails.");
         assertThat(status(survey).nextSteps()).startsWith(NextStep.manual(caveat), REPAIR);
+        assertThat(survey.findRefusal()).contains(caveat);
         wording.expect(caveat);
     }
 
