@@ -75,7 +75,8 @@ class ReplacedTargetTest {
                         null,
                         /* unassigned= */ false,
                         created,
-                        null, null));
+                        null,
+                        null));
         return new ClusterSnapshot(
                 snapshot.cluster(),
                 snapshot.domain(),
