@@ -185,7 +185,7 @@ final class ReplicaRoom {
 
     private Optional<String> explainShortage(ServerName server, Need need) {
         long maxAssets = servers.of(server).maxHaAssets();
-        long assets = haAssets.getOrDefault(server, 0) + need.haAssets();
+        int assets = haAssets.getOrDefault(server, 0) + need.haAssets();
         if (need.haAssets() > 0 && maxAssets > 0 && assets > maxAssets) {
             return Optional.of(Messages.format(
                     "`%s` would have %s replicated streams and consumers, and `max_ha_assets` is %s",
