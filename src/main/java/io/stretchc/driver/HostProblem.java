@@ -36,7 +36,9 @@ public record HostProblem(String host, Kind kind, String text) implements Issue 
         /** The host reaches no running server of another site. */
         PARTITION,
         /** A lost server is not fenced, and could take a returning one for evidence that it may start. */
-        UNFENCED_NEIGHBOUR
+        UNFENCED_NEIGHBOUR,
+        /** A check has no result, because the host cannot provide the evidence. */
+        NOT_CHECKED
     }
 
     @FormatMethod
@@ -48,7 +50,7 @@ public record HostProblem(String host, Kind kind, String text) implements Issue 
     @Override
     public Severity severity() {
         return switch (kind) {
-            case CLOCK, NO_BOOT_CHECK, PARTITION, UNFENCED_NEIGHBOUR -> Severity.WARNING;
+            case CLOCK, NO_BOOT_CHECK, PARTITION, UNFENCED_NEIGHBOUR, NOT_CHECKED -> Severity.WARNING;
             default -> Severity.ERROR;
         };
     }

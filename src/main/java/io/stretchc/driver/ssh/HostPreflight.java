@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -235,17 +236,29 @@ public final class HostPreflight {
                         other.action().stoppedServer() != null || other.action().is(Trait.CONFIGURES_SERVER))
                 .forEach(other -> taken.removeAll(host.server(other.location()).ports()));
         taken.retainAll(server.model().ports().byPurpose().values());
-        // Servers that listen on different addresses of one host may share a port.
-        boolean listensEverywhere =
-                Set.of("0.0.0.0", "::").contains(server.model().listen());
-        return taken.isEmpty() || !listensEverywhere
-                ? List.of()
-                : List.of(HostProblem.of(
-                        host.host(),
-                        Kind.PORT_IN_USE,
-                        "Another process listens on %s. Stop it, or give the %s other ports.",
-                        taken,
-                        server.location().describe()));
+        return judgeTakenPorts(server, taken).stream().toList();
+    }
+
+    /** A host reports its ports without their addresses, and servers on different addresses may share a port. */
+    static Optional<HostProblem> judgeTakenPorts(CompiledServer server, SortedSet<Integer> taken) {
+        if (taken.isEmpty()) {
+            return Optional.empty();
+        }
+        if (Set.of("0.0.0.0", "::").contains(server.model().listen())) {
+            return Optional.of(HostProblem.of(
+                    server.host(),
+                    Kind.PORT_IN_USE,
+                    "Another process listens on %s. Stop it, or give the %s other ports.",
+                    taken,
+                    server.location().describe()));
+        }
+        return Optional.of(HostProblem.of(
+                server.host(),
+                Kind.NOT_CHECKED,
+                "The %s may not start: another process listens on %s. It was not checked whether that is on `%s` too.",
+                server.location().describe(),
+                taken,
+                server.model().listen()));
     }
 
     private static boolean isStopped(ServerLocation location, List<Target> onHost) {

@@ -21,7 +21,11 @@ public record ReturnChecks(SshHosts hosts) {
 
     List<HostProblem> findProblems(CompiledServer server) throws HostException {
         var problems = new ArrayList<HostProblem>();
-        if (isPartitioned(server.location())) {
+        if (!doClientPortsGreet()) {
+            problems.add(HostProblem.of(server.host(), Kind.NOT_CHECKED, """
+                    It was not checked whether it reaches the other sites: with `handshake_first`, their client ports \
+                    send no greeting."""));
+        } else if (isPartitioned(server.location())) {
             problems.add(HostProblem.of(server.host(), Kind.PARTITION, """
                     It reaches no client port of the running servers in other sites. If it cannot reach their route \
                     ports either, the server will not join."""));
@@ -43,10 +47,9 @@ public record ReturnChecks(SshHosts hosts) {
 
     /** Returns whether servers of other sites run, and the host of this server gets no greeting from them. */
     public boolean isPartitioned(ServerLocation location) throws HostException {
-        TlsBlock tls = hosts.cluster().tls().forKind("client");
         Optional<CompiledServer> server = hosts.findCompiled(location);
-        if (server.isEmpty() || (tls != null && tls.handshakeFirst())) {
-            return false; // Such a listener sends no greeting.
+        if (server.isEmpty() || !doClientPortsGreet()) {
+            return false;
         }
         HostInventory inventory = hosts.inventory();
         List<CompiledServer> others = hosts.servers().stream()
@@ -67,6 +70,11 @@ public record ReturnChecks(SshHosts hosts) {
             }
         }
         return !others.isEmpty();
+    }
+
+    private boolean doClientPortsGreet() {
+        TlsBlock tls = hosts.cluster().tls().forKind("client");
+        return tls == null || !tls.handshakeFirst();
     }
 
     private static boolean isSameSite(CompiledServer first, CompiledServer second) {

@@ -42,7 +42,7 @@ final class SimulatedHosts implements SimulatedServers, Clock {
             sites:
               - name: east
                 servers: [{ name: east-0, host: east-0 }, { name: east-1, host: east-1 }, { name: east-2, host: east-2 }]
-              - { name: west, servers: [{ name: west-0, host: west-0 }] }
+              - { name: west, servers: [{ name: west-0, host: west-0, listen: 192.0.2.1 }] }
             lifecycle: { kind: ssh }
             """;
     private static final Map<Integer, ResolvedTopology> TOPOLOGIES = new ConcurrentHashMap<>();
@@ -73,8 +73,7 @@ final class SimulatedHosts implements SimulatedServers, Clock {
 
     @Override
     public <T> T apply(String planId, int limit, Function<ServerRuntime, T> operation) {
-        var workstation = new SshHosts.Workstation(Map.of(), Path.of(""), (version, machine) -> Path.of(""), this);
-        try (var inspected = new SshHosts(topology(limit), COMPILER, workstation, this::exchange)) {
+        try (var inspected = open(topology(limit))) {
             assertThat(inspected.inventory().unreachable()).isEmpty();
             setOperating(true);
             return operation.apply(inspected.createDriver(PLAN, planId, "run"));
@@ -83,6 +82,16 @@ final class SimulatedHosts implements SimulatedServers, Clock {
         } finally {
             setOperating(false);
         }
+    }
+
+    /** Opens the hosts for a topology that has further top-level keys. */
+    SshHosts openWith(String keys) throws IOException {
+        return open(Topologies.resolve(TOPOLOGY.formatted(FIRST_LIMIT) + keys));
+    }
+
+    private SshHosts open(ResolvedTopology topology) throws IOException {
+        var workstation = new SshHosts.Workstation(Map.of(), Path.of(""), (version, machine) -> Path.of(""), this);
+        return new SshHosts(topology, COMPILER, workstation, this::exchange);
     }
 
     private synchronized void setOperating(boolean value) {
