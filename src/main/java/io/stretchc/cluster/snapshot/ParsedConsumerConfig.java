@@ -4,8 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.compiler.compile.OriginalStart;
+import io.stretchc.language.jetstream.Subjects;
 import io.stretchc.platform.json.JsonText;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * An immutable, typed view of a consumer configuration in the JSON of the JetStream API. Fields that stretchc does not
@@ -55,6 +58,19 @@ public final class ParsedConsumerConfig {
     /** Returns whether the consumer has a subject filter. */
     public boolean isFiltered() {
         return fields.has("filter_subject") || fields.has("filter_subjects");
+    }
+
+    /** Returns its subject filters; only {@code >} if it has none. */
+    public Set<String> filters() {
+        var filters = new TreeSet<>(JsonText.texts(fields.path("filter_subjects")));
+        filters.add(fields.path("filter_subject").asText());
+        filters.remove("");
+        return filters.isEmpty() ? Set.of(">") : filters;
+    }
+
+    /** Returns whether the consumer gets every message on a subject, which may have wildcards. */
+    public boolean receivesAllOf(String subject) {
+        return filters().stream().anyMatch(filter -> Subjects.covers(filter, subject));
     }
 
     /** Returns the sequence at which its owner wants it to start; 0 if there is none, or if a restore has chosen it. */

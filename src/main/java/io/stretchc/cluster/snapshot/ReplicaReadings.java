@@ -292,21 +292,45 @@ public final class ReplicaReadings {
         }
 
         private boolean isOtherStillRemovingAcknowledged() {
-            return keepsAcknowledged() && other.min(Replica::startSequence) < other.max(Replica::startSequence);
+            return haveConsumersPassedSurplus()
+                    && other.min(Replica::startSequence) < other.max(Replica::startSequence);
         }
 
         /** Returns whether the other replica starts with messages that no consumer needs, and that this one has removed. */
         boolean keepsAcknowledged() {
+            return haveConsumersPassedSurplus() && !mayHaveMessagesWithoutConsumer();
+        }
+
+        /**
+         * Returns whether all ack floors lie above the messages that the other replica has before the start of this one.
+         * The floors were read at another moment, so they may be behind by as much as that start has moved since.
+         */
+        private boolean haveConsumersPassedSurplus() {
             if (!isConsumedAway() || !own.isAlwaysAbove(other, Replica::startSequence)) {
                 return false;
             }
             if (stream.consumers().isEmpty()) {
                 return stream.config().hasInterestRetention() || snapshot.keepsCopiedWorkOnFollowers(stream);
             }
-            long start = other.min(Replica::startSequence);
+            long movement = own.max(Replica::startSequence) - own.min(Replica::startSequence);
+            long neededFloor =
+                    Math.max(other.min(Replica::startSequence), own.min(Replica::startSequence) - 1 - movement);
             return stream.consumers().stream()
                     .map(ConsumerState::live)
-                    .allMatch(position -> position != null && position.ackFloor() >= start);
+                    .allMatch(position -> position != null && position.ackFloor() >= neededFloor);
+        }
+
+        /** A work queue keeps the messages that match no filter, although the ack floors pass them. */
+        private boolean mayHaveMessagesWithoutConsumer() {
+            if (!stream.config().isWorkQueue() || stream.consumers().isEmpty()) {
+                return false;
+            }
+            List<String> subjects = stream.config().subjects().isEmpty()
+                    ? List.of(">")
+                    : stream.config().subjects();
+            return subjects.stream()
+                    .anyMatch(subject -> stream.consumers().stream()
+                            .noneMatch(consumer -> consumer.parsedConfig().receivesAllOf(subject)));
         }
     }
 }

@@ -174,10 +174,32 @@ final class ReplicaReadingsTest {
     @Test
     void aReplicaThatKeepsAcknowledgedMessagesMakesNoOtherIncomplete() {
         ComparedReplicas comparison =
-                compareIdle("workqueue", "", replica(0, 30, 1, 180), replica(1, 6, 175, 180), replica(2, 6, 175, 180));
+                compareIdle("workqueue", "", replica(0, 180, 1, 180), replica(1, 177, 4, 180), replica(2, 177, 4, 180));
 
         assertThat(comparison.incompleteServers()).isEmpty();
         assertThat(comparison.serversWithAcknowledgedMessages()).containsExactly(SERVERS.get(0));
+    }
+
+    @Test
+    void messagesAboveTheAckFloorAreNotAcknowledged() {
+        ComparedReplicas comparison =
+                compareIdle("workqueue", "", replica(0, 97, 84, 180), replica(1, 178, 3, 180), replica(2, 178, 3, 180));
+
+        assertThat(comparison.incompleteServers()).containsExactly(SERVERS.get(0));
+    }
+
+    @Test
+    void theAckFloorOfAFilteredConsumerSaysNothingOfOtherSubjectsInAWorkQueue() {
+        ClusterFixture world = ClusterFixture.healthy();
+        world.stream("foo").retention = "workqueue";
+        world.stream("foo").consumerConfig = "{\"filter_subject\":\"other\"}";
+        ClusterSnapshot snapshot =
+                snapshotOf(world, List.of(replica(0, 177, 4, 180), replica(1, 180, 1, 180), replica(2, 180, 1, 180)));
+
+        assertThat(ReplicaReadings.compareIdle(snapshot, snapshot.streams().get(0))
+                        .orElseThrow()
+                        .incompleteServers())
+                .containsExactly(SERVERS.get(0));
     }
 
     @Test
@@ -207,6 +229,10 @@ final class ReplicaReadingsTest {
         ClusterFixture world = ClusterFixture.healthy();
         world.stream("foo").retention = retention;
         world.stream("foo").more = settings;
+        return snapshotOf(world, replicas);
+    }
+
+    private static ClusterSnapshot snapshotOf(ClusterFixture world, List<Replica> replicas) {
         world.stream("foo").following.addAll(List.of("us_1", "us_2"));
         ClusterSnapshot snapshot = world.snapshot();
         StreamState stream = snapshot.streams().get(0);
