@@ -121,12 +121,8 @@ final class ServerReportsIT {
                 "FEED", "retention: interest");
         try (var cluster = new FaultyCluster(new Shape(version, 3, FIRST_PORT), home)) {
             var random = new Random(1);
-            streams.forEach((name, settings) -> {
-                cluster.createStream(name, "subjects: [%s.*], num_replicas: 3, %s".formatted(name, settings));
-                cluster.keepDoing(
-                        Duration.ofMillis(2),
-                        () -> cluster.publish(name + "." + random.nextInt(200), random.nextInt(400)));
-            });
+            streams.forEach((name, settings) ->
+                    cluster.createStream(name, "subjects: [%s.*], num_replicas: 3, %s".formatted(name, settings)));
             for (String name : List.of("QUEUE", "FEED")) {
                 cluster.createConsumer(name, "worker", "ack_wait: 500000000");
                 cluster.keepDoing(
@@ -134,6 +130,12 @@ final class ServerReportsIT {
                         () -> cluster.next(name, "worker")
                                 .filter(message -> random.nextInt(10) > 0)
                                 .ifPresent(cluster::acknowledge));
+            }
+            // Publishing starts last: replicas of an interest stream can really differ if it gets a consumer meanwhile.
+            for (String name : streams.keySet()) {
+                cluster.keepDoing(
+                        Duration.ofMillis(2),
+                        () -> cluster.publish(name + "." + random.nextInt(200), random.nextInt(400)));
             }
             await().until(() ->
                     cluster.api("STREAM.INFO.SIZED", "").at("/state/first_seq").asLong() > 1);
