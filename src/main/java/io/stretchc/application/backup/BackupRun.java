@@ -94,8 +94,9 @@ public record BackupRun(Console console, String outputDirectory, int parallel, i
     }
 
     /** The leader writes the archive, which would replace an earlier backup that has the missing messages. */
-    private static Optional<String> findIncompleteLeader(StreamState stream, ClusterSnapshot snapshot) {
+    static Optional<String> findIncompleteLeader(StreamState stream, ClusterSnapshot snapshot) {
         boolean isDamaged = ReplicaDamage.find(snapshot, stream)
+                .or(() -> ReplicaDamage.ofLeaderBehind(stream))
                 .filter(ReplicaDamage::lacksCompleteLeader)
                 .isPresent();
         if (isDamaged) {

@@ -3,6 +3,7 @@ package io.stretchc.cluster.snapshot;
 import io.stretchc.cluster.snapshot.StreamState.Replica;
 import io.stretchc.language.topology.ServerName;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 
@@ -25,6 +26,13 @@ public record ReplicaDamage(StreamState stream, List<ServerName> damaged) {
         return damaged.isEmpty() || stream.findReplicaAheadOfLeader().isPresent()
                 ? Optional.empty()
                 : Optional.of(new ReplicaDamage(stream, List.copyOf(damaged)));
+    }
+
+    /** Returns the damage of a stream whose leader lacks the last messages of a follower. */
+    public static Optional<ReplicaDamage> ofLeaderBehind(StreamState stream) {
+        return stream.findReplicaAheadOfLeader()
+                .map(ahead -> new ReplicaDamage(
+                        stream, List.of(Objects.requireNonNull(stream.live().leader()))));
     }
 
     /**
@@ -80,8 +88,11 @@ public record ReplicaDamage(StreamState stream, List<ServerName> damaged) {
         long earliestStart =
                 others.stream().mapToLong(Replica::startSequence).min().orElse(kept.startSequence());
         long missingAtStart = damaged.contains(kept.server()) ? Math.max(0, kept.startSequence() - earliestStart) : 0;
+        long missingAtEnd = stream.findReplicaAheadOfLeader()
+                .map(ahead -> ahead.lastSequence() - kept.lastSequence())
+                .orElse(0L);
         return Math.min(
-                kept.countGaps() + missingAtStart,
+                kept.countGaps() + missingAtStart + missingAtEnd,
                 others.stream().mapToLong(Replica::messages).sum());
     }
 }

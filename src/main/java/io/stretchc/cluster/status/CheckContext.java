@@ -59,10 +59,15 @@ public record CheckContext(
         return Optional.ofNullable(baseline).flatMap(s -> s.stream(stream.account(), stream.name()));
     }
 
+    /** Finds a stream in the previous snapshot. */
+    Optional<StreamState> findInPrevious(StreamState stream) {
+        return Optional.ofNullable(previous).flatMap(s -> s.stream(stream.account(), stream.name()));
+    }
+
     /** Returns whether a stream's replicas are unchanged since an earlier snapshot, and so can be compared. */
     boolean isProvenIdle(StreamState stream) {
-        return Stream.of(Optional.ofNullable(previous), Optional.ofNullable(baseline))
-                .flatMap(s -> s.flatMap(o -> o.stream(stream.account(), stream.name())).stream())
+        return Stream.of(findInPrevious(stream), findInBaseline(stream))
+                .flatMap(Optional::stream)
                 .anyMatch(other -> other.live().replicas().equals(stream.live().replicas()));
     }
 

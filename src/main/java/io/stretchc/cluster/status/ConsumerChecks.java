@@ -169,11 +169,21 @@ final class ConsumerChecks {
                     name,
                     consumerEnd,
                     streamEnd);
-        } else if (consumerEnd > streamEnd) {
+        } else if (consumerEnd > streamEnd && !hasStreamReachedPreviousPosition(context, stream, consumer)) {
             findings.addUnconfirmed(IV210, context.subject(stream, consumer), """
                     Consumer %s is at sequence %s, but the last sequence of the stream is %s. This can be normal
                     while messages are being published.""", name, consumerEnd, streamEnd);
         }
+    }
+
+    /** Under load, a consumer that is queried after its stream seems slightly ahead in every snapshot. */
+    private static boolean hasStreamReachedPreviousPosition(
+            CheckContext context, StreamState stream, ConsumerState consumer) {
+        return context.findInPrevious(stream)
+                .flatMap(before -> before.consumer(consumer.name()))
+                .map(ConsumerState::live)
+                .filter(before -> before.delivered() <= stream.maxOverReplicas(StreamState.Replica::lastSequence))
+                .isPresent();
     }
 
     /**

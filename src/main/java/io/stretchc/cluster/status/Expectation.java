@@ -97,6 +97,13 @@ public enum Expectation {
                 .toList();
     }
 
+    /** Returns the unknown verdicts on the expected invariants that further snapshots can decide. */
+    public List<Finding> findUnconfirmed(CheckContext context) {
+        return HealthChecks.findUnconfirmed(context).stream()
+                .filter(finding -> isExpected.test(finding.invariant()))
+                .toList();
+    }
+
     /**
      * Describes the accounts that could be listed at the start of a plan, and cannot now. The plan has warned of those
      * that could not be listed before it either.

@@ -99,11 +99,17 @@ final class FlowChecks {
                     The mirror is at sequence %s, but its origin `%s` is only at %s. The origin has lost messages,
                     and nothing is mirrored until it passes sequence %s. Keep this mirror, and create a new one
                     under another name.""", mirrorEnd, origin.name(), originEnd, mirrorEnd);
-        } else if (mirrorEnd > originEnd) {
+        } else if (mirrorEnd > originEnd && !hasOriginReachedPreviousEnd(context, stream, originEnd)) {
             findings.addUnconfirmed(IV211, context.subject(stream), """
                 The mirror is at sequence %s, but its origin `%s` is only at %s. This can be normal while messages
                 are being published.""", mirrorEnd, origin.name(), originEnd);
         }
+    }
+
+    private static boolean hasOriginReachedPreviousEnd(CheckContext context, StreamState mirror, long originEnd) {
+        return context.findInPrevious(mirror)
+                .filter(before -> before.live().leader() != null && lastSequence(before) <= originEnd)
+                .isPresent();
     }
 
     private static long lastSequence(StreamState stream) {

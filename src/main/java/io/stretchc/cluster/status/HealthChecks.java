@@ -134,7 +134,12 @@ public final class HealthChecks {
     /** Returns whether the snapshot shows something that is a violation if a second one shows the stream to be idle. */
     public static boolean needsSecondSnapshot(ResolvedTopology topology, ClusterSnapshot snapshot) {
         var context = new CheckContext(topology, snapshot, null, null, ConfigComparison.UNKNOWN);
-        return !runChecks(context).unconfirmed().isEmpty();
+        return !findUnconfirmed(context).isEmpty();
+    }
+
+    /** Returns the unknown verdicts that further snapshots can decide. */
+    static List<Finding> findUnconfirmed(CheckContext context) {
+        return runChecks(context).unconfirmed();
     }
 
     /** Returns whether a single snapshot shows a violation that a plan can repair. */

@@ -6,6 +6,7 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.Timeouts;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.OriginProgress;
+import io.stretchc.cluster.snapshot.SiteLink;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.status.Invariant;
 import io.stretchc.platform.text.Messages;
@@ -17,8 +18,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +48,11 @@ final class CopyVerification {
                 case CURRENT, CATCHING_UP, FALLING_BEHIND, UNKNOWN ->
                     progress.reported().missesHeartbeats();
             };
+        }
+
+        boolean keepsUp() {
+            return progress.state() == OriginProgress.State.CURRENT
+                    || progress.state() == OriginProgress.State.CATCHING_UP;
         }
 
         boolean isComplete() {
@@ -118,13 +128,13 @@ final class CopyVerification {
             return List.of();
         }
         try {
-            List<Copy> copies = probe(snapshot, streams);
+            List<Copy> copies = probe(snapshot, streams, this::isChanged);
             boolean mayStop = !copies.stream().allMatch(Copy::isComplete)
                     || streams.stream()
                             .anyMatch(stream -> stream.config().parsed().hasExternalOrigin());
             if (mayStop && !copies.stream().allMatch(Copy::isBroken)) {
                 approved.cluster().system().pause(StreamState.Origin.HEARTBEAT_TIMEOUT);
-                copies = keepBroken(copies, probe(snapshot, streams));
+                copies = keepBroken(copies, probe(snapshot, streams, this::isChanged));
             }
             unverified = copies.stream()
                     .filter(copy -> copy.isBroken() || copy.progress().state() != OriginProgress.State.CURRENT)
@@ -148,7 +158,9 @@ final class CopyVerification {
                 .toList();
     }
 
-    private List<Copy> probe(ClusterSnapshot snapshot, List<StreamState> streams) throws QueryFault {
+    private List<Copy> probe(
+            ClusterSnapshot snapshot, List<StreamState> streams, BiPredicate<StreamState, String> isSelected)
+            throws QueryFault {
         var accounts = new TreeMap<String, ClusterQuery>();
         for (StreamState stream : streams) {
             approved.cluster()
@@ -156,7 +168,7 @@ final class CopyVerification {
                     .ifPresent(connection -> accounts.put(stream.account(), connection));
         }
         return new FlowProbe(approved.cluster().system(), accounts, Timeouts.DEFAULT)
-                .probeCopies(snapshot, this::isChanged).streams().stream()
+                .probeCopies(snapshot, isSelected).streams().stream()
                         .flatMap(stream -> stream.live().originProgress().stream()
                                 .map(progress -> new Copy(StreamId.of(stream), progress)))
                         .toList();
@@ -182,7 +194,42 @@ final class CopyVerification {
                     Warning: %s [does not keep up with its origin|do not keep up with their origins], as before this
                     run. `stretchc status` shows why.""", inherited));
         }
+        if (!approved.plan().isFailover()) {
+            describeOtherCopies(snapshot).ifPresent(warnings::add);
+        }
         return warnings;
+    }
+
+    /**
+     * Probes the mirrors and sources that the plan has not changed, and whose leaders report nothing wrong. Nothing
+     * shows whether they worked before the run, so they do not fail it.
+     */
+    private Optional<String> describeOtherCopies(ClusterSnapshot snapshot) {
+        List<StreamState> streams = snapshot.streams().stream()
+                .filter(stream -> !stream.live().origins().isEmpty())
+                .filter(stream -> !SiteLink.isMirror(snapshot, stream) && !hasUnchangedBrokenOrigin(stream))
+                .toList();
+        if (streams.isEmpty()) {
+            return Optional.empty();
+        }
+        Set<StreamId> selected = streams.stream().map(StreamId::of).collect(Collectors.toSet());
+        Stream<StreamId> unconfirmed;
+        try {
+            unconfirmed = probe(
+                            snapshot,
+                            streams,
+                            (stream, origin) -> selected.contains(StreamId.of(stream)) && !isChanged(stream, origin))
+                    .stream()
+                    .filter(copy -> !copy.keepsUp())
+                    .map(Copy::stream);
+        } catch (QueryFault e) {
+            unconfirmed = streams.stream().map(StreamId::of);
+        }
+        List<String> names =
+                unconfirmed.distinct().map(approved.plan()::displayName).toList();
+        return names.isEmpty() ? Optional.empty() : Optional.of(Messages.format("""
+                Warning: %s [is not known to keep up with its origin|are not known to keep up with their origins].
+                `stretchc verify` shows why.""", names));
     }
 
     private boolean hasUnchangedBrokenOrigin(StreamState stream) {

@@ -1,6 +1,7 @@
 package io.stretchc.recovery.run;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.status.Finding;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.steps.StreamId;
@@ -18,6 +19,11 @@ public interface EndCheck {
      * @param without a site that is expected to be down, or null; {@link PlannedEnd} derives it from the plan instead
      */
     List<String> broken(ClusterSnapshot snapshot, @Nullable ClusterSnapshot earlier, @Nullable SiteName without);
+
+    /** Returns the expected invariants on which this snapshot allows no verdict, but a later one may. */
+    default List<Finding> findUnconfirmed(ClusterSnapshot snapshot, @Nullable ClusterSnapshot earlier) {
+        return List.of();
+    }
 
     /**
      * Returns a check that does not blame the plan for mirrors and sources that were broken in the same way before it.

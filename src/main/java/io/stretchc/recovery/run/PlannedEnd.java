@@ -70,6 +70,21 @@ public record PlannedEnd(ResolvedTopology topology, Plan plan, Comparison compar
     }
 
     @Override
+    public List<Finding> findUnconfirmed(ClusterSnapshot snapshot, @Nullable ClusterSnapshot earlier) {
+        ResolvedTopology current = ReplacementResolver.of(topology, snapshot).topology();
+        return expectationIn(snapshot, current)
+                .findUnconfirmed(new CheckContext(current, snapshot, earlier, null, ConfigComparison.UNKNOWN))
+                .stream()
+                .filter(finding -> !plan.streamsLeftToOwners().containsKey(streamOf(finding)))
+                .toList();
+    }
+
+    private Expectation expectationIn(ClusterSnapshot snapshot, ResolvedTopology current) {
+        return ExpectedEndStates.of(World.of(snapshot, current), plan.scenario())
+                .invariants();
+    }
+
+    @Override
     public EndCheck since(ClusterSnapshot start, Set<StreamId> verifiedCopies) {
         var inherited = new InheritedCopyProblems(topology, plan, start);
         Predicate<Finding> isExempt = finding -> finding.invariant() == Invariant.IV211
@@ -94,8 +109,7 @@ public record PlannedEnd(ResolvedTopology topology, Plan plan, Comparison compar
                 .forEach(unrepaired::add);
         unrepaired.addAll(findIrreplaceableIncompleteReplicas(current, snapshot));
         unrepaired.addAll(StalledMirrors.in(plan, snapshot).streams());
-        return ExpectedEndStates.of(World.of(snapshot, current), plan.scenario())
-                .invariants()
+        return expectationIn(snapshot, current)
                 .describeViolations(
                         new CheckContext(
                                 withUndeclaredMembers(current, snapshot),

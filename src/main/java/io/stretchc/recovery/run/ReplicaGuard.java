@@ -5,9 +5,9 @@ import io.stretchc.cluster.snapshot.ComparedReplicas;
 import io.stretchc.cluster.snapshot.ReplicaDamage;
 import io.stretchc.cluster.snapshot.ReplicaReadings;
 import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ReplicaEffect;
@@ -15,8 +15,6 @@ import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -28,11 +26,23 @@ record ReplicaGuard(Plan plan) {
     /** Returns the streams whose comparison the step has yet to wait for. */
     List<StreamId> findUndecided(Action action, ClusterSnapshot snapshot) {
         return findAffected(action, snapshot)
-                .filter(stream -> ComparedReplicas.of(snapshot, stream).isEmpty())
-                .filter(stream ->
-                        !isFailover() || ReplicaReadings.of(snapshot, stream).mayLeaderBeIncomplete())
+                .filter(stream -> lacksComparison(stream, snapshot) || mayLoseLastMessages(action, stream))
                 .map(StreamId::of)
                 .toList();
+    }
+
+    private boolean lacksComparison(StreamState stream, ClusterSnapshot snapshot) {
+        return ComparedReplicas.of(snapshot, stream).isEmpty()
+                && (!isFailover() || ReplicaReadings.of(snapshot, stream).mayLeaderBeIncomplete());
+    }
+
+    /** A leader can store a message a moment after its followers, so the step waits for it instead of failing. */
+    private boolean mayLoseLastMessages(Action action, StreamState stream) {
+        return !(plan.scenario() instanceof Scenario.Refill)
+                && ReplicaEffect.of(action, stream) == ReplicaEffect.DISCARDS
+                && ReplicaDamage.ofLeaderBehind(stream)
+                        .filter(damage -> !isApproved(action, damage))
+                        .isPresent();
     }
 
     /** Stops the run if the step could spread or complete a loss that the plan does not list. */
@@ -56,22 +66,6 @@ record ReplicaGuard(Plan plan) {
                     unapproved.get().damaged(),
                     stream.describeReplicas());
         }
-    }
-
-    /** Describes the streams that the plan has changed or repaired, and whose replicas are not known to match yet. */
-    List<String> describeUnverified(ClusterSnapshot snapshot) {
-        Set<StreamId> changed = plan.steps().stream()
-                .map(Step::action)
-                .filter(Action::awaitsReplication)
-                .flatMap(action -> Stream.ofNullable(action.stream()))
-                .collect(Collectors.toSet());
-        return snapshot.streams().stream()
-                .filter(stream -> changed.contains(StreamId.of(stream)))
-                .filter(stream -> ComparedReplicas.of(snapshot, stream).isEmpty())
-                .map(stream -> Messages.format(
-                        "The replicas of stream `%s` could not be compared.",
-                        StreamId.of(stream).path()))
-                .toList();
     }
 
     /** The final verification repairs the replicas that an interest stream gets during the plan. */

@@ -55,6 +55,7 @@ final class StepExecution {
     private final ReloadVerifier reloadVerifier;
     private final RestartCheck restartCheck;
     private final ReplicaGuard replicaGuard;
+    private final UnconfirmedChecks unconfirmedChecks;
     private final StepWatchdog watchdog;
     private final RepairRunner repairs;
     private final IncompleteReplicaRepair incompleteReplicas;
@@ -76,6 +77,7 @@ final class StepExecution {
         this.reloadVerifier = new ReloadVerifier(session, step.action());
         this.restartCheck = new RestartCheck(step);
         this.replicaGuard = new ReplicaGuard(session.plan());
+        this.unconfirmedChecks = new UnconfirmedChecks(session.setup.endCheck());
         this.watchdog = new StepWatchdog(session, step, conditions, reloadVerifier, this::describeOtherObstacle);
         this.incompleteReplicas = new IncompleteReplicaRepair(session, step);
         this.repairs = new RepairRunner(
@@ -414,7 +416,9 @@ final class StepExecution {
                 .narrow(session.setup.endCheck())
                 .broken(snapshot, previous, step.action().site()));
         current.addAll(session.copies.findViolations(snapshot));
-        current.addAll(replicaGuard.describeUnverified(snapshot));
+        if (current.isEmpty()) {
+            current.addAll(unconfirmedChecks.update(snapshot, previous));
+        }
         session.poller.recordActivity();
         session.dependentStreams
                 .findUnmetConditions(step.action(), snapshot)
@@ -463,6 +467,7 @@ final class StepExecution {
         incompleteReplicas.describeRemainingDamage().ifPresent(warnings::add);
         StalledMirrors.in(session.plan(), snapshot).describe().ifPresent(warnings::add);
         warnings.addAll(session.copies.describeWarnings(snapshot));
+        session.poller.recordActivity();
         warnings.addAll(recreated.describeEmpty(snapshot));
         warnings.addAll(session.abandonedStreams.saveConfigurations(snapshot));
         for (String warning : warnings) {

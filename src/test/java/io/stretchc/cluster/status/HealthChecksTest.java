@@ -380,6 +380,26 @@ final class HealthChecksTest {
         assertViolated(idle, Invariant.IV211, "stream APP/copy", "5", "`foo`", "2");
     }
 
+    /** Each was queried after its stream, to which clients write. */
+    @Test
+    void mirrorAndConsumerAreNotAheadOnceTheirStreamHasReachedTheirPreviousPositions() {
+        ClusterFixture world =
+                ClusterFixture.healthy().with("copy", new ClusterFixture.Stream("us_1", "us_2", "emea_1"));
+        world.stream("copy").more = ",\"mirror\":{\"name\":\"foo\"}";
+        world.stream("foo").messages.replaceAll((server, messages) -> 3L);
+        ClusterSnapshot previous = world.snapshot();
+        world.stream("copy").messages.replaceAll((server, messages) -> 7L);
+        world.stream("foo").delivered = 7;
+
+        world.stream("foo").messages.replaceAll((server, messages) -> 4L);
+        assertThat(invariants(evaluate(world, previous, null), Verdict.UNKNOWN))
+                .contains(Invariant.IV210, Invariant.IV211);
+
+        world.stream("foo").messages.replaceAll((server, messages) -> 5L);
+        assertThat(invariants(evaluate(world, previous, null), Verdict.HOLDS))
+                .contains(Invariant.IV210, Invariant.IV211);
+    }
+
     @Test
     void replicaWithoutProgressSinceTheBaselineIsReportedAsStuck() {
         ClusterFixture world = healthyExcept(w -> {

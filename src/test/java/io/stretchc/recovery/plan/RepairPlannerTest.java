@@ -152,6 +152,20 @@ final class RepairPlannerTest {
     }
 
     @Test
+    void aFailoverListsTheLastMessagesThatOnlyAFollowerHas() {
+        var stream = new ClusterFixture.Stream("emea_1", "emea_2", "us_1");
+        stream.messages.putAll(Map.of("emea_1", 70L, "emea_2", 100L, "us_1", 100L));
+        world.without("foo").with("bar", stream).killed("us_1", "us_2", "us_3").leaderless();
+
+        Plan plan = VerifiedPlans.of(world).plan(new Scenario.Recover(new SiteName("us")));
+
+        assertThat(plan.losses())
+                .filteredOn(loss -> loss.impact() == LossEntry.Impact.REPLICA_DISCARDED)
+                .extracting(LossEntry::deleted)
+                .containsExactly(new LossEntry.Deletion(30, /* upperBound= */ true));
+    }
+
+    @Test
     void exactlyTheServersWithAStoppedReplicaRestart() {
         world.stopped("foo", "us_1").stopped("foo", "us_2");
         world.stream("foo").messages.putAll(Map.of("us_1", 90L, "us_2", 91L));

@@ -40,6 +40,21 @@ final class ReplicaGuardTest {
     }
 
     @Test
+    void noReplicaMovesWhileAFollowerIsAheadOfItsLeader() {
+        SimulatedRun run = SimulatedRun.of("evacuate", "2.15.3");
+        run.cluster().snapshotFilter = snapshot -> withDamageOn(
+                snapshot,
+                (stream, server) -> server.equals(stream.live().leader()),
+                replica -> new Replica(replica.server(), replica.messages() - 1, 0, 1, replica.lastSequence() - 1));
+
+        assertThatThrownBy(run::runToEnd).hasMessageContaining("are not known to match");
+        assertThat(run.scenario().plan().steps())
+                .filteredOn(step -> step.action().is(Trait.CHANGES_REPLICAS))
+                .isNotEmpty()
+                .noneMatch(step -> run.doneSteps().contains(step.id().text()));
+    }
+
+    @Test
     void aFailoverTakesNoLongerBecauseAFollowerLacksMessages() throws Exception {
         SimulatedRun healthy = SimulatedRun.of("recover", "2.15.3");
         SimulatedRun damaged = SimulatedRun.of("recover", "2.15.3");
@@ -104,12 +119,19 @@ final class ReplicaGuardTest {
     }
 
     private static ClusterSnapshot withGapOn(ClusterSnapshot snapshot, BiPredicate<StreamState, ServerName> isDamaged) {
+        return withDamageOn(
+                snapshot,
+                isDamaged,
+                replica -> new Replica(replica.server(), replica.messages() - 1, 0, 1, replica.lastSequence()));
+    }
+
+    private static ClusterSnapshot withDamageOn(
+            ClusterSnapshot snapshot, BiPredicate<StreamState, ServerName> isDamaged, UnaryOperator<Replica> damage) {
         List<StreamState> streams = snapshot.streams().stream()
                 .map(stream -> {
                     List<Replica> replicas = stream.live().replicas().stream()
                             .map(replica -> replica.messages() > 2 && isDamaged.test(stream, replica.server())
-                                    ? new Replica(
-                                            replica.server(), replica.messages() - 1, 0, 1, replica.lastSequence())
+                                    ? damage.apply(replica)
                                     : replica)
                             .toList();
                     return stream.with(

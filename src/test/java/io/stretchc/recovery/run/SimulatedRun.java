@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.status.Finding;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.journal.Entry;
@@ -158,6 +159,11 @@ final class SimulatedRun {
             public List<String> broken(
                     ClusterSnapshot snapshot, @Nullable ClusterSnapshot earlier, @Nullable SiteName without) {
                 return findViolations(plan, snapshot, earlier, without);
+            }
+
+            @Override
+            public List<Finding> findUnconfirmed(ClusterSnapshot snapshot, @Nullable ClusterSnapshot earlier) {
+                return new PlannedEnd(scenario.topology(), plan).findUnconfirmed(snapshot, earlier);
             }
 
             @Override

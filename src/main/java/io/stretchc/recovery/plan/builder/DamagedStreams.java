@@ -108,6 +108,8 @@ public final class DamagedStreams {
 
     private Optional<ReplicaDamage> findAffectedDamage(StreamAssessment stream) {
         return ReplicaDamage.find(context.snapshot(), stream.state())
+                .or(() -> ReplicaDamage.ofLeaderBehind(stream.state())
+                        .filter(damage -> !(scenario instanceof Scenario.Refill)))
                 .filter(damage -> effectOn(stream) != ReplicaEffect.NONE);
     }
 
