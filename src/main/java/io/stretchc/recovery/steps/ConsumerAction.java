@@ -199,6 +199,12 @@ public sealed interface ConsumerAction extends StreamAction {
             return true;
         }
 
+        /** No snapshot of a run shows a consumer whose servers are all down. The meta leader knows it. */
+        @Override
+        public Set<Trait> traits() {
+            return EnumSet.of(Trait.NEVER_SKIPPED, Trait.NEEDS_SUCCESSFUL_REPLY);
+        }
+
         @Override
         public String title() {
             return "Delete " + subject();
