@@ -20,17 +20,26 @@ final class ConsumerActivity {
     private ConsumerActivity() {}
 
     static boolean isStalled(JsonNode consumer) {
-        long unacknowledged = consumer.path("num_ack_pending").asLong();
-        boolean hasWork = consumer.path("num_pending").asLong() > 0;
+        boolean hasWork = consumer.path("num_pending").asLong() > 0
+                || consumer.path("num_ack_pending").asLong() > 0;
         if (!hasWork || consumer.path("paused").asBoolean()) {
             return false;
         }
-        long limit = consumer.path("config").path("max_ack_pending").asLong();
-        Duration timeout = limit > 0 && unacknowledged >= limit ? BLOCKED_TIMEOUT : IDLE_TIMEOUT;
+        Duration timeout = findTimeout(consumer);
         return StreamReading.parseTime(consumer.path("ts"))
                 .flatMap(now -> findLastProgress(consumer).map(last -> Duration.between(last, now)))
                 .filter(idle -> idle.compareTo(timeout) > 0)
                 .isPresent();
+    }
+
+    /** A client that has received every message may use all of its {@code ack_wait}. */
+    private static Duration findTimeout(JsonNode consumer) {
+        JsonNode config = consumer.path("config");
+        if (consumer.path("num_pending").asLong() == 0) {
+            return IDLE_TIMEOUT.plusNanos(config.path("ack_wait").asLong());
+        }
+        long limit = config.path("max_ack_pending").asLong();
+        return limit > 0 && consumer.path("num_ack_pending").asLong() >= limit ? BLOCKED_TIMEOUT : IDLE_TIMEOUT;
     }
 
     /** A new leader has no times of earlier activity. A redelivery is no progress. */

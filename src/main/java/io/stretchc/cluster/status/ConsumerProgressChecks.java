@@ -21,7 +21,7 @@ final class ConsumerProgressChecks {
                         List.of(),
                         "Consumer `%s` makes no progress, and has %s [message|messages] waiting. %s",
                         consumer.name(),
-                        position.pending(),
+                        position.pending() > 0 ? position.pending() : position.ackPending(),
                         explain(consumer, position));
             }
         }
