@@ -27,16 +27,16 @@ final class RecordedReplies {
     /**
      * A request to one responder. A broadcast is one for each server that replies.
      *
-     * @param server the name of the server; empty for the JetStream API
+     * @param responder the name of the server; for the JetStream API, those of the cluster and the account
      * @param endpoint the subject without the server's id
      */
-    record Request(String server, String endpoint, String payload) {}
+    record Request(String responder, String endpoint, String payload) {}
 
     /** Decides what an observer gets in place of a reply. */
     interface Filter extends Function<Request, Optional<Reply>> {}
 
     private final Map<Request, Reply> replies = new ConcurrentHashMap<>();
-    private final Map<String, List<String>> broadcasts = new ConcurrentHashMap<>();
+    private final Map<Request, List<String>> broadcasts = new ConcurrentHashMap<>();
     private final Map<String, Doorkeeper> serversById = new ConcurrentHashMap<>();
     private final BiConsumer<Request, ObjectNode> edit;
 
@@ -52,21 +52,51 @@ final class RecordedReplies {
                 .toList();
     }
 
-    /** Returns a connection that sees this state through the filter. With greetings, it knows each server's address. */
-    ClusterQuery replay(ClusterQuery live, Filter filter, List<Doorkeeper> greetings) {
-        return new Replay(live, filter, greetings);
+    /** Whether an observer knows the address of each server, and so gets its greeting. */
+    enum Greetings {
+        ALL,
+        NONE
     }
 
-    List<Doorkeeper> greetings() {
-        return List.copyOf(serversById.values());
+    View unfilteredView(Greetings greetings) {
+        return new View(request -> Optional.empty(), greetings);
+    }
+
+    View view(Filter filter, Greetings greetings) {
+        return new View(filter, greetings);
+    }
+
+    /** This state as it is seen through a filter. */
+    final class View {
+        private final Filter filter;
+        private final Greetings greetings;
+
+        private View(Filter filter, Greetings greetings) {
+            this.filter = filter;
+            this.greetings = greetings;
+        }
+
+        ClusterQuery replaySystem(String cluster, ClusterQuery live) {
+            List<Doorkeeper> greeting = serversById.values().stream()
+                    .filter(server ->
+                            greetings == Greetings.ALL && server.cluster().equals(cluster))
+                    .toList();
+            return new Replay(cluster, live, filter, greeting);
+        }
+
+        ClusterQuery replayAccount(String cluster, String account, ClusterQuery live) {
+            return new Replay(cluster + "/" + account, live, filter, List.of());
+        }
     }
 
     private final class Replay implements ClusterQuery {
+        private final String name;
         private final ClusterQuery live;
         private final Filter filter;
         private final List<Doorkeeper> greetings;
 
-        Replay(ClusterQuery live, Filter filter, List<Doorkeeper> greetings) {
+        Replay(String name, ClusterQuery live, Filter filter, List<Doorkeeper> greetings) {
+            this.name = name;
             this.live = live;
             this.filter = filter;
             this.greetings = greetings;
@@ -75,11 +105,12 @@ final class RecordedReplies {
         @Override
         public List<String> askAll(String subject, String payload, Duration quiet, Duration deadline)
                 throws QueryFault {
-            if (!broadcasts.containsKey(subject + payload)) {
-                broadcasts.put(subject + payload, live.askAll(subject, payload, quiet, deadline));
+            var broadcast = new Request(name, subject, payload);
+            if (!broadcasts.containsKey(broadcast)) {
+                broadcasts.put(broadcast, live.askAll(subject, payload, quiet, deadline));
             }
             var delivered = new ArrayList<String>();
-            for (String text : broadcasts.getOrDefault(subject + payload, List.of())) {
+            for (String text : broadcasts.getOrDefault(broadcast, List.of())) {
                 var server = JsonText.parseOrMissing(text).path("server");
                 var greeting = new Doorkeeper(
                         server.path("id").asText(),
@@ -102,7 +133,7 @@ final class RecordedReplies {
                     .filter(server -> subject.startsWith(SERVER_PREFIX + server.id()))
                     .map(server -> new Request(server.name(), subject.replace(server.id(), "*"), payload))
                     .findFirst()
-                    .orElseGet(() -> new Request("", subject, payload));
+                    .orElseGet(() -> new Request(name, subject, payload));
             if (!replies.containsKey(request)) {
                 replies.putIfAbsent(request, edited(request, live.ask(subject, payload, TIMEOUT)));
             }

@@ -8,6 +8,11 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.nats.client.Message;
 import io.nats.client.NKey;
 import io.nats.client.Nats;
+import io.stretchc.Topologies;
+import io.stretchc.cluster.observe.ClusterQuery;
+import io.stretchc.nats.ConnectionSettings;
+import io.stretchc.nats.Credentials;
+import io.stretchc.nats.JnatsQuery;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,6 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 /**
  * Three servers in operator mode, started from compiled files, whose accounts a test can renew, expire and delete. The
@@ -31,11 +37,12 @@ import java.util.concurrent.TimeUnit;
 final class TenantCluster implements AutoCloseable {
     static final List<String> SERVERS = List.of("n1", "n2", "n3");
 
-    private static final int FIRST_CLIENT_PORT = 20571;
-    private static final String URL = "nats://127.0.0.1:" + FIRST_CLIENT_PORT;
+    private static final int DEFAULT_FIRST_PORT = 20571;
+    private static final int ROUTE_PORT_OFFSET = 10;
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Path home;
+    private final String url;
     private final Path binary;
     private final Map<String, String> serverEnvironment;
     private final NKey operator = NKey.createOperator(null);
@@ -43,19 +50,23 @@ final class TenantCluster implements AutoCloseable {
     private final Map<String, RealServer> running = new TreeMap<>();
 
     TenantCluster(String version, Path home) throws Exception {
+        this(version, home, DEFAULT_FIRST_PORT);
+    }
+
+    TenantCluster(String version, Path home, int firstPort) throws Exception {
         this.home = home;
+        this.url = "nats://127.0.0.1:" + firstPort;
+        List<String> servers = IntStream.range(0, SERVERS.size())
+                .mapToObj(index -> "{ name: %s, ports: { client: %d, cluster: %d } }"
+                        .formatted(SERVERS.get(index), firstPort + index, firstPort + ROUTE_PORT_OFFSET + index))
+                .toList();
         this.binary = Binaries.of(version);
         this.serverEnvironment = RealServer.environmentWithoutStartRace(version);
         Files.writeString(home.resolve("topology.yaml"), """
             format: 1
             cluster: { name: TENANTS, server_version: %1$s }
             defaults: { host: 127.0.0.1, listen: 127.0.0.1, store_dir: "data-{server}" }
-            sites:
-              - name: main
-                servers:
-                  - { name: n1, ports: { client: 20571, cluster: 20581 } }
-                  - { name: n2, ports: { client: 20572, cluster: 20582 } }
-                  - { name: n3, ports: { client: 20573, cluster: 20583 } }
+            sites: [{ name: main, servers: %9$s }]
             operator:
               extra:
                 operator: %2$s
@@ -73,7 +84,8 @@ final class TenantCluster implements AutoCloseable {
                         id("OWN"),
                         accountJwt("OWN", Map.of()),
                         credentials("SYS"),
-                        credentials("OWN")));
+                        credentials("OWN"),
+                        servers));
         CommandRun compiled = stretchc("compile", "--out", home.resolve("out").toString());
         assertThat(compiled.code()).as("%s", compiled).isZero();
         for (String server : SERVERS) {
@@ -101,7 +113,7 @@ final class TenantCluster implements AutoCloseable {
         environment.keySet().removeIf(name -> name.startsWith("NATS_") || name.startsWith("XDG_"));
         environment.put("PATH", NatsCli.find().orElseThrow().toAbsolutePath().getParent() + ":/usr/bin:/bin");
         environment.put("HOME", home.toString());
-        environment.put("NATS_URL", URL);
+        environment.put("NATS_URL", url);
         environment.put("NATS_CREDS", credentials(account).toString());
         Process process = builder.start();
         process.getOutputStream().close();
@@ -111,9 +123,23 @@ final class TenantCluster implements AutoCloseable {
                 .isZero();
     }
 
+    /** Connects with the credentials that the topology has. */
+    CheckedCluster connect() throws Exception {
+        return new CheckedCluster(
+                Topologies.resolve(Files.readString(home.resolve("topology.yaml"))),
+                connectAs("SYS"),
+                Map.of(id("OWN"), connectAs("OWN")));
+    }
+
+    private ClusterQuery connectAs(String account) throws Exception {
+        NKey user = NKey.createUser(null);
+        var credentials = new Credentials.UserJwt(Jwt.user(key(account), user), new String(user.getSeed()));
+        return JnatsQuery.connect(new ConnectionSettings(List.of(url), null, null).with(credentials));
+    }
+
     /** Repeats a request until it succeeds. */
     JsonNode request(String account, String subject, String body) throws Exception {
-        var options = RealCluster.clientOptions(URL)
+        var options = RealCluster.clientOptions(url)
                 .authHandler(Nats.credentials(credentials(account).toString()))
                 .build();
         try (var client = TestClient.connect(options)) {

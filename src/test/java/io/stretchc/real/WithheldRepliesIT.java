@@ -6,38 +6,20 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.Topologies;
-import io.stretchc.application.session.LiveCluster;
-import io.stretchc.cluster.observe.ClusterQuery;
-import io.stretchc.cluster.observe.ClusterQuery.Doorkeeper;
-import io.stretchc.cluster.observe.ClusterQuery.Reply;
-import io.stretchc.cluster.observe.FlowProbe;
-import io.stretchc.cluster.observe.Observer;
-import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.cluster.observe.Timeouts;
-import io.stretchc.cluster.observe.UnsettledGroups;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.nats.ConnectionSettings;
-import io.stretchc.nats.JnatsQuery;
-import io.stretchc.real.RecordedReplies.Filter;
 import io.stretchc.real.RecordedReplies.Request;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.MetaCondition;
 import io.stretchc.release.ServerFact;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -47,21 +29,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Withholds or denies each reply of real servers in turn. No check may then say yes if it does not with all replies.
- * The requests are those that the observer makes, so a new one is covered without a change here.
- */
+/** Applies {@link ReplyWithholding} to one cluster, in states that refute each kind of condition. */
 final class WithheldRepliesIT {
     private static final List<String> SERVERS = List.of("n1", "n2", "n3");
     private static final String PASSWORD = "withheld";
-    private static final String URL = "nats://127.0.0.1:28301";
-    private static final String PING = "$SYS.REQ.SERVER.PING";
-
-    private static final List<Reply> FAILURES = List.of(
-            new Reply.TimedOut(),
-            new Reply.NobodyThere(),
-            new Reply.Lost(),
-            new Reply.Answer("{\"error\":{\"code\":503,\"description\":\"denied\"}}"));
+    private static final String URL = "nats://127.0.0.1:25001";
 
     private static final String TOPOLOGY = """
             format: 1
@@ -72,9 +44,9 @@ final class WithheldRepliesIT {
             sites:
               - name: main
                 servers:
-                  - { name: n1, tags: ["on:1"], ports: { client: 28301, cluster: 28311 } }
-                  - { name: n2, tags: ["on:2"], ports: { client: 28302, cluster: 28312 } }
-                  - { name: n3, tags: ["on:3"], ports: { client: 28303, cluster: 28313 } }
+                  - { name: n1, tags: ["on:1"], ports: { client: 25001, cluster: 25011 } }
+                  - { name: n2, tags: ["on:2"], ports: { client: 25002, cluster: 25012 } }
+                  - { name: n3, tags: ["on:3"], ports: { client: 25003, cluster: 25013 } }
             accounts:
               - { name: SYS, system: true, users: [{ user: sys, password: { env: PW }, context: { name: sys } }] }
               - { name: APP, users: [{ user: app, password: { env: PW }, context: { name: app } }] }
@@ -121,9 +93,7 @@ final class WithheldRepliesIT {
     }
 
     private void withholdWhileAllServersRun(Cluster cluster) throws Exception {
-        Predicate<ClusterSnapshot> isSettled = snapshot ->
-                new EveryCheck(cluster.topology, snapshot).findPassing(snapshot).contains("ok-to-stop n1");
-        assertThat(cluster.withholdEach(WithheldRepliesIT::keep, isSettled))
+        assertThat(cluster.withholdEach(WithheldRepliesIT::keep, cluster.checked::isSettled))
                 .contains("IV101", "IV201", "IV210")
                 .doesNotContain("IV403", "IV405", "IV410", "status");
 
@@ -154,14 +124,14 @@ final class WithheldRepliesIT {
         if (reply.at("/data/meta_cluster") instanceof ObjectNode meta) {
             meta.withObject("/snapshot").put("pending_entries", 1);
             String follower = meta.path("leader").asText().equals("n2") ? "n3" : "n2";
-            if (request.server().equals(follower)) {
+            if (request.responder().equals(follower)) {
                 meta.put("leader", follower).put("rescue", true).put("quorum_needed", 1);
                 reply.withObject("/data")
                         .put("storage", reply.at("/data/config/max_storage").asLong());
             }
         }
         if (reply.at("/statsz") instanceof ObjectNode statistics
-                && !request.server().equals("n1")) {
+                && !request.responder().equals("n1")) {
             statistics.putArray("routes").addObject().put("name", "n1");
             reply.withObject("/server").put("ver", "2.10.26");
         }
@@ -171,7 +141,7 @@ final class WithheldRepliesIT {
     private static void delayFollowers(Request request, ObjectNode reply) {
         reply.findValues("stream_detail")
                 .forEach(streams -> streams.forEach(stream -> {
-                    if (!stream.at("/cluster/leader").asText().equals(request.server())) {
+                    if (!stream.at("/cluster/leader").asText().equals(request.responder())) {
                         stream.withObject("/state")
                                 .put("messages", 0)
                                 .put("last_seq", 0)
@@ -224,8 +194,7 @@ final class WithheldRepliesIT {
         private final Certificates authority = Certificates.createAuthority(home.resolve("tls"));
         private final ResolvedTopology topology;
         private final RealCluster servers;
-        private final ClusterQuery system;
-        private final ClusterQuery account;
+        private final CheckedCluster checked;
 
         Cluster(String version) throws Exception {
             authority.issue("n1");
@@ -240,8 +209,7 @@ final class WithheldRepliesIT {
                         RealCluster.clientOptions(URL).userInfo("sys", PASSWORD).build())) {
                     servers.awaitMetaGroup(view, SERVERS);
                 }
-                system = JnatsQuery.connect(new ConnectionSettings(List.of(URL), "sys", PASSWORD));
-                account = JnatsQuery.connect(new ConnectionSettings(List.of(URL), "app", PASSWORD));
+                checked = CheckedCluster.connect(topology, URL, PASSWORD);
                 createStreams();
             } catch (Exception e) {
                 servers.close();
@@ -261,19 +229,14 @@ final class WithheldRepliesIT {
         }
 
         private void createStream(String name, String settings) {
-            request("$JS.API.STREAM.CREATE." + name, "{\"name\":\"%s\",%s}".formatted(name, settings));
-            request(name, "message");
+            checked.request("$JS.API.STREAM.CREATE." + name, "{\"name\":\"%s\",%s}".formatted(name, settings));
+            checked.request(name, "message");
         }
 
         private void createConsumer(String stream, String name, String settings) {
-            request("$JS.API.CONSUMER.DURABLE.CREATE." + stream + "." + name, """
+            checked.request(
+                    "$JS.API.CONSUMER.DURABLE.CREATE." + stream + "." + name, """
                     {"stream_name":"%s","config":{"durable_name":"%s","ack_policy":"explicit",%s}}""".formatted(stream, name, settings));
-        }
-
-        private void request(String subject, String body) {
-            await().until(
-                            () -> account.ask(subject, body, Duration.ofSeconds(5)),
-                            reply -> reply.tree().isObject() && reply.error().isEmpty());
         }
 
         VerifyReport verify() {
@@ -283,91 +246,18 @@ final class WithheldRepliesIT {
 
         /** Records the first state that matches, withholds its replies, and returns what passes with all of them. */
         SortedSet<String> withholdEach(BiConsumer<Request, ObjectNode> edit, Predicate<ClusterSnapshot> isReached) {
-            Filter nothing = request -> Optional.empty();
-            RecordedReplies replies = await().until(
-                            () -> new RecordedReplies(edit),
-                            recorded -> isReached.test(observe(recorded, nothing, List.of())));
-            ClusterSnapshot complete = observe(replies, nothing, replies.greetings());
-            var checks = new EveryCheck(topology, complete);
-            SortedSet<String> passing = checks.findPassing(complete);
-            checks.conditions().stream()
-                    .filter(condition -> condition.isViolated(complete))
-                    .forEach(condition -> refutedKinds.add(condition.getClass()));
-
-            var checkedSnapshots = new HashSet<ClusterSnapshot>();
-            var wronglyPassing = new ArrayList<String>();
-            listSelections(replies.requests()).forEach((name, isWithheld) -> {
-                for (Reply failure : FAILURES) {
-                    Filter filter = request -> Optional.of(failure).filter(reply -> isWithheld.test(request));
-                    for (List<Doorkeeper> greetings : listGreetings(replies, complete, isWithheld)) {
-                        observeIfPossible(replies, filter, greetings).stream()
-                                .filter(checkedSnapshots::add)
-                                .flatMap(snapshot -> checks.findPassing(snapshot).stream())
-                                .filter(check -> !passing.contains(check))
-                                .forEach(check -> wronglyPassing.add(check + " with " + failure + " for " + name));
-                    }
-                }
-            });
-            assertThat(wronglyPassing).isEmpty();
-            return passing;
-        }
-
-        /** Selects each request, and since some have a substitute, also all to an endpoint, to a server, or to both. */
-        private static Map<String, Predicate<Request>> listSelections(List<Request> requests) {
-            var selections = new LinkedHashMap<String, Predicate<Request>>();
-            for (Request request : requests) {
-                Predicate<Request> ofServer = other -> other.server().equals(request.server());
-                Predicate<Request> ofEndpoint = other -> other.endpoint().equals(request.endpoint());
-                selections.put(request.toString(), request::equals);
-                selections.put(request.endpoint(), ofEndpoint);
-                selections.put(request.endpoint() + " of " + request.server(), ofServer.and(ofEndpoint));
-                selections.put("everything of " + request.server(), ofServer);
-                selections.put(
-                        "all but the ping of " + request.server(),
-                        ofServer.and(other -> !other.endpoint().equals(PING)));
-            }
-            return selections;
-        }
-
-        /** Without its greeting, only the one meta leader can tell a server that misses the ping from one that is down. */
-        private static List<List<Doorkeeper>> listGreetings(
-                RecordedReplies replies, ClusterSnapshot complete, Predicate<Request> isWithheld) {
-            boolean missesPing = SERVERS.stream().anyMatch(server -> isWithheld.test(new Request(server, PING, "")));
-            boolean leaderResponds = Optional.ofNullable(complete.meta().live().leader())
-                    .filter(leader -> !isWithheld.test(new Request(leader.text(), PING, "")))
-                    .isPresent();
-            return missesPing && leaderResponds
-                    ? List.of(replies.greetings(), List.of())
-                    : List.of(replies.greetings());
-        }
-
-        private Optional<ClusterSnapshot> observeIfPossible(
-                RecordedReplies replies, Filter filter, List<Doorkeeper> greetings) {
-            try {
-                return Optional.of(observeOrFail(replies, filter, greetings));
-            } catch (QueryFault e) {
-                return Optional.empty(); // The command ends with an error, and so passes nothing.
-            }
-        }
-
-        private ClusterSnapshot observe(RecordedReplies replies, Filter filter, List<Doorkeeper> greetings) {
-            return observeIfPossible(replies, filter, greetings).orElseThrow();
-        }
-
-        private ClusterSnapshot observeOrFail(RecordedReplies replies, Filter filter, List<Doorkeeper> greetings)
-                throws QueryFault {
-            ClusterQuery replayed = replies.replay(system, filter, greetings);
-            var accounts = new TreeMap<>(Map.of("APP", replies.replay(account, filter, List.of())));
-            var observer = new Observer(replayed, accounts, Timeouts.DEFAULT, InstantSource.system()).withAccounts();
-            ClusterSnapshot snapshot = UnsettledGroups.observeAndConfirm(
-                    replayed::pause, () -> observer.observe(LiveCluster.expected(topology)));
-            return new FlowProbe(replayed, accounts, Timeouts.DEFAULT).probe(snapshot);
+            ReplyWithholding.Result<ClusterSnapshot> result =
+                    new ReplyWithholding<>(checked).withholdEach(edit, isReached);
+            new EveryCheck(topology, result.complete())
+                    .conditions().stream()
+                            .filter(condition -> condition.isViolated(result.complete()))
+                            .forEach(condition -> refutedKinds.add(condition.getClass()));
+            return result.passing();
         }
 
         @Override
         public void close() {
-            system.close();
-            account.close();
+            checked.close();
             servers.close();
         }
     }

@@ -131,7 +131,7 @@ public final class VerifyCommand extends AbstractCommand {
                                 site.console(), topology, site.live(), both.arguments(), SiteLink::withoutOrigins));
                 sites.put(site.name(), result.view());
             }
-            var checks = new MirroringChecks(observation.mirroring());
+            var checks = new MirroringChecks(observation.mirroring(), observation.state());
             List<ServerName> lost = file.topology().sites().stream()
                     .filter(site -> observation.mirroring().roleOf(site) == MirroringStatus.SiteRole.LOST)
                     .flatMap(site -> both.serversOf(site).stream())

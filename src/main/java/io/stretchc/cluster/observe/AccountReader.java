@@ -40,7 +40,17 @@ final class AccountReader {
     /** The servers that missed a reply. They get no further request, so that hundreds do not time out in turn. */
     private final Map<String, ServerState> unresponsive = new ConcurrentHashMap<>();
 
-    private record Request(ServerState server, String endpoint, ObjectNode options) {}
+    /** A request to one server. An error is an answer only if it is about an account that the server may not know. */
+    private record Request(ServerState server, String endpoint, ObjectNode options, boolean isErrorAnAnswer) {
+        Request(ServerState server, String endpoint, ObjectNode options) {
+            this(server, endpoint, options, /* isErrorAnAnswer= */ false);
+        }
+
+        static Request forAccountIfLoaded(ServerState server, String id) {
+            return new Request(
+                    server, "ACCOUNTZ", AccountReader.options().put("account", id), /* isErrorAnAnswer= */ true);
+        }
+    }
 
     /** Prepares to query the given servers. The connected one is preferred, because it is the nearest. */
     AccountReader(ClusterQuery system, Timeouts timeouts, List<ServerState> servers, Collection<Gap> gaps) {
@@ -99,8 +109,7 @@ final class AccountReader {
         var requests = new ArrayList<Request>();
         membersWithoutReplica.forEach((id, peers) -> servers.stream()
                 .filter(server -> peers.contains(server.peer()))
-                .forEach(server ->
-                        requests.add(new Request(server, "ACCOUNTZ", options().put("account", id)))));
+                .forEach(server -> requests.add(Request.forAccountIfLoaded(server, id))));
         List<JsonNode> replies = send(requests);
         var deleted = new TreeSet<String>();
         var notLoaded = new TreeSet<String>();
@@ -215,9 +224,8 @@ final class AccountReader {
         ClusterQuery.Reply reply = ServerReplyParser.request(
                 system, server, request.endpoint(), JsonText.toLine(request.options()), timeouts.request());
         JsonNode data = reply.tree().path("data");
-        // An error is an answer only about a single account, which the server may not know.
         boolean isAnswered =
-                request.options().has("account") ? reply instanceof ClusterQuery.Reply.Answer : data.isObject();
+                data.isObject() || (request.isErrorAnAnswer() && reply instanceof ClusterQuery.Reply.Answer);
         if (!isAnswered) {
             unresponsive.put(server.live().id(), server);
         }

@@ -133,9 +133,8 @@ record MirrorComparison(
         return MirrorStatus.withoutLag(id, State.MISSING);
     }
 
-    /** Only a meta leader knows the streams that have no reachable replica. */
     private boolean hasListedAllStreams(SiteName site) {
-        return state.site(site).filter(SiteState::hasMetaLeader).isPresent();
+        return state.site(site).filter(observed -> observed.evidence().isYes()).isPresent();
     }
 
     /** While the stream in the primary is still a mirror or parked, it has no fork to compare with. */

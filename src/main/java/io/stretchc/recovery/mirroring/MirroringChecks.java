@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Turns a {@link MirroringStatus} into the verdicts of {@code verify}. */
-public record MirroringChecks(MirroringStatus status) {
+public record MirroringChecks(MirroringStatus status, MirroredState state) {
     private static final String SITES = "sites";
 
     /** Returns at least one finding for each invariant about both sites. */
@@ -31,6 +31,15 @@ public record MirroringChecks(MirroringStatus status) {
                 .toList();
         if (!violations.isEmpty()) {
             return violations;
+        }
+        List<Finding> incomplete = state.sites().values().stream()
+                .flatMap(site -> site.evidence().unknownReason().stream()
+                        .map(reason ->
+                                Messages.format("Streams of site `%s` may be missing: %s.", site.site(), reason)))
+                .map(text -> new Finding(invariant, SITES, Verdict.UNKNOWN, text))
+                .toList();
+        if (!incomplete.isEmpty()) {
+            return incomplete;
         }
         if (invariant == Invariant.IV501) {
             return List.of(new Finding(invariant, SITES, Verdict.HOLDS, "Both sites checked."));

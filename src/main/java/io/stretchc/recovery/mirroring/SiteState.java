@@ -1,21 +1,40 @@
 package io.stretchc.recovery.mirroring;
 
+import io.stretchc.cluster.snapshot.CheckResult;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.Evidence;
 import io.stretchc.compiler.mirroring.ControlBucket;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
-/** The streams of one reachable site. */
-public record SiteState(SiteName site, boolean hasMetaLeader, SortedMap<StreamId, SiteStream> streams) {
+/**
+ * The streams of one reachable site.
+ *
+ * @param evidence yes if these are all its streams and consumers, and otherwise why some may be missing
+ */
+public record SiteState(
+        SiteName site, boolean hasMetaLeader, SortedMap<StreamId, SiteStream> streams, CheckResult evidence) {
+    /** Creates the state of a site from which no reply is missing. */
+    public SiteState(SiteName site, boolean hasMetaLeader, SortedMap<StreamId, SiteStream> streams) {
+        this(site, hasMetaLeader, streams, CheckResult.YES);
+    }
 
     public static SiteState of(SiteName site, ClusterSnapshot snapshot) {
         var streams = new TreeMap<StreamId, SiteStream>();
         snapshot.streams().forEach(stream -> streams.put(StreamId.of(stream), SiteStream.of(stream)));
-        return new SiteState(site, snapshot.meta().live().leader() != null || snapshot.hasNoMetaGroup(), streams);
+        boolean hasMetaLeader = snapshot.meta().live().leader() != null || snapshot.hasNoMetaGroup();
+        Set<String> accounts = streams.keySet().stream().map(StreamId::account).collect(Collectors.toSet());
+        var replies = new Evidence(snapshot);
+        CheckResult evidence = replies.ofRunningServers()
+                .and(hasMetaLeader ? CheckResult.YES : CheckResult.unknown("no server leads the meta group"))
+                .and(replies.ofListings(accounts::contains));
+        return new SiteState(site, hasMetaLeader, streams, evidence);
     }
 
     public Optional<SiteStream> find(StreamId stream) {

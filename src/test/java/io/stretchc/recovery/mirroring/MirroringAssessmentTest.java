@@ -69,7 +69,7 @@ final class MirroringAssessmentTest {
     }
 
     private static List<Invariant> invariantsWith(Verdict verdict, StatusFixture fixture) throws QueryFault {
-        return new MirroringChecks(fixture.assess())
+        return new MirroringChecks(fixture.assess(), fixture.state())
                 .evaluate().stream()
                         .filter(finding -> finding.verdict() == verdict)
                         .map(Finding::invariant)
@@ -180,14 +180,15 @@ final class MirroringAssessmentTest {
         assertThat(sites.assess().isPrimary(EAST)).isTrue();
         assertThat(sites.status().health()).isEqualTo(Health.HEALTHY);
         assertThat(sites.assess().drift()).extracting(MirroringProblem::kind).containsExactly(Kind.SWITCHOVER_PENDING);
-        assertThat(new MirroringChecks(sites.assess()).findExpected()).isEmpty();
+        assertThat(new MirroringChecks(sites.assess(), sites.state()).findExpected())
+                .isEmpty();
         assertCommands(sites, PLAN);
     }
 
     @Test
     void failoverLeavesNoStandbyWhichVerifyExpects() throws QueryFault {
         StatusFixture failedOver = StatusFixture.failedOver().without(EAST);
-        var checks = new MirroringChecks(failedOver.assess());
+        var checks = new MirroringChecks(failedOver.assess(), failedOver.state());
 
         assertProblems(failedOver, Kind.NO_STANDBY, Kind.SWITCHOVER_PENDING);
         assertThat(failedOver.status().health()).isEqualTo(Health.FAILED_OVER);
