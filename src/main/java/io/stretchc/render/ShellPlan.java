@@ -18,6 +18,7 @@ import io.stretchc.render.shell.ShellActions;
 import io.stretchc.render.shell.ShellCheck;
 import io.stretchc.render.shell.ShellChecks;
 import io.stretchc.render.shell.ShellContexts;
+import io.stretchc.render.shell.ShellReplicaGuard;
 import io.stretchc.render.shell.ShellText;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,11 +33,13 @@ public final class ShellPlan {
     private final Plan plan;
     private final ShellContexts contexts;
     private final ShellChecks checks;
+    private final ShellReplicaGuard replicaGuard;
 
     private ShellPlan(Plan plan) {
         this.plan = plan;
         this.contexts = new ShellContexts(plan);
         this.checks = new ShellChecks(plan, contexts);
+        this.replicaGuard = new ShellReplicaGuard(plan);
     }
 
     /** Renders the script. It calls the shell functions of {@code plan.sh}, which it includes. */
@@ -62,6 +65,7 @@ public final class ShellPlan {
         text.append("CLUSTER=" + ShellText.quoteName(plan.cluster()) + "\n");
         text.append("[ -n \"${PROGRESS:-}\" ] || PROGRESS=" + ShellWord.quote(progressFile(id)) + "\n");
         text.append(PackagedText.read("render/plan.sh"));
+        text.append(replicaGuard.renderDefinitions());
         if (plan.steps().stream().anyMatch(step -> step.action().backup() != null)) {
             text.append(": \"${BACKUPS:?set BACKUPS to the backup directory}\"\n");
         }
@@ -84,6 +88,7 @@ public final class ShellPlan {
     private List<String> renderStep(Step step) {
         var actionLines = new ArrayList<String>();
         step.before().forEach(condition -> actionLines.addAll(renderPrecondition(step, condition)));
+        actionLines.addAll(replicaGuard.renderCheck(step));
         actionLines.addAll(step.action().accept(new ShellActions(step)));
 
         var lines = new ArrayList<String>();

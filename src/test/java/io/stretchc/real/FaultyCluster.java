@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -191,7 +192,58 @@ final class FaultyCluster implements AutoCloseable {
                 .toArray(String[]::new));
     }
 
+    /** Runs the shell runbook of the last plan with the {@code nats} CLI, and confirms each of its questions. */
+    CommandRun runLastPlanAsRunbook(Path natsCli) throws IOException, InterruptedException {
+        Path contexts = Files.createDirectories(home.resolve("nats/context"));
+        for (String account : List.of("SYS", "APP")) {
+            Files.writeString(contexts.resolve(account + ".json"), """
+                    {"url": "nats://127.0.0.1:%s", "user": "%s", "password": "%s"}""".formatted(
+                            shape.firstPort() + 1, account.toLowerCase(Locale.ROOT), PASSWORD));
+        }
+        CommandRun shown =
+                CommandRun.run(commandEnvironment(), "show", lastPlanFile().toString(), "--format", "shell");
+        Path script = Files.writeString(home.resolve("runbook" + planCount + ".sh"), shown.out());
+        Path output = Files.createTempFile(home, "runbook", ".out");
+        var builder = new ProcessBuilder("sh", script.toString())
+                .directory(home.toFile())
+                .redirectInput(Files.writeString(home.resolve("answers"), "done\n".repeat(100))
+                        .toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile());
+        builder.environment().keySet().removeIf(name -> name.startsWith("NATS_"));
+        builder.environment().put("XDG_CONFIG_HOME", home.toString());
+        builder.environment().put("PATH", natsCli.toAbsolutePath().getParent() + ":" + System.getenv("PATH"));
+        return new CommandRun(builder.start().waitFor(), Files.readString(output), "");
+    }
+
     // Faults
+
+    /**
+     * Declares lifecycle commands that restart each server once, on a disk with its store and 1 MB of free space. That disk
+     * is in a mount namespace of the server's own.
+     */
+    void declareRestartsOnFullDisks() throws IOException {
+        for (String server : servers.names()) {
+            Files.writeString(
+                    home.resolve(server + ".pid"),
+                    String.valueOf(processOf(server).pid()));
+        }
+        Path stop = Files.writeString(home.resolve("stop.sh"), """
+                pid=$(cat "$1.pid") && kill "$pid" || exit 1
+                while kill -0 "$pid" 2>/dev/null; do sleep 0.1; done
+                """);
+        Path start = Files.writeString(home.resolve("start.sh"), """
+                STORE="data/$1" setsid unshare -rm sh -ec '
+                  cp -a "$STORE" "$STORE.copy"
+                  mount -t tmpfs -o "size=$(($(du -sk "$STORE" | cut -f 1) + 1024))k" none "$STORE"
+                  cp -a "$STORE.copy/." "$STORE"
+                  exec "$@"' sh "%s" -c "$PWD/out/FAULTY/servers/$1.conf" >> "$1.log" 2>&1 < /dev/null &
+                """.formatted(Binaries.of(shape.version())));
+        String lifecycle = """
+                { kind: command, deploy: [test, -f, "{config}"],
+                  stop: [sh, "%s", "{server}"], start: [sh, "%s", "{server}"] }""".formatted(stop, start);
+        Files.writeString(home.resolve("t.yaml"), topology.replace("{ kind: process }", lifecycle));
+    }
 
     /** Deletes one block of messages from a replica while its server is down, and waits until the server is back. */
     void deleteBlock(String server, String stream, int block) throws IOException {
@@ -227,12 +279,17 @@ final class FaultyCluster implements AutoCloseable {
         assertThat(prlimit.start().waitFor()).isZero();
     }
 
-    private ProcessHandle processOf(String server) {
+    ProcessHandle processOf(String server) {
         return TestProcesses.findUnder(home.resolve("out/FAULTY/servers/" + server + ".conf"))
                 .get(0);
     }
 
     // Clients
+
+    /** Connects a further client of the account {@code APP}. */
+    TestClient connect() {
+        return TestClient.connect(clientOptions("app"));
+    }
 
     /** Creates a stream from the members of a YAML mapping. */
     void createStream(String name, String settings) {

@@ -25,8 +25,12 @@ public final class ShellText {
 
     /** Escapes a name as nats-server does in JSON, and quotes it as one shell word. Scripts search replies for it. */
     public static String quoteName(String name) {
+        return ShellWord.quote(escapeName(name));
+    }
+
+    static String escapeName(String name) {
         String json = toServerJson(name);
-        return ShellWord.quote(json.substring(1, json.length() - 1));
+        return json.substring(1, json.length() - 1);
     }
 
     /** Quotes each server name as by {@link #quoteName}. */
