@@ -162,6 +162,8 @@ public enum ServerFact {
     JETSTREAM_LIMITS_REPORTED,
     /** A server without max_file_store counts its own streams as free space when it derives that limit. */
     DERIVED_LIMIT_INCLUDES_USAGE,
+    /** max_ha_assets limits only requests, and neither the start of a server nor the replacement of a removed peer. */
+    HA_ASSETS_LIMIT_ONLY_REQUESTS,
     /** A server checks the value of jetstream_cluster_migrate. */
     CLUSTER_MIGRATE_HAS_A_TYPE,
     /** A server does not start with a cycle of stream imports that rename their subjects. */

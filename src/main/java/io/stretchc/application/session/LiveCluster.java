@@ -1,5 +1,6 @@
 package io.stretchc.application.session;
 
+import io.stretchc.cluster.observe.ClientProbe;
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.ExpectedCluster;
 import io.stretchc.cluster.observe.FlowProbe;
@@ -7,6 +8,7 @@ import io.stretchc.cluster.observe.Observer;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.Timeouts;
 import io.stretchc.cluster.observe.UnsettledGroups;
+import io.stretchc.cluster.snapshot.ClientLimits;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.snapshot.StreamEnds;
@@ -93,6 +95,12 @@ public final class LiveCluster implements AutoCloseable {
             }
         });
         return snapshot.withGaps(gaps);
+    }
+
+    /** Adds how much clients use of their limits; see {@link ClientProbe}. */
+    public ClusterSnapshot withClientUsage(ClusterSnapshot snapshot, ResolvedTopology topology) throws QueryFault {
+        return new ClientProbe(system, accounts, ClientLimits.ofAccounts(topology.source(), snapshot), Timeouts.DEFAULT)
+                .probe(snapshot);
     }
 
     /** Watches the mirrors, sources and work queues of a snapshot; see {@link FlowProbe}. */

@@ -77,9 +77,20 @@ public final class LiveSource implements AutoCloseable {
         ClusterSnapshot snapshot = first.snapshot();
         boolean isOutage = snapshot.meta().live().leader() == null && !snapshot.hasNoMetaGroup();
         if (isOutage || !HealthChecks.needsSecondSnapshot(topology, snapshot)) {
-            return withCertificateFiles(withMessageFlow(first));
+            return withCertificateFiles(withClientUsage(withMessageFlow(first)));
         }
-        return withCertificateFiles(withMessageFlow(survey().after(snapshot)));
+        return withCertificateFiles(withClientUsage(withMessageFlow(survey().after(snapshot))));
+    }
+
+    private Survey withClientUsage(Survey survey) throws QueryFault {
+        try {
+            return survey.withConnected(Objects.requireNonNull(session)
+                    .cluster()
+                    .withClientUsage(survey.partitions().get(0).snapshot(), topology));
+        } catch (QueryFault e) {
+            close();
+            throw e;
+        }
     }
 
     /** Monitoring runs often, and so does not connect to the ports: servers log each such handshake as an error. */

@@ -74,7 +74,8 @@ public final class ObserveCommand extends AbstractCommand {
         }
         try (var live = LiveCluster.connect(
                 console.clock(), connectionOptions.connection().findCredentials(console, topology))) {
-            return live.withMessageFlow(live.observe(LiveCluster.expected(topology)));
+            ClusterSnapshot snapshot = live.withMessageFlow(live.observe(LiveCluster.expected(topology)));
+            return topology == null ? snapshot : live.withClientUsage(snapshot, topology);
         }
     }
 

@@ -6,6 +6,7 @@ import io.stretchc.cluster.snapshot.AccountState.Status;
 import io.stretchc.cluster.snapshot.AccountTier;
 import io.stretchc.cluster.snapshot.AccountUsage;
 import io.stretchc.cluster.snapshot.AssetLimits;
+import io.stretchc.cluster.snapshot.ClientLimits;
 import java.time.Instant;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -25,7 +26,8 @@ record AccountReport(
         boolean isExpired,
         boolean hasJetStream,
         @Nullable Instant expires,
-        List<AccountTier> tiers) {
+        List<AccountTier> tiers,
+        ClientLimits clientLimits) {
     private static final Pattern TIER_NAME = Pattern.compile("R[1-9]");
 
     /** The last second of the year 9999. A later expiry is as good as none. */
@@ -34,6 +36,7 @@ record AccountReport(
     /** Reads the {@code account_detail} of ACCOUNTZ. */
     static AccountReport parse(String id, JsonNode detail) {
         JsonNode claims = detail.path("decoded_jwt");
+        JsonNode limits = claims.path("nats").path("limits");
         long expires = claims.path("exp").asLong();
         return new AccountReport(
                 id,
@@ -42,7 +45,12 @@ record AccountReport(
                 detail.path("expired").asBoolean(),
                 detail.path("jetstream_enabled").asBoolean(),
                 expires > 0 && expires <= LATEST_EXPIRY ? Instant.ofEpochSecond(expires) : null,
-                parseTiers(claims.path("nats").path("limits")));
+                parseTiers(limits),
+                new ClientLimits(
+                        limits.path("conn").asLong(),
+                        limits.path("leaf").asLong(),
+                        limits.path("subs").asLong(),
+                        limits.path("payload").asLong()));
     }
 
     /** Servers ignore the tiers of an account that also has storage limits for all streams. */
@@ -80,7 +88,7 @@ record AccountReport(
     }
 
     AccountState toState(Status status, List<String> stoppedStreams) {
-        return new AccountState(id, name, status, expires, tiers, stoppedStreams);
+        return new AccountState(id, name, status, expires, tiers, stoppedStreams, clientLimits);
     }
 
     /** A deletion marks the account as expired and disables its JetStream; an expiry does only the former. */

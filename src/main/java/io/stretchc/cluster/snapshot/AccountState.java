@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  *     JetStream, or if no server has its JWT
  * @param stoppedStreams the names of its {@linkplain #hasStoppedStreams stopped streams}, as far as servers tell them.
  *     They are among the streams of the snapshot only while a server that missed a deletion runs them
+ * @param clientLimits null if there are none
  */
 public record AccountState(
         @JsonProperty("id") String id,
@@ -31,12 +32,26 @@ public record AccountState(
         @JsonProperty("tiers") @Stored(optional = true) List<AccountTier> tiers,
 
         @JsonProperty("stopped_streams") @Stored(optional = true)
-        List<String> stoppedStreams) {
+        List<String> stoppedStreams,
+
+        @JsonProperty("client_limits") @Nullable ClientLimits clientLimits) {
+    /** Creates an account that does not limit its clients. */
+    public AccountState(
+            String id,
+            String name,
+            Status status,
+            @Nullable Instant expires,
+            List<AccountTier> tiers,
+            List<String> stoppedStreams) {
+        this(id, name, status, expires, tiers, stoppedStreams, null);
+    }
+
     public AccountState {
         tiers = tiers.stream()
                 .sorted(Comparator.comparingInt(AccountTier::replicas))
                 .toList();
         stoppedStreams = stoppedStreams.stream().sorted().distinct().toList();
+        clientLimits = ClientLimits.NONE.equals(clientLimits) ? null : clientLimits;
     }
 
     /** Whether clients can use the streams of an account. */
@@ -63,7 +78,7 @@ public record AccountState(
     public AccountState withUsageOf(Collection<StreamState> streams) {
         List<AccountTier> used =
                 tiers.stream().map(tier -> tier.withUsageOf(streams)).toList();
-        return new AccountState(id, name, status, expires, used, stoppedStreams);
+        return new AccountState(id, name, status, expires, used, stoppedStreams, clientLimits);
     }
 
     public boolean isActive() {

@@ -66,6 +66,10 @@ public final class ParsedStreamConfig {
         return limit("max_bytes");
     }
 
+    public long maxMessageSize() {
+        return limit("max_msg_size");
+    }
+
     public long maxConsumers() {
         return limit("max_consumers");
     }

@@ -9,6 +9,7 @@ import io.stretchc.platform.json.Stored;
 import io.stretchc.release.ServerFact;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The limits of a server other than its storage. Each is 0 if there is none, or if the server did not report it.
@@ -19,6 +20,7 @@ import java.util.Optional;
  * @param maxDuplicateWindowNanos the longest {@code duplicate_window} of a stream
  * @param defaultMaxConsumers the consumers of a stream, unless the stream or its account has a limit; from 2.15 on
  * @param reachedMaxConnections {@code max_connections}, if the server has as many clients
+ * @param clients null if it was not requested
  */
 public record ServerLimits(
         @JsonProperty("max_ha_assets") @Stored(optional = true)
@@ -37,9 +39,40 @@ public record ServerLimits(
         long defaultMaxConsumers,
 
         @JsonProperty("reached_max_connections") @Stored(optional = true)
-        long reachedMaxConnections) {
+        long reachedMaxConnections,
+
+        @JsonProperty("clients") @Nullable ClientUsage clients) {
 
     public static final ServerLimits NONE = new ServerLimits(0, 0, 0, 0, 0, 0);
+
+    /** Creates limits whose use by clients was not requested. */
+    public ServerLimits(
+            long maxHaAssets,
+            long maxAckPending,
+            long maxRequestBatch,
+            long maxDuplicateWindowNanos,
+            long defaultMaxConsumers,
+            long reachedMaxConnections) {
+        this(
+                maxHaAssets,
+                maxAckPending,
+                maxRequestBatch,
+                maxDuplicateWindowNanos,
+                defaultMaxConsumers,
+                reachedMaxConnections,
+                null);
+    }
+
+    public ServerLimits withClients(ClientUsage usage) {
+        return new ServerLimits(
+                maxHaAssets,
+                maxAckPending,
+                maxRequestBatch,
+                maxDuplicateWindowNanos,
+                defaultMaxConsumers,
+                reachedMaxConnections,
+                usage);
+    }
 
     /** Returns the JetStream limits that the topology sets under {@code extra}. */
     public static ServerLimits declaredBy(ServerModel server) {
@@ -75,7 +108,8 @@ public record ServerLimits(
                 limits.maxRequestBatch,
                 limits.maxDuplicateWindowNanos,
                 limits.defaultMaxConsumers,
-                reported.reachedMaxConnections);
+                reported.reachedMaxConnections,
+                reported.clients);
     }
 
     /** Returns the limits by which requests to create a stream or consumer are checked. */

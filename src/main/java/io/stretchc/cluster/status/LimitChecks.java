@@ -39,6 +39,7 @@ final class LimitChecks {
                 .filter(stream -> stream.config().isKnown())
                 .forEach(stream -> checks.checkStream(stream, ofMetaLeader));
         checks.checkServers();
+        new ClientLimitChecks(context, findings).checkAll();
     }
 
     private void checkTier(AccountState account, AccountTier tier) {
@@ -119,7 +120,7 @@ final class LimitChecks {
         return ServerLimits.of(server, context.declaredCluster());
     }
 
-    private static boolean isReached(long used, long limit) {
+    static boolean isReached(long used, long limit) {
         return limit > 0 && used >= limit;
     }
 

@@ -92,6 +92,8 @@ public enum ProblemKind {
     CONSUMER_STALLED(Scope.STREAM, Severity.WARNING, "consumer makes no progress"),
     @JsonProperty("consumer_limit")
     CONSUMER_LIMIT_REACHED(Scope.STREAM, Severity.WARNING, "no further consumer allowed"),
+    @JsonProperty("message_size_limit")
+    MESSAGE_SIZE_LIMIT_REACHED(Scope.STREAM, Severity.WARNING, "messages above a size limit"),
     @JsonProperty("no_consumer")
     NO_CONSUMER(Scope.STREAM, Severity.WARNING, "messages wait for a consumer"),
     @JsonProperty("not_heard")

@@ -3,9 +3,11 @@ package io.stretchc.cluster.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.Topologies;
+import io.stretchc.cluster.snapshot.ClientUsage;
 import io.stretchc.cluster.snapshot.ServerHealth;
 import io.stretchc.cluster.snapshot.ServerLimits;
 import io.stretchc.language.topology.ServerName;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,6 +83,36 @@ final class ServerReportChecksTest {
                 .flatExtracting(Problem::servers)
                 .extracting(ServerName::text)
                 .containsExactlyInAnyOrder("us_1", "us_2", "emea_1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "max_connections: 4, 1",
+        "max_conn: 5, 0",
+        "max_leafnodes: 2, 1",
+        "max_leafs: 3, 0",
+        "max_subscriptions: 9, 1",
+        "max_subs: 10, 0",
+        "max_connections: -1, 0"
+    })
+    void connectionsCountOnAllServersAndSubscriptionsForEachConnection(String limit, int warnings) {
+        var usage = new ClientUsage(/* isComplete= */ true, 0, List.of(new ClientUsage.OfAccount("APP", 2, 1, 9)));
+        world.server("us_1").limits = ServerLimits.NONE.withClients(usage);
+        world.server("us_2").limits = ServerLimits.NONE.withClients(usage);
+        String topology = Topologies.STRETCH.replace(
+                "  - name: APP\n", "  - name: APP\n    extra: { limits: { " + limit + " } }\n");
+
+        assertThat(kinds(topology, world)).isEqualTo(Collections.nCopies(warnings, ProblemKind.LIMIT_REACHED));
+    }
+
+    @Test
+    void aServerThatDoesNotReportItsClientsIsNamed() {
+        world.server("us_1").limits =
+                ServerLimits.NONE.withClients(new ClientUsage(/* isComplete= */ false, 0, List.of()));
+
+        assertThat(world.status().clusterProblems())
+                .flatExtracting(Problem::servers)
+                .containsExactly(new ServerName("us_1"));
     }
 
     private static String withAccountLimits(String limits) {

@@ -125,6 +125,48 @@ final class StepLimitsTest {
                 .containsExactly(Reason.SERVER_LIMIT);
     }
 
+    @Test
+    void aRequestMustFitThePayloadLimitOfItsAccount() {
+        assertRefusesOnly(
+                withAccount("extra: { limits: { max_payload: 1KB } }"),
+                Reason.ACCOUNT_LIMIT,
+                "description: " + "x".repeat(1024),
+                "description: x");
+    }
+
+    @Test
+    void aServerMustNotRestartWithFewerHaAssetsThanItHas() {
+        List<ServerName> holder = List.of(new ServerName("us_1"));
+
+        assertThat(VerifiedPlans.of(withMaxHaAssets(1), world).refusals(restartOf(holder)))
+                .extracting(Refusal::reason)
+                .containsExactly(Reason.SERVER_LIMIT);
+        assertThat(VerifiedPlans.of(withMaxHaAssets(2), world).result(restartOf(holder)))
+                .isInstanceOf(PlanResult.Planned.class);
+    }
+
+    @Test
+    void aConsumerNeedsRoomToBeScaledUp() {
+        ClusterFixture.Stream foo = world.stream("foo");
+        foo.consumerMembers = List.of("emea_1");
+        foo.consumerReplicas = 1;
+        foo.consumerConfig = """
+                {"durable_name":"dur","ack_policy":"explicit","deliver_policy":"all","num_replicas":1}""";
+        String scaledUp = FOO + ", consumers: [{ name: dur, num_replicas: 3 }]";
+
+        assertThat(VerifiedPlans.of(withMaxHaAssets(1).replace(FOO, scaledUp), world)
+                        .refusals(restartOf(List.of())))
+                .extracting(Refusal::reason)
+                .containsExactly(Reason.SERVER_LIMIT);
+        assertThat(VerifiedPlans.of(withMaxHaAssets(2).replace(FOO, scaledUp), world)
+                        .result(restartOf(List.of())))
+                .isInstanceOf(PlanResult.Planned.class);
+    }
+
+    private static String withMaxHaAssets(int limit) {
+        return withDefaults("extra: { jetstream: { limits: { max_ha_assets: " + limit + " } } }");
+    }
+
     private void assertRefusesOnly(String topology, Reason reason, String rejected, String accepted) {
         assertThat(VerifiedPlans.of(topology.replace(FOO, FOO + ", " + rejected), world)
                         .refusals(restartOf(List.of())))

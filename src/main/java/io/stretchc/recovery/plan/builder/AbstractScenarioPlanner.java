@@ -20,6 +20,7 @@ import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.PlacementSearch;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
+import io.stretchc.recovery.plan.limits.StepLimits;
 import io.stretchc.recovery.plan.warning.AvailabilityWarning;
 import io.stretchc.recovery.plan.warning.DataWarning;
 import io.stretchc.recovery.plan.warning.PlanWarning;
@@ -379,6 +380,7 @@ public abstract class AbstractScenarioPlanner {
                 .flatMap(condition -> condition.describeAssumption().stream())
                 .distinct()
                 .forEach(text -> findings.warn(new ServerWarning.UnverifiedPrecondition(text)));
+        StepLimits.findWarnings(context, scenario, steps.sequence().steps()).forEach(findings::warn);
         return new PlanAssembler(context, scenario, steps, findings).assemble(strategy);
     }
 

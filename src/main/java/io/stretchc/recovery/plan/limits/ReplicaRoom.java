@@ -1,6 +1,6 @@
 package io.stretchc.recovery.plan.limits;
 
-import io.stretchc.cluster.snapshot.JetStreamLimits;
+import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.ParsedConsumerConfig;
 import io.stretchc.cluster.snapshot.ParsedStreamConfig;
 import io.stretchc.cluster.snapshot.StreamState;
@@ -16,10 +16,13 @@ import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ConsumerAction;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.Trait;
+import io.stretchc.release.ServerFact;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Checks that enough servers have room for the replicas that steps add: storage, and {@code max_ha_assets}. The meta
@@ -45,13 +48,12 @@ final class ReplicaRoom {
     private final ProjectedLimits servers;
     private final Map<StreamId, Placed> streams = new HashMap<>();
     private final Map<Store, Long> usedBytes = new HashMap<>();
-    private final Map<ServerName, Integer> haAssets;
+    private final HaAssets haAssets;
 
     ReplicaRoom(PlanningContext context, ProjectedLimits servers) {
         this.context = context;
         this.servers = servers;
-        haAssets = JetStreamLimits.countHaAssets(
-                context.streams().stream().map(StreamAssessment::state).toList());
+        haAssets = new HaAssets(context, servers);
         for (StreamAssessment stream : context.streams()) {
             var placed = new Placed(
                     stream.tags(), stream.replicas(), needOf(stream.state(), stream.replicas()), stream.holders());
@@ -61,27 +63,24 @@ final class ReplicaRoom {
     }
 
     private static Need needOf(StreamState stream, int replicas) {
-        long consumers = stream.consumers().stream()
-                .filter(consumer -> consumer.durable() && (consumer.replicas() == 0 || consumer.replicas() >= replicas))
-                .count();
         return new Need(
                 stream.config().storage(),
                 Math.max(stream.bytes(), stream.config().parsed().maxBytes()),
-                replicas > 1 ? 1 + (int) consumers : 0);
+                HaAssets.countOf(stream, replicas));
     }
 
     /** Checks the next step. */
     Optional<Refusal> check(Action action) {
         StreamId id = action.stream();
         if (id == null) {
-            return Optional.empty();
+            return checkStart(action);
         }
         Placed before = streams.get(id);
         if (before == null) {
             return action.is(Trait.CREATES_STREAM) ? create(id, action) : Optional.empty();
         }
-        if (action.consumerAction().flatMap(ConsumerAction::createdConfig).isPresent()) {
-            return addConsumer(action.consumerAction().orElseThrow(), before);
+        if (action.consumerAction().isPresent()) {
+            return replicateConsumer(action.consumerAction().orElseThrow(), before);
         }
         if (!action.settingChanges().isEmpty()) {
             return reserveMore(id, before, action);
@@ -89,6 +88,21 @@ final class ReplicaRoom {
         return action.is(Trait.CHANGES_REPLICAS) || action.removedStreamPeer() != null
                 ? change(id, before, action)
                 : Optional.empty();
+    }
+
+    /** A stand-in gets all replicas of the server whose name it has. */
+    private Optional<Refusal> checkStart(Action action) {
+        if (ServerFact.HA_ASSETS_LIMIT_ONLY_REQUESTS.isTrueFor(
+                Objects.requireNonNullElse(action.installs(), context.version()))) {
+            return Optional.empty();
+        }
+        return Stream.concat(Stream.ofNullable(action.startedServer()), action.restartedServers().stream())
+                .flatMap(server -> haAssets.explainShortage(server, 0).stream())
+                .findFirst()
+                .map(shortage -> Refusal.of(Reason.SERVER_LIMIT, """
+                        A server would start without some of its replicas: %s.
+
+                        Raise that limit in the topology, or delete unused streams and consumers.""", shortage));
     }
 
     private Optional<Refusal> create(StreamId id, Action action) {
@@ -153,11 +167,16 @@ final class ReplicaRoom {
         return refusal;
     }
 
-    private Optional<Refusal> addConsumer(ConsumerAction action, Placed stream) {
-        int configured =
-                ParsedConsumerConfig.parse(action.createdConfig().orElseThrow()).replicas();
-        int replicas = configured == 0 ? stream.replicas() : configured;
-        if (replicas < 2) {
+    /** Checks a consumer that is created with several replicas, or scaled up from one. */
+    private Optional<Refusal> replicateConsumer(ConsumerAction action, Placed stream) {
+        Optional<String> before = action.stream()
+                .in(context.snapshot())
+                .flatMap(state -> state.consumer(action.consumer()))
+                .map(ConsumerState::json);
+        Optional<String> after =
+                action.createdConfig().or(() -> before.map(config -> StreamEdit.apply(config, action.changes())));
+        int replicas = countReplicas(after, stream);
+        if (replicas < 2 || countReplicas(before, stream) > 1) {
             return Optional.empty();
         }
         var need = new Need(stream.need().storage(), 0, 1);
@@ -166,6 +185,13 @@ final class ReplicaRoom {
             stream.holders().forEach(holder -> add(holder, need, 1));
         }
         return refusal;
+    }
+
+    private static int countReplicas(Optional<String> consumerConfig, Placed stream) {
+        return consumerConfig
+                .map(config -> ParsedConsumerConfig.parse(config).replicas())
+                .map(configured -> configured == 0 ? stream.replicas() : configured)
+                .orElse(0);
     }
 
     /** That too few servers match a placement at all is for the planners to say. */
@@ -184,12 +210,10 @@ final class ReplicaRoom {
     }
 
     private Optional<String> explainShortage(ServerName server, Need need) {
-        long maxAssets = servers.of(server).maxHaAssets();
-        int assets = haAssets.getOrDefault(server, 0) + need.haAssets();
-        if (need.haAssets() > 0 && maxAssets > 0 && assets > maxAssets) {
-            return Optional.of(Messages.format(
-                    "`%s` would have %s replicated streams and consumers, and `max_ha_assets` is %s",
-                    server, assets, maxAssets));
+        Optional<String> ofAssets =
+                need.haAssets() > 0 ? haAssets.explainShortage(server, need.haAssets()) : Optional.empty();
+        if (ofAssets.isPresent()) {
+            return ofAssets;
         }
         long maxBytes = servers.storage(server, need.storage());
         long bytes = usedBytes.getOrDefault(new Store(server, need.storage()), 0L) + need.bytes();
@@ -201,7 +225,7 @@ final class ReplicaRoom {
 
     private void add(ServerName server, Need need, int replicas) {
         addBytes(server, need, replicas);
-        haAssets.merge(server, replicas * need.haAssets(), Integer::sum);
+        haAssets.add(server, replicas * need.haAssets());
     }
 
     private void addBytes(ServerName server, Need need, int replicas) {

@@ -3,6 +3,8 @@ package io.stretchc.recovery.plan.limits;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.context.PlanningContext;
+import io.stretchc.recovery.plan.warning.PlanWarning;
+import io.stretchc.recovery.plan.warning.UnderReplicatedWarning;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Step;
 import java.util.ArrayList;
@@ -15,22 +17,37 @@ public final class StepLimits {
 
     private StepLimits() {}
 
-    /**
-     * A failover is not checked here: its planner chooses among the placements that fit, and one stream at a limit must not
-     * keep the others from recovering.
-     */
+    /** A failover is never refused: one stream at a limit must not keep the quorum from being restored. */
     public static List<Refusal> findRefusals(PlanningContext context, Scenario scenario, List<Step> steps) {
         if (scenario.lost() != null) {
             return List.of();
         }
         List<Action> actions = steps.stream().map(Step::action).toList();
-        var refusals = new ArrayList<>(new RestartStorage(context, actions).findRefusals());
+        return findRejections(context, actions, new RestartStorage(context, actions).findRefusals());
+    }
+
+    /** Announces the steps of a failover that a limit will reject, and that its planner could not avoid. */
+    public static List<PlanWarning> findWarnings(PlanningContext context, Scenario scenario, List<Step> steps) {
+        if (scenario.lost() == null) {
+            return List.of();
+        }
+        return findRejections(context, steps.stream().map(Step::action).toList(), List.of()).stream()
+                .<PlanWarning>map(rejection -> new UnderReplicatedWarning.StepRejected(rejection.problem()))
+                .toList();
+    }
+
+    private static List<Refusal> findRejections(PlanningContext context, List<Action> actions, List<Refusal> known) {
+        var refusals = new ArrayList<>(known);
         var servers = new ProjectedLimits(context);
         var settings = new SettingLimits(context, servers);
+        var sizes = new RequestSizes(context);
         var room = new ReplicaRoom(context, servers);
         for (Action action : actions) {
             servers.record(action);
-            settings.check(action).or(() -> room.check(action)).ifPresent(refusals::add);
+            settings.check(action)
+                    .or(() -> room.check(action))
+                    .or(() -> sizes.check(action))
+                    .ifPresent(refusals::add);
         }
         return refusals.stream().distinct().limit(MAX_REFUSALS).toList();
     }

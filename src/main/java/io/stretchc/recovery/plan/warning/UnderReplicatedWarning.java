@@ -114,4 +114,24 @@ public sealed interface UnderReplicatedWarning extends PlanWarning {
                 enough servers. Add servers to its placement.""", stream, survivingReplicas, replicas);
         }
     }
+
+    /** A stream keeps the replicas that it has. {@code shortage} has a clause about each server without room. */
+    record HaAssetsLimitReached(StreamId stream, String shortage) implements UnderReplicatedWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                Stream `%s` gets no new replicas on servers that would reject them: %s. After the failover, raise that
+                limit in the topology, and give the stream a placement with enough surviving servers.""", stream, shortage);
+        }
+    }
+
+    /** A step that a failover cannot do without. {@code problem} names its target and the limit. */
+    record StepRejected(String problem) implements UnderReplicatedWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                The failover cannot be completed within a limit. %s Apply the plan to restore the quorum. If it stops, raise
+                the limit, and create a new plan.""", problem);
+        }
+    }
 }
