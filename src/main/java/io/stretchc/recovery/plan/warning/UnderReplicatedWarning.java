@@ -120,8 +120,8 @@ public sealed interface UnderReplicatedWarning extends PlanWarning {
         @Override
         public String text() {
             return Messages.format("""
-                Stream `%s` gets no new replicas on servers that would reject them: %s. After the failover, raise that
-                limit in the topology, and give the stream a placement with enough surviving servers.""", stream, shortage);
+                Stream `%s` gets no new replicas on servers that would reject them: %s. If it must not wait for them until
+                the failback, raise that limit on these servers first, and create a new plan.""", stream, shortage);
         }
     }
 
