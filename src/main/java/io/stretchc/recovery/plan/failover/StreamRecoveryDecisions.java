@@ -103,6 +103,7 @@ final class StreamRecoveryDecisions {
     private final PlanFindings findings;
     private final RecoveryOrder order;
     private final AccountLimits limits;
+    private final ReplicaReservations reservations;
     private final SystemAccountRecovery systemAccountRecovery;
     private final Map<StreamAssessment, List<String>> moves = new LinkedHashMap<>();
     private final Set<StreamAssessment> streamsRepairedInPlace = new LinkedHashSet<>();
@@ -120,6 +121,7 @@ final class StreamRecoveryDecisions {
             RecoveryOrder order,
             AccountLimits limits) {
         this.limits = limits;
+        this.reservations = new ReplicaReservations(context, placements, findings);
         this.systemAccountRecovery = new SystemAccountRecovery(context, placements, findings, order);
         this.context = context;
         this.placements = placements;
@@ -250,7 +252,8 @@ final class StreamRecoveryDecisions {
         // A moving stream accepts no other placement (400/10124), and needs none if the survivors can fill its own.
         boolean keepsPlacement = order == RecoveryOrder.MOVES_FIRST && stream.isMoving() && fitsOwnPlacement(stream);
         Optional<List<String>> fallbackTags = keepsPlacement ? Optional.empty() : placements.findFallbackTags(stream);
-        if (fallbackTags.isPresent()) {
+        boolean canOnlyMove = order != RecoveryOrder.STAND_INS && !canScaleDown(stream);
+        if (fallbackTags.isPresent() && (canOnlyMove || reservations.tryReserveMove(stream, fallbackTags.get()))) {
             moves.put(stream, fallbackTags.get());
         } else if (order == RecoveryOrder.STAND_INS) {
             findings.warn(new PlacementWarning.StreamStaysOnStandIns(stream.id()));
@@ -301,6 +304,7 @@ final class StreamRecoveryDecisions {
             placements
                     .findFallbackTags(stream)
                     .filter(tags -> !Tag.areEquivalent(tags, stream.tags()))
+                    .filter(tags -> reservations.tryReserveMove(stream, tags))
                     .ifPresent(tags -> moves.put(stream, tags));
         }
     }
@@ -317,6 +321,7 @@ final class StreamRecoveryDecisions {
                 && possible < original
                 && !stream.isMoving()
                 && context.hasCredentialsFor(stream.id())
+                && reservations.tryReserveRefill(stream, possible)
                 && limits.tryReserveScaling(stream, possible)) {
             scaleDowns.add(new ScaleDown(stream, stream.replicas(), possible));
         }
@@ -352,13 +357,14 @@ final class StreamRecoveryDecisions {
         }
         Optional<List<String>> fallbackTags = placements.findFallbackTags(stream);
         List<ServerName> unreachablePeers = stream.peersThatMayReturn(context);
-        if (fitsOwnPlacement(stream) && needsRescaling(stream) && canScaleDown(stream)) {
+        boolean isRefilled = fitsOwnPlacement(stream) && reservations.tryReserveRefill(stream, stream.replicas());
+        if (isRefilled && needsRescaling(stream) && canScaleDown(stream)) {
             scaleDown(stream);
-        } else if (fitsOwnPlacement(stream) && unreachablePeers.isEmpty()) {
+        } else if (isRefilled && unreachablePeers.isEmpty()) {
             streamsRepairedInPlace.add(stream);
-        } else if (fitsOwnPlacement(stream)) {
+        } else if (isRefilled) {
             findings.warn(new UnderReplicatedWarning.PeersUnreachable(stream.id(), unreachablePeers));
-        } else if (fallbackTags.isPresent()) {
+        } else if (fallbackTags.isPresent() && reservations.tryReserveMove(stream, fallbackTags.get())) {
             moves.put(stream, fallbackTags.get());
         } else if (canScaleDown(stream)) {
             scaleDown(stream);
@@ -390,8 +396,9 @@ final class StreamRecoveryDecisions {
         var possiblePeers = new TreeSet<>(placements.candidates(stream.tags()));
         possiblePeers.addAll(stream.holders());
         int replicas = stream.replicas();
-        int finalReplicas = Math.min(replicas, possiblePeers.size());
         int holders = stream.holders().size();
+        int possible = Math.min(replicas, possiblePeers.size());
+        int finalReplicas = reservations.tryReserveRefill(stream, possible) ? possible : Math.min(possible, holders);
         int interimReplicas = holders == replicas ? holders + 1 : holders;
         Optional<String> excess = limits.reserveScaling(stream.state(), finalReplicas);
         if (excess.isEmpty() && order == RecoveryOrder.MOVES_FIRST && interimReplicas != finalReplicas) {

@@ -1,0 +1,53 @@
+package io.stretchc.recovery.plan.failover;
+
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.recovery.plan.builder.PlanFindings;
+import io.stretchc.recovery.plan.context.PlacementSearch;
+import io.stretchc.recovery.plan.context.PlanningContext;
+import io.stretchc.recovery.plan.context.StreamAssessment;
+import io.stretchc.recovery.plan.limits.HaAssets;
+import io.stretchc.recovery.plan.warning.UnderReplicatedWarning;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Reserves room within {@code max_ha_assets} for the replicas that a failover adds. A stream that finds none gets a
+ * warning, and recovers with the replicas that it has, so that no rejected step keeps other streams from recovering.
+ */
+final class ReplicaReservations {
+    private final PlacementSearch placements;
+    private final PlanFindings findings;
+    private final HaAssets assets;
+    private final Set<StreamId> warned = new HashSet<>();
+    private final Map<StreamId, Boolean> refills = new HashMap<>();
+
+    ReplicaReservations(PlanningContext context, PlacementSearch placements, PlanFindings findings) {
+        this.placements = placements;
+        this.findings = findings;
+        assets = new HaAssets(context);
+    }
+
+    boolean tryReserveMove(StreamAssessment stream, List<String> tags) {
+        return warnOf(stream, assets.reserve(stream, placements.candidates(tags), stream.replicas()));
+    }
+
+    /** Reserves what the stream lacks to have this many replicas in its own placement, once for each stream. */
+    boolean tryReserveRefill(StreamAssessment stream, int replicas) {
+        List<ServerName> candidates = placements.candidates(stream.tags());
+        return refills.computeIfAbsent(
+                stream.id(), id -> warnOf(stream, assets.reserveReplacements(stream, candidates, replicas)));
+    }
+
+    /** Returns whether there is no shortage. */
+    private boolean warnOf(StreamAssessment stream, Optional<String> shortage) {
+        if (shortage.isPresent() && warned.add(stream.id())) {
+            findings.warn(new UnderReplicatedWarning.HaAssetsLimitReached(stream.id(), shortage.get()));
+        }
+        return shortage.isEmpty();
+    }
+}
