@@ -344,6 +344,7 @@ final class StreamCollector {
                     pendingChange,
                     unassigned,
                     findLatestCreation(),
+                    bestReport.raftGroup(),
                     null,
                     null);
             return new StreamState(account, name, bestReport.config(), members(), all, live);

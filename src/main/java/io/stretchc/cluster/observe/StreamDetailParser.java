@@ -10,7 +10,9 @@ import io.stretchc.platform.json.JsonText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Reads a {@code stream_detail} of JSZ. */
 final class StreamDetailParser {
@@ -32,7 +34,13 @@ final class StreamDetailParser {
                 /* renumbered= */ false,
                 expires ? StreamReading.parseTime(state.path("first_ts")).orElse(null) : null);
         var consumers = new ArrayList<StreamReport.ConsumerReport>();
-        stream.path("consumer_detail").forEach(c -> consumers.add(parseConsumer(server, c, config.replicas())));
+        var consumerGroups = new HashMap<String, String>();
+        for (JsonNode entry : stream.path("consumer_raft_groups")) {
+            consumerGroups.put(
+                    entry.path("name").asText(), entry.path("raft_group").textValue());
+        }
+        stream.path("consumer_detail")
+                .forEach(c -> consumers.add(parseConsumer(server, c, config.replicas(), consumerGroups)));
         String name = stream.path("name").asText();
         JsonNode group = stream.path("cluster");
         boolean leads = isLeader(group, server);
@@ -56,6 +64,7 @@ final class StreamDetailParser {
                 parseOrigins(stream),
                 pendingChange,
                 StreamReading.parseTime(stream.path("created")).orElse(null),
+                stream.path("stream_raft_group").textValue(),
                 StreamReading.parseTime(state.path("last_ts")).orElse(null));
     }
 
@@ -84,7 +93,8 @@ final class StreamDetailParser {
                 error.isObject() ? error.path("description").asText("an error") : null);
     }
 
-    private static StreamReport.ConsumerReport parseConsumer(ServerName server, JsonNode consumer, int streamReplicas) {
+    private static StreamReport.ConsumerReport parseConsumer(
+            ServerName server, JsonNode consumer, int streamReplicas, Map<String, String> raftGroups) {
         JsonNode config = consumer.path("config");
         int replicas = config.path("num_replicas").asInt();
         JsonNode group = consumer.path("cluster");
@@ -104,7 +114,8 @@ final class StreamDetailParser {
         List<Member> members = parseMembers(group, server, replicas == 0 ? streamReplicas : replicas);
         ConsumerState.Live live = isLeader(group, server) ? position : null;
         Instant created = StreamReading.parseTime(consumer.path("created")).orElse(null);
-        var state = new ConsumerState(name, durable, replicas, CanonicalJson.of(config), members, live, created);
+        var state = new ConsumerState(
+                name, durable, replicas, CanonicalJson.of(config), members, live, created, raftGroups.get(name));
         return new StreamReport.ConsumerReport(state, position);
     }
 

@@ -32,6 +32,7 @@ record StreamReport(
         List<StreamState.Origin> origins,
         @Nullable String pendingChange,
         @Nullable Instant created,
+        @Nullable String raftGroup,
         @Nullable Instant lastMessageTime) {
     ServerName server() {
         return replica.server();

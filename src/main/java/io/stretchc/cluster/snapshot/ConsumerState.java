@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param members the members of its Raft group; empty if no reachable server has a replica
  * @param live null if the consumer has no leader
  * @param created the earliest time of creation that a replica reports; null if none does
+ * @param raftGroup the name of its Raft group, as for {@linkplain StreamState.Live a stream}; null if none is reported
  */
 public record ConsumerState(
         @JsonProperty("name") String name,
@@ -30,7 +31,10 @@ public record ConsumerState(
         Live live,
 
         @JsonProperty("created") @Stored(isVolatile = true, optional = true) @Nullable
-        Instant created) {
+        Instant created,
+
+        @JsonProperty("raft_group") @Stored(isVolatile = true, optional = true) @Nullable
+        String raftGroup) {
     public ConsumerState {
         members = members.stream().sorted(Member.BY_PEER).toList();
     }
@@ -38,7 +42,7 @@ public record ConsumerState(
     /** Creates a consumer whose time of creation is unknown. */
     public ConsumerState(
             String name, boolean durable, int replicas, String json, List<Member> members, @Nullable Live live) {
-        this(name, durable, replicas, json, members, live, null);
+        this(name, durable, replicas, json, members, live, null, null);
     }
 
     /** Parses {@link #json}. Keep the result if you need several settings. */
@@ -47,7 +51,8 @@ public record ConsumerState(
     }
 
     ConsumerState redacted() {
-        return new ConsumerState(name, durable, replicas, JsonRedaction.redact(json), members, live, created);
+        return new ConsumerState(
+                name, durable, replicas, JsonRedaction.redact(json), members, live, created, raftGroup);
     }
 
     /** Creates a consumer that the meta leader lists, but whose configuration and replicas no server reports. */
@@ -56,11 +61,15 @@ public record ConsumerState(
     }
 
     public ConsumerState with(List<Member> newMembers, @Nullable Live position) {
-        return new ConsumerState(name, durable, replicas, json, newMembers, position, created);
+        return new ConsumerState(name, durable, replicas, json, newMembers, position, created, raftGroup);
     }
 
     public ConsumerState createdAt(@Nullable Instant time) {
-        return new ConsumerState(name, durable, replicas, json, members, live, time);
+        return new ConsumerState(name, durable, replicas, json, members, live, time, raftGroup);
+    }
+
+    public ConsumerState inRaftGroup(@Nullable String group) {
+        return new ConsumerState(name, durable, replicas, json, members, live, created, group);
     }
 
     /** Returns whether the meta leader lists the consumer, but no reachable server has a replica. */

@@ -164,6 +164,8 @@ public record StreamState(
      *     there is a meta leader (2.10.27, 2.12.15, 2.14.11)
      * @param latestCreation the latest time of creation that a replica reports; null if none does. The replica
      *     that received a backup has the time from that backup, and the others that of the restore (2.10.27, 2.12.15)
+     * @param raftGroup the name of its Raft group, which is random for each new stream, even with one replica. Restarts
+     *     and repeated requests keep it, and only a change of the replicas can replace it; null if none is reported
      * @param flow null if it was not observed, or if the stream has no origin and is no work queue
      * @param comparison the result of further readings of the replicas; null if one was enough, or if there is no result
      */
@@ -182,6 +184,7 @@ public record StreamState(
             boolean unassigned,
 
             @JsonProperty("latest_creation") @Nullable Instant latestCreation,
+            @JsonProperty("raft_group") @Nullable String raftGroup,
             @JsonProperty("flow") @Nullable MessageFlow flow,
             @JsonProperty("comparison") @Nullable ComparedReplicas comparison) {
         public Live {
@@ -227,7 +230,33 @@ public record StreamState(
                 List<Origin> origins,
                 @Nullable String pendingChange,
                 boolean unassigned) {
-            this(listed, leader, copies, refused, origins, pendingChange, unassigned, null, null, null);
+            this(listed, leader, copies, refused, origins, pendingChange, unassigned, null, null, null, null);
+        }
+
+        /** Creates the state of a stream whose Raft group has no known name. */
+        public Live(
+                @Nullable Boolean listed,
+                @Nullable ServerName leader,
+                List<Replica> replicas,
+                @Nullable String offlineReason,
+                List<Origin> origins,
+                @Nullable String pendingChange,
+                boolean unassigned,
+                @Nullable Instant latestCreation,
+                @Nullable MessageFlow flow,
+                @Nullable ComparedReplicas comparison) {
+            this(
+                    listed,
+                    leader,
+                    replicas,
+                    offlineReason,
+                    origins,
+                    pendingChange,
+                    unassigned,
+                    latestCreation,
+                    null,
+                    flow,
+                    comparison);
         }
 
         public Live withFlow(MessageFlow observed) {
@@ -240,6 +269,7 @@ public record StreamState(
                     pendingChange,
                     unassigned,
                     latestCreation,
+                    raftGroup,
                     observed,
                     comparison);
         }
@@ -254,6 +284,7 @@ public record StreamState(
                     pendingChange,
                     unassigned,
                     latestCreation,
+                    raftGroup,
                     flow,
                     result);
         }
@@ -268,6 +299,7 @@ public record StreamState(
                     pendingChange,
                     unassigned,
                     latestCreation,
+                    raftGroup,
                     null,
                     comparison);
         }
