@@ -6,7 +6,7 @@
 # This script runs only the listed steps. For `stretchc apply`, the approval has these limits:
 #   If the cluster changes, `apply` plans again, up to 10 times, but adds no irreversible step, risk or new value.
 #   Streams that applications create meanwhile are moved like the others, and deleted ones are skipped.
-#   Undeclared streams and consumers with no surviving replica may be missing from this plan. They lose their data, and do not stop the failover. `apply` names each such stream that it finds, and saves its configuration in the journal.
+#   Undeclared streams and consumers with no surviving replica may be missing from this plan. They lose their data, and do not stop the failover. `apply` names each such stream that it finds, and saves its configuration in the journal. It also names new undeclared consumers that a step may reset, because they have one replica or are in memory, and continues.
 #   On this version, a move can stall, or be blocked by a consumer that is created during it. `apply` may then reset that consumer, delete the stream's ephemeral consumers, and briefly change its number of replicas. Clients recreate ordered consumers, such as key-value watchers.
 SYSTEM=--context=admin
 CLUSTER=STRETCH

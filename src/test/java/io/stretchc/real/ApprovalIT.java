@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -51,6 +52,8 @@ final class ApprovalIT {
                             .at("/losses/0/deleted/messages")
                             .asInt())
                     .isOne();
+            assertThat(cluster.showAsJson(restart).at("/losses/0/fate").asText())
+                    .isEqualTo("memory_emptied");
             assertThat(cluster.showAsJson(restart)
                             .at("/consumers/0/consumers/0")
                             .asText())
@@ -72,6 +75,10 @@ final class ApprovalIT {
             String plan = cluster.plan(topology);
             cluster.createStream(OLD);
             cluster.putConsumer("CACHE", WORKER);
+            assertThat(findTargetGroups(cluster, plan))
+                    .hasSize(2)
+                    .isEqualTo(findTargetGroups(cluster, cluster.plan(topology)))
+                    .doesNotContainAnyElementsOf(findTargetGroups(cluster, stale));
             assertSucceeds(cluster.apply(plan));
             assertThat(cluster.consumerNames("CACHE")).isEmpty();
 
@@ -80,5 +87,9 @@ final class ApprovalIT {
             assertRefused(cluster.apply(plan), "delete-APP-OLD", "created again");
             assertThat(cluster.streamNames()).contains("OLD");
         }
+    }
+
+    private static List<String> findTargetGroups(StreamCluster cluster, String plan) {
+        return cluster.showAsJson(plan).findValuesAsText("target_group");
     }
 }

@@ -40,8 +40,8 @@ public record ApprovalLimits(
         @JsonProperty("abandon_unlisted_replicas")
         ABANDON_UNLISTED_REPLICAS("Undeclared streams and consumers with no surviving replica may be missing from this"
                 + " plan. They lose their data, and do not stop the failover. `apply` names each such stream that it"
-                + " finds, and saves its configuration in the journal."),
-
+                + " finds, and saves its configuration in the journal. It also names new undeclared consumers that a"
+                + " step may reset, because they have one replica or are in memory, and continues."),
         /** To end a stalled or blocked move, new consumers may be reset, and ephemeral consumers deleted. */
         @JsonProperty("interrupt_new_consumers")
         INTERRUPT_NEW_CONSUMERS(

@@ -1,8 +1,6 @@
 package io.stretchc.recovery.plan;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.compile.ConsumerEdit;
@@ -11,9 +9,11 @@ import io.stretchc.language.jetstream.Subjects;
 import io.stretchc.language.topology.ConsumerSpec;
 import io.stretchc.language.topology.Presence;
 import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.platform.json.JsonText;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -49,17 +49,22 @@ public record ConsumerDifference(ConsumerSpec declared, Kind kind, List<StreamSe
 
     /** Returns whether an update takes subjects from the consumer. An interest stream then deletes their messages. */
     public boolean narrowsFilter() {
-        Map<String, JsonNode> oldValues =
-                changes.stream().collect(Collectors.toMap(StreamSettingChange::setting, StreamSettingChange::oldValue));
-        if (kind != Kind.UPDATE
-                || declared.filters().isEmpty()
-                || ConsumerEdit.FILTERS.stream().noneMatch(oldValues::containsKey)) {
-            return false;
-        }
-        List<String> before =
-                ConsumerSpec.filtersOf(setting -> oldValues.getOrDefault(setting, MissingNode.getInstance()));
-        return !Subjects.findUncovered(before.isEmpty() ? List.of(">") : before, declared.filters())
-                .isEmpty();
+        return kind == Kind.UPDATE && narrowsFilter(changes);
+    }
+
+    /** Returns whether these changes take subjects from a consumer. */
+    public static boolean narrowsFilter(List<StreamSettingChange> changes) {
+        List<String> before = findFilters(changes, StreamSettingChange::before);
+        List<String> after = findFilters(changes, StreamSettingChange::after);
+        return !after.isEmpty()
+                && !Subjects.findUncovered(before.isEmpty() ? List.of(">") : before, after)
+                        .isEmpty();
+    }
+
+    private static List<String> findFilters(
+            List<StreamSettingChange> changes, Function<StreamSettingChange, String> json) {
+        Map<String, String> values = changes.stream().collect(Collectors.toMap(StreamSettingChange::setting, json));
+        return ConsumerSpec.filtersOf(setting -> JsonText.parseOrMissing(values.getOrDefault(setting, "")));
     }
 
     /** Returns whether an update changes nothing but the filter, and takes no subject from it. */

@@ -114,6 +114,16 @@ public record LossEntry(
         return new StreamId(account, stream);
     }
 
+    /**
+     * Returns whether a restart or a stop deletes the messages. Plans of earlier versions record that as a deletion of
+     * exactly all messages, which no change of a setting or consumer is.
+     */
+    public boolean isLostWithMemory() {
+        return impact == Impact.MEMORY_EMPTIED
+                || (impact == Impact.MESSAGES_DELETED
+                        && new Deletion(messages, /* upperBound= */ false).equals(deleted));
+    }
+
     private long affectedMessages() {
         if (deleted != null) {
             return deleted.messages();
@@ -167,6 +177,9 @@ public record LossEntry(
         /** All replicas are alive, but new settings or the deletion of a consumer make nats-server delete messages. */
         @JsonProperty("messages_deleted")
         MESSAGES_DELETED,
+        /** The messages are only in the memory of servers that the plan restarts or stops. */
+        @JsonProperty("memory_emptied")
+        MEMORY_EMPTIED,
         /** The topology declares the stream absent, so the plan deletes it. */
         @JsonProperty("stream_deleted")
         STREAM_DELETED,

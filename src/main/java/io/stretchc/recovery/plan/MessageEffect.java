@@ -51,6 +51,8 @@ public record MessageEffect(
         SOURCE_STARTS_AGAIN,
         @JsonProperty("source_precedes_consumer")
         SOURCE_PRECEDES_CONSUMER,
+        @JsonProperty("scaled_to_one")
+        SCALED_TO_ONE,
         @JsonProperty("copying_ends")
         COPYING_ENDS,
         @JsonProperty("filter_widened")
@@ -86,6 +88,7 @@ public record MessageEffect(
                     SOURCE_KEEPS_POSITION,
                     SOURCE_STARTS_AGAIN,
                     SOURCE_PRECEDES_CONSUMER,
+                    SCALED_TO_ONE,
                     FILTER_WIDENED -> false;
             case COPYING_ENDS,
                     FILTER_NARROWED,

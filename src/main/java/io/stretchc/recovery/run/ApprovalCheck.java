@@ -1,6 +1,7 @@
 package io.stretchc.recovery.run;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.StreamConfig;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.compile.StreamSettingChange;
@@ -17,6 +18,7 @@ import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.LossEntry.Impact;
 import io.stretchc.recovery.plan.MessageEffect;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.risk.ConsumerResets;
 import io.stretchc.recovery.plan.risk.MemoryLosses;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.RecordedValues;
@@ -99,8 +101,7 @@ public final class ApprovalCheck {
         List<Step> stops =
                 present.steps().stream().filter(ApprovalCheck::stopsServers).toList();
         present.losses().stream()
-                .filter(loss ->
-                        isLostWithMemory(loss, stops, snapshot) ? !mayEmpty(loss, pending, snapshot) : !covers(loss))
+                .filter(loss -> loss.isLostWithMemory() ? !mayEmpty(loss, stops, pending, snapshot) : !covers(loss))
                 .forEach(loss -> excesses.add(Messages.format(
                         "stream `%s` has data at risk that the plan does not show: %s",
                         loss.id().path(), loss.reason())));
@@ -161,7 +162,9 @@ public final class ApprovalCheck {
     /** Describes the stream or consumer that has taken the name of an irreversible step's target. */
     Optional<String> findReplacedTarget(Step step, List<Step> pending, ClusterSnapshot snapshot) {
         return RecordedValues.findLaterCreation(step, snapshot)
-                .filter(created -> isAfterEveryStart(created, snapshot) || !hasRestartedAnyServer(pending, snapshot))
+                .filter(created -> isAfterEveryStart(created, snapshot)
+                        || !hasRestartedAnyServer(pending, snapshot)
+                        || (RecordedValues.hasOtherGroup(step, snapshot) && !hasChangedPeers(step, pending, snapshot)))
                 .map(created -> Messages.format(
                         "the target of the irreversible step %s was created again after the plan",
                         StepLabels.idAndTitle(step)));
@@ -182,6 +185,14 @@ public final class ApprovalCheck {
                 .anyMatch(restart -> pending.stream()
                         .noneMatch(
                                 step -> step.action().equals(restart) && !RecordedValues.hasRestarted(step, snapshot)));
+    }
+
+    /** New peers can give a stream and its consumers new Raft groups. */
+    private boolean hasChangedPeers(Step onTarget, List<Step> pending, ClusterSnapshot snapshot) {
+        return approved.steps().stream()
+                .filter(step -> Objects.equals(step.action().stream(), onTarget.action().stream()))
+                .filter(step -> ConsumerResets.changesPeers(step.action()))
+                .anyMatch(step -> !pending.contains(step) || !StepWork.isNeeded(step, snapshot));
     }
 
     private boolean allows(Allowance allowance) {
@@ -362,69 +373,104 @@ public final class ApprovalCheck {
         return allowsFor(Allowance.ABANDON_UNLISTED_REPLICAS, stream);
     }
 
-    private static boolean isLostWithMemory(LossEntry loss, List<Step> steps, ClusterSnapshot snapshot) {
-        return loss.impact() == Impact.MESSAGES_DELETED
-                && steps.stream().anyMatch(step -> stopsAllHolders(step, loss))
-                && loss.id()
-                        .in(snapshot)
-                        .filter(stream -> stream.config().isMemoryStorage())
-                        .isPresent();
-    }
-
     private static boolean stopsAllHolders(Step step, LossEntry loss) {
         return MemoryLosses.findStoppedServers(step.action()).containsAll(loss.survivors());
     }
 
-    /** The approval is for the messages of the process that the plan saw, not for those that a new one has received. */
-    private boolean mayEmpty(LossEntry loss, List<Step> pending, ClusterSnapshot snapshot) {
+    /**
+     * The approval is for the messages of the process that the plan saw, not for those that a new one has received.
+     *
+     * @param stops the present steps that stop servers
+     */
+    private boolean mayEmpty(LossEntry loss, List<Step> stops, List<Step> pending, ClusterSnapshot snapshot) {
         return loss.messages() == 0
-                || (shows(loss)
+                || stops.stream().noneMatch(step -> stopsAllHolders(step, loss))
+                || (lossesOf(loss.id()).stream().anyMatch(LossEntry::isLostWithMemory)
                         && pending.stream()
                                 .anyMatch(step -> step.risk() == Risk.IRREVERSIBLE
                                         && stopsAllHolders(step, loss)
                                         && !RecordedValues.hasRestarted(step, snapshot)));
     }
 
-    /** Returns the effects that are neither shown, with any count, nor the purpose of their change. */
+    /**
+     * Returns the effects that are neither shown, with any count, nor the purpose of their change. A stream whose lost
+     * replicas may be discarded may also be scaled down for that.
+     */
     List<MessageEffect> findUncoveredEffects(List<MessageEffect> effects) {
         return effects.stream()
                 .filter(effect -> limits != null && !effect.isImpliedByChange())
+                .filter(effect ->
+                        effect.cause() != MessageEffect.Cause.SCALED_TO_ONE || !mayDiscardLostReplicas(effect.stream()))
                 .filter(effect -> approved.messageEffects().stream().noneMatch(effect::isLike))
                 .toList();
     }
 
     // Consumers
 
+    /** An entry for unlisted consumers only says what could not be seen this time. */
     private List<String> findUncoveredConsumers(ConsumerLoss loss, ClusterSnapshot snapshot) {
         return loss.consumers().stream()
-                .filter(consumer -> limits != null && !covers(loss.streamId(), consumer, loss.outcome(), snapshot))
+                .filter(consumer -> limits != null && !loss.isAboutUnlisted())
+                .filter(consumer -> !covers(loss.streamId(), consumer, loss.outcome(), snapshot))
                 .toList();
     }
 
     /** A restore and a new replica of an interest stream are risks to the stream's consumers, whichever it then has. */
     private boolean covers(StreamId stream, String consumer, Outcome outcome, ClusterSnapshot snapshot) {
-        List<String> shown = approvedConsumers.getOrDefault(stream, List.of()).stream()
-                .filter(other -> other.outcome() == outcome)
-                .flatMap(other -> other.consumers().stream())
-                .toList();
+        List<String> shown = findShownConsumers(stream, outcome);
         return switch (outcome) {
             case KEPT, WAITS -> true;
             case DELETED -> shown.contains(consumer);
             case LOST ->
-                shown.contains(consumer) || losesAllMessages(stream, snapshot) || mayReset(stream, consumer, snapshot);
+                shown.contains(consumer)
+                        || losesAllMessages(stream)
+                        || wasUnlisted(stream, consumer, snapshot)
+                        || mayReset(stream, consumer, snapshot);
             case GOES_BACK -> !shown.isEmpty() || lossesOf(stream).stream().anyMatch(loss -> loss.backup() != null);
             case MAY_SKIP ->
-                !shown.isEmpty()
-                        || losesAllMessages(stream, snapshot)
-                        || allowsFor(Allowance.REPLICATE_INTEREST_STREAMS, stream);
+                !shown.isEmpty() || losesAllMessages(stream) || allowsFor(Allowance.REPLICATE_INTEREST_STREAMS, stream);
         };
     }
 
+    private List<String> findShownConsumers(StreamId stream, Outcome outcome) {
+        return approvedConsumers.getOrDefault(stream, List.of()).stream()
+                .filter(other -> other.outcome() == outcome)
+                .flatMap(other -> other.consumers().stream())
+                .toList();
+    }
+
+    /** Returns whether a consumer has no reachable replica, and the plan says that it could not list such consumers. */
+    private boolean wasUnlisted(StreamId stream, String consumer, ClusterSnapshot snapshot) {
+        return approvedConsumers.containsKey(LossEntry.UNLISTED_STREAMS)
+                && stream.in(snapshot)
+                        .flatMap(state -> state.consumer(consumer))
+                        .filter(ConsumerState::isListedOnly)
+                        .isPresent();
+    }
+
+    /** Returns a warning for the consumers of each stream that may be reset, although the plan does not name them. */
+    List<String> describeUnnamedResets(List<ConsumerLoss> covered) {
+        var warnings = new ArrayList<String>();
+        for (ConsumerLoss loss : covered) {
+            StreamId stream = loss.streamId();
+            var unnamed = new ArrayList<>(loss.consumers());
+            unnamed.removeAll(findShownConsumers(stream, Outcome.LOST));
+            if (loss.outcome() == Outcome.LOST
+                    && !loss.isAboutUnlisted()
+                    && !unnamed.isEmpty()
+                    && !losesAllMessages(stream)) {
+                warnings.add(Messages.format(
+                        "Warning: in stream `%s`, %s may be reset to the deliver policy. The plan could not list [it|them].",
+                        stream.path(), unnamed));
+            }
+        }
+        return warnings;
+    }
+
     /** No position has a meaning after that, unless the plan restores the messages from a backup. */
-    private boolean losesAllMessages(StreamId stream, ClusterSnapshot snapshot) {
+    private boolean losesAllMessages(StreamId stream) {
         return lossesOf(stream).stream()
-                .anyMatch(loss -> loss.backup() == null
-                        && (loss.impact().hasNoSurvivor() || isLostWithMemory(loss, approved.steps(), snapshot)));
+                .anyMatch(loss -> loss.backup() == null && (loss.impact().hasNoSurvivor() || loss.isLostWithMemory()));
     }
 
     private boolean mayReset(StreamId stream, String consumer, ClusterSnapshot snapshot) {

@@ -8,22 +8,30 @@ import io.stretchc.cluster.status.ConnectedClusters;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.ApprovalLimits.Allowance;
+import io.stretchc.recovery.plan.ConsumerLoss;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.MessageEffect;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.flow.MessageForecast;
+import io.stretchc.recovery.plan.flow.SkippedSources;
 import io.stretchc.recovery.plan.risk.ConsumerResets;
 import io.stretchc.recovery.plan.risk.MemoryLosses;
+import io.stretchc.recovery.plan.risk.RetentionLosses;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
+import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.RecordedValues;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -35,7 +43,7 @@ final class ApprovalGuard {
     /** How long an account may fail to list its streams, as it does right after an election, before the step continues. */
     private static final Duration STREAM_LISTING_TIMEOUT = Duration.ofSeconds(10);
 
-    /** How long a step waits for a risk to pass that an election, or a replica that is catching up, can explain. */
+    /** How long a step waits for a risk to pass: replicas catch up, and messages and consumers come and go. */
     private static final Duration PASSING_RISK_TIMEOUT = Duration.ofSeconds(10);
 
     private final ApplySession session;
@@ -43,6 +51,8 @@ final class ApprovalGuard {
     private final ApprovalCheck approval;
     private final ConsumerResets consumerResets;
     private final Map<StepId, ElapsedTimer> sinceRiskAppeared = new HashMap<>();
+    private final Map<StreamId, List<Step>> stepsWithTarget = new LinkedHashMap<>();
+    private final Set<String> warnings = new HashSet<>();
     private boolean hasListedAllLostStreams;
 
     ApprovalGuard(ApplySession session, ApprovalCheck approval) {
@@ -50,6 +60,12 @@ final class ApprovalGuard {
         this.plan = session.plan();
         this.approval = approval;
         this.consumerResets = new ConsumerResets(plan.version(), plan.steps());
+        for (Step step : plan.steps()) {
+            StreamId stream = step.action().stream();
+            if (stream != null && step.targetCreated() != null) {
+                stepsWithTarget.computeIfAbsent(stream, id -> new ArrayList<>()).add(step);
+            }
+        }
     }
 
     /**
@@ -61,45 +77,81 @@ final class ApprovalGuard {
      */
     boolean permitsCall(Step step, boolean isRetry, StepWatchdog watchdog, ClusterSnapshot snapshot)
             throws ApplyFailure, QueryFault, RecorderFault {
-        checkTarget(step, snapshot);
         if (isRetry) {
+            checkTargets(step, List.of(step), snapshot);
             return true;
         }
-        checkConsumers(step, snapshot);
-        return checkMemory(step, snapshot)
+        checkTargets(step, findTargetsToCheck(step.action()), snapshot);
+        return checkData(step, snapshot)
                 && checkLostStreams(step, watchdog, snapshot)
                 && checkMessageEffects(step, watchdog, snapshot);
     }
 
-    private void checkTarget(Step step, ClusterSnapshot snapshot) throws ApplyFailure {
-        Optional<String> replaced = step.targetCreated() == null
-                ? Optional.empty()
-                : approval.findReplacedTarget(step, findPendingSteps(), snapshot);
-        if (replaced.isPresent()) {
-            throw stopBefore(step, Reason.BEYOND_APPROVAL, List.of(replaced.get()));
+    /** Returns whether a repair may restart a server. No approval covers the messages that a new process has received. */
+    boolean permitsRepair(Step stalled, Action restart, ClusterSnapshot snapshot) {
+        List<StreamId> emptied = MemoryLosses.of(restart, snapshot).streams().stream()
+                .filter(loss -> loss.messages() > 0)
+                .map(LossEntry::id)
+                .toList();
+        if (!emptied.isEmpty() && hasRiskLasted(stalled)) {
+            String warning = Messages.format(
+                    "Warning: `%s` has not joined the meta group, and is not restarted because that would empty %s.",
+                    restart.restartedServer(), emptied);
+            if (warnings.add(warning)) {
+                session.say("  " + warning);
+            }
+        }
+        return emptied.isEmpty();
+    }
+
+    /** A restart or a move can hide that the target of a later step was replaced, so that is checked before them. */
+    private List<Step> findTargetsToCheck(Action action) {
+        return action.restartedServers().isEmpty()
+                ? stepsWithTarget.getOrDefault(action.stream(), List.of())
+                : stepsWithTarget.values().stream().flatMap(List::stream).toList();
+    }
+
+    private void checkTargets(Step step, List<Step> candidates, ClusterSnapshot snapshot) throws ApplyFailure {
+        List<String> replaced = candidates.stream()
+                .filter(other -> !session.progress.isDone(other.id()))
+                .filter(other ->
+                        RecordedValues.findLaterCreation(other, snapshot).isPresent())
+                .flatMap(other -> approval.findReplacedTarget(other, findPendingSteps(), snapshot).stream())
+                .toList();
+        if (!replaced.isEmpty()) {
+            throw stopBefore(step, Reason.BEYOND_APPROVAL, replaced);
         }
     }
 
-    /** A failover may reset undeclared consumers, and declared ones are not created while it runs. */
-    private void checkConsumers(Step step, ClusterSnapshot snapshot) throws ApplyFailure {
-        if (plan.allows(Allowance.ABANDON_UNLISTED_REPLICAS) || session.progress.wasCalled(step.id())) {
-            return;
-        }
-        var present = new Risks(List.of(), List.of(), consumerResets.findAt(step, snapshot), List.of());
-        List<String> excesses = approval.findExcesses(present, List.of(), snapshot);
+    /**
+     * Checks the risks that a snapshot shows. A failover never waits for the consumers that new peers put at risk: the
+     * plan lists the declared ones, and the others are only named.
+     */
+    private boolean checkData(Step step, ClusterSnapshot snapshot) throws ApplyFailure, RecorderFault {
+        MemoryLosses inMemory = MemoryLosses.of(step.action(), snapshot);
+        List<ConsumerLoss> ofNewPeers =
+                session.progress.wasCalled(step.id()) ? List.of() : consumerResets.findAt(step, snapshot);
+        List<ConsumerLoss> consumers = Stream.concat(inMemory.consumers().stream(), ofNewPeers.stream())
+                .toList();
+        var present = new Risks(
+                inMemory.isEmpty() ? List.of() : List.of(step),
+                Stream.concat(inMemory.streams().stream(), RetentionLosses.of(step.action(), snapshot).stream())
+                        .toList(),
+                plan.allows(Allowance.ABANDON_UNLISTED_REPLICAS) ? inMemory.consumers() : consumers,
+                SkippedSources.ofSteps(List.of(step), snapshot, plan.version()).getOrDefault(step.id(), List.of()));
+        List<String> excesses = approval.findExcesses(present, List.of(step), snapshot);
         if (!excesses.isEmpty()) {
-            throw stopBefore(step, Reason.UNPLANNED_LOSS, excesses);
+            if (hasRiskLasted(step)) {
+                throw stopBefore(step, Reason.UNPLANNED_LOSS, excesses);
+            }
+            return false;
         }
-    }
-
-    private boolean checkMemory(Step step, ClusterSnapshot snapshot) throws ApplyFailure {
-        MemoryLosses lost = MemoryLosses.of(step.action(), snapshot);
-        var present = new Risks(List.of(step), lost.streams(), lost.consumers(), List.of());
-        List<String> excesses = lost.isEmpty() ? List.of() : approval.findExcesses(present, List.of(step), snapshot);
-        if (!excesses.isEmpty() && hasRiskLasted(step)) {
-            throw stopBefore(step, Reason.UNPLANNED_LOSS, excesses);
+        for (String warning : approval.describeUnnamedResets(consumers)) {
+            if (warnings.add(warning)) {
+                session.note(step, warning);
+            }
         }
-        return excesses.isEmpty();
+        return true;
     }
 
     private boolean checkMessageEffects(Step step, StepWatchdog watchdog, ClusterSnapshot snapshot)

@@ -100,12 +100,15 @@ public final class ReplanningEngine {
             approved.recorder().write(entry);
             progress.add(entry);
         }
+        List<String> resets =
+                ApprovalCheck.of(current, approved.topology()).describeUnnamedResets(successor.consumers());
         current = successor;
         successorsLeft--;
         approved.listener()
                 .say(successor.withAccountNames(Messages.format(
                         "Planned the rest again, because %s. Successor plan %s is within the approval, and has %s [step|steps].",
                         reason, Plan.shortId(encoded.id()), successor.steps().size())));
+        resets.forEach(warning -> approved.listener().say("  " + successor.withAccountNames(warning)));
     }
 
     /** Does what {@link Engine#run} does. No successor is used that lacks the step to pause after. */

@@ -192,7 +192,9 @@ final class StepRepairs {
             boolean mayRestart =
                     restarts == 0 || (restarts < MAX_RESTARTS && BlockedPeers.isUnheardByMetaLeader(server, snapshot));
             boolean isStuck = mayRestart && snapshot.server(server).isPresent() && needsRestart.test(server, snapshot);
-            return isStuck ? restartRequest(snapshot) : Optional.empty();
+            return isStuck && session.approvalGuard.permitsRepair(step, restart, snapshot)
+                    ? restartRequest(snapshot)
+                    : Optional.empty();
         }
 
         /** A run that was killed during the restart leaves the server down. The driver then only starts it. */

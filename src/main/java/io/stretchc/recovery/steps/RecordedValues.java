@@ -1,7 +1,6 @@
 package io.stretchc.recovery.steps;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.platform.text.Messages;
@@ -23,33 +22,56 @@ public final class RecordedValues {
 
     private RecordedValues() {}
 
+    /** What tells a stream or consumer from another of the same name. */
+    private record Identity(Instant created, @Nullable String raftGroup) {
+        static Optional<Identity> of(@Nullable Instant created, @Nullable String raftGroup) {
+            return Optional.ofNullable(created).map(time -> new Identity(time, raftGroup));
+        }
+    }
+
     /** Binds an irreversible step to the stream or consumer that it deletes or edits. Returns other steps as they are. */
     public static Step recordTarget(Step step, ClusterSnapshot snapshot) {
         return step.risk() == Risk.IRREVERSIBLE
-                ? findTargetCreation(step.action(), snapshot)
-                        .map(step::withTargetCreated)
+                ? findTarget(step.action(), snapshot)
+                        .map(target -> step.withTarget(target.created(), target.raftGroup()))
                         .orElse(step)
                 : step;
     }
 
-    /** Returns when a step's target was created, if that is later than for the one that it was planned for. */
+    /**
+     * Returns when a step's target was created, if that is later than for the one that it was planned for. A target that
+     * still has the recorded Raft group is the same one, whatever time it reports.
+     */
     public static Optional<Instant> findLaterCreation(Step step, ClusterSnapshot snapshot) {
         return Optional.ofNullable(step.targetCreated())
-                .flatMap(recorded -> findTargetCreation(step.action(), snapshot)
+                .flatMap(recorded -> findTarget(step.action(), snapshot)
+                        .filter(target -> step.targetGroup() == null
+                                || !step.targetGroup().equals(target.raftGroup()))
+                        .map(Identity::created)
                         .filter(created -> created.isAfter(recorded.plus(CREATION_TIME_TOLERANCE))));
     }
 
+    /** Returns whether a step's target is known to have another Raft group than the one that it was planned for. */
+    public static boolean hasOtherGroup(Step step, ClusterSnapshot snapshot) {
+        return step.targetGroup() != null
+                && findTarget(step.action(), snapshot)
+                        .map(Identity::raftGroup)
+                        .filter(group -> !group.equals(step.targetGroup()))
+                        .isPresent();
+    }
+
     /** A target that already has the new values does not count, because the action may have created it. */
-    private static Optional<Instant> findTargetCreation(Action action, ClusterSnapshot snapshot) {
+    private static Optional<Identity> findTarget(Action action, ClusterSnapshot snapshot) {
         Optional<StreamState> stream = Optional.ofNullable(action.stream()).flatMap(id -> id.in(snapshot));
         if (action instanceof ConsumerAction change) {
             return stream.flatMap(state -> state.consumer(change.consumer()))
                     .filter(consumer -> change.deletesConsumer() || lacksAny(change.changes(), consumer.json()))
-                    .map(ConsumerState::created);
+                    .flatMap(consumer -> Identity.of(consumer.created(), consumer.raftGroup()));
         }
         return stream.filter(state -> action.is(Trait.DELETES_STREAM)
                         || lacksAny(action.settingChanges(), state.config().json()))
-                .map(state -> state.live().latestCreation());
+                .flatMap(state ->
+                        Identity.of(state.live().latestCreation(), state.live().raftGroup()));
     }
 
     private static boolean lacksAny(List<StreamSettingChange> changes, String config) {

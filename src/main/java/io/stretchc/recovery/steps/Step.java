@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  *     them; null for other steps, and in plans of earlier versions
  * @param targetCreated when the stream or consumer was created that the step deletes or changes irreversibly, which tells
  *     it from a later one of the same name; null for other steps, and if it is unknown
+ * @param targetGroup the name of that target's Raft group, which does so even after a restart; null likewise
  */
 public record Step(
         @JsonProperty("id") @Stored(pattern = "[A-Za-z0-9_.~-]+")
@@ -42,7 +43,10 @@ public record Step(
         String previousValue,
 
         @JsonProperty("target_created") @Stored(optional = true) @Nullable
-        Instant targetCreated) {
+        Instant targetCreated,
+
+        @JsonProperty("target_group") @Stored(optional = true) @Nullable
+        String targetGroup) {
     public Step {
         // Which changes of a stream have a command depends on the version of stretchc that made the plan.
         int count = byHand.commands().size();
@@ -65,7 +69,7 @@ public record Step(
             ByHand byHand,
             String reason,
             @Nullable String previousValue) {
-        this(id, action, before, after, within, risk, undo, byHand, reason, previousValue, null);
+        this(id, action, before, after, within, risk, undo, byHand, reason, previousValue, null, null);
     }
 
     /** Creates a step that replaces no value. */
@@ -95,11 +99,12 @@ public record Step(
                 byHand,
                 reason + " " + why,
                 previousValue,
-                targetCreated);
+                targetCreated,
+                targetGroup);
     }
 
-    Step withTargetCreated(Instant time) {
-        return new Step(id, action, before, after, within, risk, undo, byHand, reason, previousValue, time);
+    Step withTarget(Instant created, @Nullable String group) {
+        return new Step(id, action, before, after, within, risk, undo, byHand, reason, previousValue, created, group);
     }
 
     /** Returns the command line with the given purpose, which must be one of the action's {@link Action#commands()}. */

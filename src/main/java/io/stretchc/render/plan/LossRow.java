@@ -54,8 +54,7 @@ record LossRow(String name, Severity severity, String messages, String atRisk, S
 
     /** Returns one row for the consumers of each stream that share an outcome, the worst first. */
     static List<LossRow> ofConsumers(Plan plan) {
-        Stream<LossRow> losses =
-                plan.consumers().stream().map(loss -> ofConsumerLoss(loss).withName(nameOf(loss, plan)));
+        Stream<LossRow> losses = plan.consumers().stream().map(loss -> ofConsumerLoss(loss, plan));
         Stream<LossRow> effects = plan.messageEffects().stream()
                 .filter(effect -> effect.consumer() != null)
                 .map(effect ->
@@ -88,7 +87,7 @@ record LossRow(String name, Severity severity, String messages, String atRisk, S
     }
 
     private static LossRow ofTemporaryOutage(LossEntry loss) {
-        return loss.impact().keepsAllMessages() || loss.impact().isAboutDamage()
+        return loss.impact().keepsAllMessages() || loss.impact().isAboutDamage() || loss.deleted() != null
                 ? ofPermanentChange(loss)
                 : row(loss, Severity.UNAVAILABLE, "none if the site rejoins", "no quorum until then");
     }
@@ -105,7 +104,10 @@ record LossRow(String name, Severity severity, String messages, String atRisk, S
             case NONE_ALIVE, SINGLE_LOST -> row(loss, Severity.TOTAL_LOSS, "all messages", "no replica left");
             case MINORITY_ALIVE, ONE_COPY_ALIVE ->
                 row(loss, Severity.PARTIAL_LOSS, messagesAfter(loss.lastSequence()), describeSurvivors(loss));
-            case MESSAGES_DELETED -> row(loss, Severity.PARTIAL_LOSS, describeDeletion(loss), "no longer retained");
+            case MESSAGES_DELETED, MEMORY_EMPTIED ->
+                loss.isLostWithMemory()
+                        ? row(loss, Severity.TOTAL_LOSS, describeDeletion(loss), "only in memory")
+                        : row(loss, Severity.PARTIAL_LOSS, describeDeletion(loss), "no longer retained");
             case STREAM_DELETED -> row(loss, Severity.TOTAL_LOSS, describeDeletion(loss), "stream is deleted");
             case FEWER_SITES -> row(loss, Severity.LESS_REDUNDANT, "fault tolerance", "replicas in fewer sites");
             case FEWER_REPLICAS -> row(loss, Severity.LESS_REDUNDANT, "fault tolerance", "fewer replicas");
@@ -143,9 +145,12 @@ record LossRow(String name, Severity severity, String messages, String atRisk, S
         return (deleted.upperBound() ? "up to " : "") + Messages.formatCount(deleted.messages(), "message");
     }
 
-    private static LossRow ofConsumerLoss(ConsumerLoss loss) {
-        return switch (loss.outcome()) {
-            case LOST -> row(loss, Severity.TOTAL_LOSS, "position", "reset to the deliver policy");
+    private static LossRow ofConsumerLoss(ConsumerLoss loss, Plan plan) {
+        LossRow row = switch (loss.outcome()) {
+            case LOST ->
+                loss.isAboutUnlisted()
+                        ? row(loss, Severity.PARTIAL_LOSS, "position", "may have no replica left")
+                        : row(loss, Severity.TOTAL_LOSS, "position", "reset to the deliver policy");
             case DELETED -> row(loss, Severity.TOTAL_LOSS, "position", "consumer is deleted");
             case GOES_BACK -> row(loss, Severity.PARTIAL_LOSS, "acks since the backup", "restored from backup");
             case KEPT -> row(loss, Severity.PARTIAL_LOSS, "recent acks", "quorum lost");
@@ -153,6 +158,8 @@ record LossRow(String name, Severity severity, String messages, String atRisk, S
                 row(loss, Severity.PARTIAL_LOSS, "unconsumed messages", "new replica of an interest stream");
             case WAITS -> row(loss, Severity.UNAVAILABLE, "none if its servers rejoin", "no delivery until then");
         };
+        return new LossRow(
+                nameOf(loss, plan), row.severity, "", row.atRisk, row.cause, plan.withAccountNames(row.explanation));
     }
 
     private static LossRow row(ConsumerLoss loss, Severity severity, String atRisk, String cause) {
@@ -164,6 +171,11 @@ record LossRow(String name, Severity severity, String messages, String atRisk, S
     }
 
     private static String nameOf(ConsumerLoss loss, Plan plan) {
+        if (loss.isAboutUnlisted()) {
+            return loss.streamId().equals(LossEntry.UNLISTED_STREAMS)
+                    ? "unlisted consumers"
+                    : "unlisted consumers of " + plan.displayName(loss.streamId());
+        }
         return (loss.consumers().size() == 1 ? "consumer " : "consumers ") + String.join(", ", loss.consumers())
                 + " of " + plan.displayName(new StreamId(loss.account(), loss.stream()));
     }

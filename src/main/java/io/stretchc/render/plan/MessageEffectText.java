@@ -25,6 +25,9 @@ record MessageEffectText(String cause, String explanation) {
             case SOURCE_PRECEDES_CONSUMER -> new MessageEffectText("no interest yet", Messages.format("""
                 The interest stream discards messages of `%s` that it copies before the plan has created or changed its
                 consumers.""", origin));
+            case SCALED_TO_ONE -> new MessageEffectText("scaled to one replica", Messages.format("""
+                Some messages that `%s` receives while the stream is scaled to one replica may never be copied by this
+                version of nats-server.""", origin));
             case COPYING_ENDS ->
                 new MessageEffectText(
                         "copying ends",

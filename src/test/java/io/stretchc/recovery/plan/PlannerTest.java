@@ -15,7 +15,6 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.LossEntry.Impact;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.warning.AvailabilityWarning;
-import io.stretchc.recovery.plan.warning.ConsumerWarning;
 import io.stretchc.recovery.plan.warning.DataWarning;
 import io.stretchc.recovery.plan.warning.ObservationWarning;
 import io.stretchc.recovery.plan.warning.PlacementWarning;
@@ -197,15 +196,10 @@ class PlannerTest {
                 LostSite.of(version).gap("account APP", "no meta leader"), LostSite.RICH, RECOVER, null));
 
         assertThat(warningsOn.apply("2.15.1"))
-                .containsExactly(
-                        DataWarning.StreamNotRecreated.class,
-                        ObservationWarning.StreamsUnlisted.class,
-                        ConsumerWarning.ConsumersUnlisted.class);
+                .containsExactly(DataWarning.StreamNotRecreated.class, ObservationWarning.StreamsUnlisted.class);
         assertThat(warningsOn.apply("2.12.15"))
                 .containsExactly(
-                        DataWarning.StandInsReviveStreamsEmpty.class,
-                        ServerWarning.LostServersMustStayDown.class,
-                        ConsumerWarning.ConsumersUnlisted.class);
+                        DataWarning.StandInsReviveStreamsEmpty.class, ServerWarning.LostServersMustStayDown.class);
     }
 
     @Test

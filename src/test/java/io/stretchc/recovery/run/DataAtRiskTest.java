@@ -3,6 +3,7 @@ package io.stretchc.recovery.run;
 import static io.stretchc.recovery.run.ApplyFailures.assertRefused;
 import static io.stretchc.recovery.run.ApplyFailures.assertStopped;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.stretchc.Topologies;
@@ -12,10 +13,13 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.journal.Progress;
+import io.stretchc.recovery.journal.RepairKind;
+import io.stretchc.recovery.plan.AlteredPlans;
 import io.stretchc.recovery.plan.ApprovalLimits;
 import io.stretchc.recovery.plan.ConsumerLoss;
 import io.stretchc.recovery.plan.LossEntry;
@@ -31,9 +35,15 @@ import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.simulate.PlanVerifier;
 import io.stretchc.recovery.simulate.World;
 import io.stretchc.recovery.steps.RebootHost;
+import io.stretchc.recovery.steps.RestartServer;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.render.Screen;
+import io.stretchc.render.plan.PlanSummary;
+import java.time.Instant;
 import java.util.List;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -111,6 +121,79 @@ class DataAtRiskTest {
                 .containsExactly(tuple(CACHE, new LossEntry.Deletion(5, /* upperBound= */ false)));
         assertThat(irreversibleSteps(plan)).containsExactly("configure-us_3");
         assertThat(plan.needsApprovalById()).isTrue();
+    }
+
+    @Test
+    void theCauseIsShownAlsoForAPlanThatRecordsADeletion() throws Exception {
+        Plan plan = plan(withCache(inMemory("us_3")), RESTART);
+        LossEntry loss = plan.losses().get(0);
+        Plan earlier = AlteredPlans.losses(plan, List.of(asDeletion(loss, loss.messages())));
+
+        assertThat(loss.impact()).isEqualTo(LossEntry.Impact.MEMORY_EMPTIED);
+        for (Plan stored : List.of(plan, earlier)) {
+            assertThat(PlanSummary.dataAtRisk(stored, Screen.FILE)).containsPattern("APP/cache .* only in memory");
+            checkStart(stored, input(withCache(inMemory("us_3"))));
+        }
+    }
+
+    @Test
+    void aLowerLimitDoesNotApproveEmptyingTheStream() {
+        Plan plan = plan(withCache(inMemory("us_3")), RESTART);
+        Plan lowering =
+                AlteredPlans.losses(plan, List.of(asDeletion(plan.losses().get(0), 1)));
+
+        assertRefused(() -> checkStart(lowering, input(withCache(inMemory("us_3")))), Reason.PLAN_STALE);
+    }
+
+    private static LossEntry asDeletion(LossEntry loss, long deleted) {
+        return new LossEntry(
+                loss.account(),
+                loss.stream(),
+                LossEntry.Impact.MESSAGES_DELETED,
+                loss.survivors(),
+                loss.messages(),
+                loss.lastSequence(),
+                loss.reason(),
+                null,
+                new LossEntry.Deletion(deleted, /* upperBound= */ false));
+    }
+
+    @Test
+    void anUnreachablePeerDoesNotKeepAPositionThatIsInMemory() {
+        ClusterFixture cluster = ClusterFixture.healthy();
+        cluster.stream("foo").consumerConfig = "{\"mem_storage\":true}";
+        var restart = new RestartServer(new ServerName("emea_1"), Role.SERVER);
+
+        assertThat(MemoryLosses.of(restart, cluster.snapshot()).consumers()).isEmpty();
+        assertThat(MemoryLosses.of(restart, cluster.killed("us_1", "us_2").snapshot())
+                        .consumers())
+                .flatExtracting(ConsumerLoss::consumers)
+                .containsExactly("dur");
+    }
+
+    @Test
+    void aRepairRestartsNoServerWithMessagesOnlyInMemory() throws Exception {
+        SimulatedRun run = StuckClusters.needing(RepairKind.RESTART_SERVER).run();
+        UnaryOperator<ClusterSnapshot> stuck = run.cluster().snapshotFilter;
+        run.cluster().snapshotFilter = seen -> {
+            Stream<StreamState> caches = seen.servers().stream().map(server -> inMemoryOn(server.name()));
+            return stuck.apply(seen.with(seen.servers(), seen.meta(), Lists.concat(seen.streams(), caches.toList())));
+        };
+
+        assertThatThrownBy(run::runToEnd).isInstanceOf(ApplyFailure.class);
+        assertThat(run.cluster().calls()).noneMatch(call -> call.startsWith("restart "));
+        assertThat(run.printedLines).anyMatch(line -> line.contains("is not restarted"));
+    }
+
+    private static StreamState inMemoryOn(ServerName server) {
+        StreamState cache = CACHE.in(withCache(inMemory("us_3")).snapshot()).orElseThrow();
+        return new StreamState(
+                CACHE.account(),
+                server.text(),
+                cache.config(),
+                List.of(),
+                List.of(),
+                new StreamState.Live(server, List.of(new StreamState.Replica(server, 5, 50, 1, 5))));
     }
 
     @Test
@@ -244,8 +327,13 @@ class DataAtRiskTest {
     private static SimulatedRun drainWithNewConsumer(int replicas) throws Exception {
         var drain = SimulatedRun.of("evacuate", "2.10.27");
         drain.runUntil("close-us_3");
+        addConsumer(drain, replicas);
+        return drain;
+    }
+
+    private static void addConsumer(SimulatedRun run, int replicas) {
         List<ServerName> peers = List.of(new ServerName("emea_1"));
-        drain.cluster()
+        run.cluster()
                 .servers
                 .consumers
                 .put(
@@ -257,7 +345,6 @@ class DataAtRiskTest {
                                 peers,
                                 peers.get(0),
                                 /* missedMove= */ false));
-        return drain;
     }
 
     @Test
@@ -266,6 +353,83 @@ class DataAtRiskTest {
 
         assertStopped(drain::runToEnd, Reason.UNPLANNED_LOSS).hasMessageContaining("`billing`");
         assertThat(drain.doneSteps()).contains("await-APP-usr3").doesNotContain("move-APP-foo");
+    }
+
+    @Test
+    void aConsumerThatIsSoonDeletedAgainStopsNothing() throws Exception {
+        SimulatedRun drain = drainWithNewConsumer(1);
+        Instant deletion = drain.cluster().now().plusSeconds(8);
+        drain.cluster().snapshotFilter = seen -> {
+            if (drain.cluster().now().isAfter(deletion)) {
+                drain.cluster().servers.consumers.delete(new StreamId("APP", "foo"), "billing");
+            }
+            return seen;
+        };
+
+        drain.runToEnd();
+
+        assertThat(drain.doneSteps()).contains("await-APP-foo");
+    }
+
+    @Test
+    void aFailoverNamesANewConsumerThatItMayResetAndContinues() throws Exception {
+        var failover = SimulatedRun.of("recover", "2.10.27");
+        failover.runUntil("attest-us");
+        addConsumer(failover, 1);
+
+        failover.runToEnd();
+
+        assertThat(failover.printedLines)
+                .filteredOn(line -> line.contains("`billing` may be reset"))
+                .hasSize(1);
+    }
+
+    @Test
+    void aSuccessorNamesAConsumerThatThePlanDidNotShow() throws Exception {
+        var failover = SimulatedRun.of("recover", "2.10.27");
+        ClusterFixture later = LostSite.of("2.10.27");
+        later.stream("foo").unseen.add("billing");
+        Plan successor =
+                LostSite.planned(LostSite.result(later, LostSite.RICH, new Scenario.Recover(new SiteName("us")), null));
+
+        new ReplanningEngine(failover.setup(), new Progress(), Runnable::run, new SimulatedReplanner(failover))
+                .continueWith(successor, "the cluster has changed");
+
+        assertThat(failover.printedLines).anyMatch(line -> line.contains("`billing` may be reset"));
+    }
+
+    @Test
+    void theEntryForUnlistedConsumersCoversOnlyThoseWithoutAReplica() {
+        var failover = new Scenario.Recover(new SiteName("us"));
+        ClusterFixture later = LostSite.of("2.10.27");
+        later.stream("foo").unseen.add("lost");
+        Plan blind = LostSite.planned(LostSite.result(
+                LostSite.of("2.10.27").gap("account APP", "no meta leader"), LostSite.RICH, failover, null));
+        Plan seeing = LostSite.planned(LostSite.result(LostSite.of("2.10.27"), LostSite.RICH, failover, null));
+        var reset = new ConsumerLoss("APP", "foo", List.of("dur", "lost"), ConsumerLoss.Outcome.LOST, "A reason.");
+        Function<Plan, List<String>> excessesOf = plan -> ApprovalCheck.of(
+                        plan.withLimits(ApprovalLimits.EXACT), LostSite.RICH)
+                .findExcesses(new Risks(List.of(), List.of(), List.of(reset), List.of()), List.of(), later.snapshot());
+
+        assertThat(PlanSummary.dataAtRisk(blind, Screen.FILE)).contains("unlisted consumers");
+        assertThat(excessesOf.apply(blind))
+                .singleElement()
+                .asString()
+                .contains("`dur`")
+                .doesNotContain("`lost`");
+        assertThat(excessesOf.apply(seeing)).singleElement().asString().contains("`lost`");
+    }
+
+    @Test
+    void aFailoverListsAnInterestStreamWhoseConsumersItCannotSee() {
+        ClusterFixture lost = LostSite.of("2.10.27").gap("account APP", "no meta leader");
+        lost.stream("foo").retention = "interest";
+        lost.stream("foo").consumer = false;
+
+        Plan plan =
+                LostSite.planned(LostSite.result(lost, LostSite.RICH, new Scenario.Recover(new SiteName("us")), null));
+
+        assertThat(plan.streamsWithUnconsumedMessagesAtRisk()).containsExactly(new StreamId("APP", "foo"));
     }
 
     @Test

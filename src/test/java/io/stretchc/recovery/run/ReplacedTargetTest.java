@@ -21,14 +21,18 @@ import io.stretchc.recovery.steps.StreamId;
 import java.time.Instant;
 import java.util.List;
 import java.util.regex.Matcher;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An irreversible step is approved once, and only for the stream or consumer that the plan saw. */
 class ReplacedTargetTest {
 
     private static final StreamId FOO = new StreamId("APP", "foo");
+    private static final String GROUP = "R3F-first";
+    private static final String OTHER_GROUP = "R3F-second";
     private static final Instant CREATED = Instant.parse("2025-06-01T00:00:00Z");
 
     /** The servers of the fixture have started between these two. */
@@ -53,18 +57,23 @@ class ReplacedTargetTest {
         return new PlanInput(
                 Topologies.resolve(text),
                 Topologies.source(text),
-                createdAt(ClusterFixture.healthy().snapshot(), created),
+                identified(ClusterFixture.healthy().snapshot(), created, GROUP),
                 "sha256:s",
                 null);
     }
 
+    /** Returns the snapshot of servers that report no Raft group. */
     private static ClusterSnapshot createdAt(ClusterSnapshot snapshot, Instant created) {
+        return identified(snapshot, created, null);
+    }
+
+    private static ClusterSnapshot identified(ClusterSnapshot snapshot, Instant created, @Nullable String group) {
         StreamState stream = FOO.in(snapshot).orElseThrow();
         StreamState.Live live = stream.live();
         StreamState dated = stream.with(
                 stream.members(),
                 stream.consumers().stream()
-                        .map(consumer -> consumer.createdAt(created))
+                        .map(consumer -> consumer.createdAt(created).inRaftGroup(group))
                         .toList(),
                 new StreamState.Live(
                         live.listed(),
@@ -75,6 +84,7 @@ class ReplacedTargetTest {
                         null,
                         /* unassigned= */ false,
                         created,
+                        group,
                         null,
                         null));
         return new ClusterSnapshot(
@@ -130,6 +140,68 @@ class ReplacedTargetTest {
                 .isEmpty();
         assertThat(approval.findChangedTargets(plan.irreversible(), createdAt(input.snapshot(), AFTER_THE_STARTS)))
                 .hasSize(1);
+    }
+
+    @ParameterizedTest
+    @MethodSource("declarations")
+    void aTargetThatWasCreatedAgainBeforeARestartOfThePlanHasAnotherGroup(String declaration) {
+        PlanInput input = input(declaration, CREATED);
+        Plan plan = plan(input, List.of(new ServerName("us_2"), new ServerName("us_3")));
+
+        assertThat(ApprovalCheck.of(plan, input.topology())
+                        .findChangedTargets(
+                                plan.irreversible(), identified(input.snapshot(), BEFORE_THE_STARTS, OTHER_GROUP)))
+                .hasSize(1);
+    }
+
+    @ParameterizedTest
+    @MethodSource("declarations")
+    void aTargetWithItsGroupIsTheSameWhateverTimeItReports(String declaration) {
+        PlanInput input = input(declaration, CREATED);
+        Plan plan = plan(input, List.of());
+
+        assertThat(ApprovalCheck.of(plan, input.topology())
+                        .findChangedTargets(plan.steps(), identified(input.snapshot(), BEFORE_THE_STARTS, GROUP)))
+                .isEmpty();
+    }
+
+    private static SimulatedRun restartAndScale() {
+        PlanInput input = input(
+                "subjects: [\"foo.>\"], replicas: 1, placement: ha1, consumers: [{ name: dur, state: absent }]",
+                CREATED);
+        Plan plan = plan(input, List.of(new ServerName("us_2"), new ServerName("us_3")));
+        assertThat(LostSite.ids(plan))
+                .containsSubsequence("configure-us_3", "scale-APP-foo", "delete-consumer-APP-foo-dur");
+        return new SimulatedRun(
+                new PlannedScenario("converge", World.of(input.snapshot(), input.topology()), input.topology(), plan));
+    }
+
+    @Test
+    void scalingByThePlanExplainsAnotherGroup() {
+        PlannedScenario scenario = restartAndScale().scenario();
+        ClusterSnapshot regrouped = identified(ClusterFixture.healthy().snapshot(), BEFORE_THE_STARTS, OTHER_GROUP);
+
+        assertThat(ApprovalCheck.of(scenario.plan(), scenario.topology())
+                        .findChangedTargets(scenario.plan().irreversible(), regrouped))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aTargetIsCheckedBeforeARestartOrScalingCanHideItsReplacement(int restarts) {
+        SimulatedRun run = restartAndScale();
+        StreamState foo = FOO.in(ClusterFixture.healthy().snapshot()).orElseThrow();
+        run.cluster().snapshotFilter = seen -> run.cluster().completedRestarts < restarts
+                ? seen
+                : identified(
+                        StuckClusters.withFoo(
+                                seen, stream -> stream.with(stream.members(), foo.consumers(), stream.live())),
+                        BEFORE_THE_STARTS,
+                        OTHER_GROUP);
+
+        assertStopped(run::runToEnd, Reason.BEYOND_APPROVAL).hasMessageContaining("created again");
+        assertThat(run.cluster().completedRestarts).isEqualTo(restarts);
+        assertThat(run.doneSteps()).doesNotContain("scale-APP-foo");
     }
 
     @Test

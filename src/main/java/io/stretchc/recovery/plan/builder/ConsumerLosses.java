@@ -15,8 +15,6 @@ import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.plan.risk.ConsumerResets;
-import io.stretchc.recovery.plan.warning.ConsumerWarning;
-import io.stretchc.recovery.plan.warning.PlanWarning;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.ArrayList;
@@ -39,6 +37,10 @@ import java.util.stream.Stream;
 final class ConsumerLosses {
     private final PlanningContext context;
     private final boolean isLossPermanent;
+
+    /** Whether a step removes a lost server, or starts one in its place. */
+    private final boolean givesUpServers;
+
     private final Set<String> reachablePeerIds = new HashSet<>();
 
     private final ConsumerResets resets;
@@ -48,6 +50,10 @@ final class ConsumerLosses {
     ConsumerLosses(PlanningContext context, Scenario scenario, List<Step> steps) {
         this.context = context;
         isLossPermanent = scenario.recovers();
+        givesUpServers = steps.stream()
+                .map(Step::action)
+                .anyMatch(action ->
+                        isLossPermanent && (action.removedMetaPeer() != null || action.startedServer() != null));
         resets = new ConsumerResets(context.version(), steps);
         context.reachableServers().values().forEach(server -> reachablePeerIds.add(server.peer()));
         steps.stream()
@@ -66,23 +72,19 @@ final class ConsumerLosses {
                 losses.addAll(findUnavailableConsumers(stream));
             }
         }
+        findUnlistedConsumers().ifPresent(losses::add);
         return losses;
     }
 
-    /**
-     * Warns of consumers that exist only on unreachable servers. They cannot be named if their account was not listed.
-     */
-    Optional<PlanWarning> describeUnlistedConsumers() {
+    /** Consumers that exist only on unreachable servers cannot be named if their account was not listed. */
+    private Optional<ConsumerLoss> findUnlistedConsumers() {
         List<StreamId> streams = context.streams(stream -> stream.isDegraded() && !stream.hasNoSurvivor())
-                .filter(stream -> isLossPermanent || resets.changesPeersOf(stream.id()))
+                .filter(stream -> givesUpServers || resets.changesPeersOf(stream.id()))
                 .filter(stream ->
                         context.snapshot().gaps().stream().anyMatch(gap -> gap.isAboutAccount(stream.account())))
                 .map(StreamAssessment::id)
                 .toList();
-        if (streams.isEmpty()) {
-            return Optional.empty();
-        }
-        return Optional.of(new ConsumerWarning.ConsumersUnlisted(streams));
+        return streams.isEmpty() ? Optional.empty() : Optional.of(ConsumerLoss.ofUnlisted(streams));
     }
 
     /** A declared consumer with fewer replicas than its stream may have been only on the lost servers. */
@@ -157,8 +159,7 @@ final class ConsumerLosses {
             case GOES_BACK ->
                 "Messages acknowledged after the backup may be redelivered, because consumers are"
                         + " restored at their positions in the backup. Consumers created after the backup are lost.";
-            case DELETED -> throw new IllegalArgumentException("the planner that deletes a consumer explains that");
-            case MAY_SKIP -> InterestStreams.REASON;
+            case DELETED, MAY_SKIP -> throw new IllegalArgumentException(outcome + " is no result of an outage");
             case WAITS -> Messages.format("""
                 Delivery pauses until %s [is|are] back, then resumes from the same position.""", namesOrPlaceholder(unreachable));
         };

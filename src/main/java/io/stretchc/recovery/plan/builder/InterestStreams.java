@@ -1,6 +1,5 @@
 package io.stretchc.recovery.plan.builder;
 
-import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.IncompleteReplicas;
 import io.stretchc.recovery.plan.ApprovalLimits.Allowance;
 import io.stretchc.recovery.plan.ConsumerLoss;
@@ -12,24 +11,26 @@ import java.util.List;
 
 /** Reports the consumers of interest streams that get new replicas, which can be {@link IncompleteReplicas}. */
 record InterestStreams(PlanningContext context, Scenario scenario, ProjectedState projected) {
-    static final String REASON = "A new replica of an interest stream can discard unconsumed messages, which are"
-            + " lost if it becomes a leader. If possible, let the consumers finish first. `apply` compares the"
-            + " replicas at its end, and replaces incomplete ones if another server matches the placement.";
-
-    /** Includes streams that are empty now, because they can have messages when the plan is applied. */
+    /**
+     * Includes streams that are empty now, because they can have messages when the plan is applied. A failover also
+     * includes those without a known consumer, because it may not see them all.
+     */
     List<ConsumerLoss> findConsumersAtRisk() {
-        return context.streams(stream -> stream.state().config().hasInterestRetention())
-                .filter(stream -> !stream.state().consumers().isEmpty())
+        return context.streams(this::hasInterestRetention)
+                .filter(stream ->
+                        scenario.recovers() || !stream.state().consumers().isEmpty())
                 .filter(stream -> !stream.hasNoSurvivor() && getsNewReplica(stream))
-                .map(stream -> new ConsumerLoss(
-                        stream.account(),
-                        stream.name(),
-                        stream.state().consumers().stream()
-                                .map(ConsumerState::name)
-                                .toList(),
-                        ConsumerLoss.Outcome.MAY_SKIP,
-                        REASON))
+                .map(stream -> ConsumerLoss.ofNewInterestReplica(stream.state()))
                 .toList();
+    }
+
+    /** A change of the topology edits a stream before it moves it. */
+    private boolean hasInterestRetention(StreamAssessment stream) {
+        return stream.state().config().hasInterestRetention()
+                || (scenario.changesTopology()
+                        && context.declarationOf(stream)
+                                .filter(spec -> spec.config().retention().equals("interest"))
+                                .isPresent());
     }
 
     /** Applications that have created an interest stream may create others, which a successor plan must move too. */

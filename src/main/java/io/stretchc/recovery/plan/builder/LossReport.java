@@ -28,6 +28,7 @@ public final class LossReport {
                     FEWER_SITES,
                     FEWER_REPLICAS,
                     MESSAGES_DELETED,
+                    MEMORY_EMPTIED,
                     STREAM_DELETED,
                     REPLICA_DAMAGED,
                     REPLICA_DISCARDED -> "No message is lost: the only replica is up.";
@@ -58,6 +59,7 @@ public final class LossReport {
                     FEWER_SITES,
                     FEWER_REPLICAS,
                     MESSAGES_DELETED,
+                    MEMORY_EMPTIED,
                     STREAM_DELETED,
                     REPLICA_DAMAGED,
                     REPLICA_DISCARDED -> "No message is lost: the only replica is up.";

@@ -26,10 +26,10 @@ import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.SiteSpread;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.plan.flow.MessageForecast;
+import io.stretchc.recovery.plan.flow.SkippedSources;
 import io.stretchc.recovery.plan.flow.StreamContents;
 import io.stretchc.recovery.plan.limits.StepLimits;
 import io.stretchc.recovery.plan.risk.MemoryLosses;
-import io.stretchc.recovery.plan.warning.DataWarning;
 import io.stretchc.recovery.plan.warning.PlacementWarning;
 import io.stretchc.recovery.plan.warning.PlanWarning;
 import io.stretchc.recovery.plan.warning.ServerWarning;
@@ -41,7 +41,6 @@ import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StepId;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.Trait;
-import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -105,7 +104,7 @@ final class PlanAssembler {
                 .map(Step::id)
                 .findFirst()
                 .orElse(null);
-        List<PlanWarning> warnings = collectWarnings(consumerLosses);
+        List<PlanWarning> warnings = collectWarnings();
         List<LossEntry> losses = buildLossReport(damagedStreams, inMemory.values());
         var interestStreams = new InterestStreams(context, scenario, projected);
         List<ConsumerLoss> consumers = Stream.of(
@@ -136,13 +135,13 @@ final class PlanAssembler {
 
     /** Marks the steps that are irreversible only because of the data that they meet, and records the targets of all. */
     private List<Step> completeIrreversibleSteps(Set<StepId> discardingMemory) {
-        Set<StreamId> skippingSources = Set.copyOf(findStreamsThatMaySkipSources());
+        Set<StepId> skippingSources = SkippedSources.ofSteps(sequence.steps(), context.snapshot(), context.version())
+                .keySet();
         var steps = new ArrayList<Step>();
         for (Step step : sequence.steps()) {
-            Action action = step.action();
             if (discardingMemory.contains(step.id())) {
                 steps.add(step.asIrreversible("It discards the data at risk that is only in memory there."));
-            } else if (action.configuredReplicas().orElse(0) == 1 && skippingSources.contains(action.stream())) {
+            } else if (skippingSources.contains(step.id())) {
                 steps.add(step.asIrreversible("The stream can skip messages from its sources meanwhile."));
             } else {
                 steps.add(RecordedValues.recordTarget(step, context.snapshot()));
@@ -338,16 +337,14 @@ final class PlanAssembler {
 
     // Warnings
 
-    private List<PlanWarning> collectWarnings(ConsumerLosses consumerLosses) {
+    private List<PlanWarning> collectWarnings() {
         var warnings = new ArrayList<>(UnknownVersions.warnings(context, sequence.steps()));
         warnings.addAll(findings.warnings());
         if (!scenario.recovers()) { // A recovery is refused if a move lacks storage.
             warnings.addAll(describeMovesWithoutStorage());
         }
-        warnings.addAll(describeSourcesSkippedByScaleDown());
 
         describeDerivedStandbys().ifPresent(warnings::add);
-        consumerLosses.describeUnlistedConsumers().ifPresent(warnings::add);
         describeTransferVolume().ifPresent(warnings::add);
 
         return List.copyOf(warnings);
@@ -359,22 +356,6 @@ final class PlanAssembler {
         return projected.placementChanges().stream()
                 .flatMap(move -> capacity.reserve(move.stream(), move.tags()).stream())
                 .<PlanWarning>map(shortage -> new PlacementWarning.StorageMayBeInsufficient(shortage.problem()))
-                .toList();
-    }
-
-    private List<PlanWarning> describeSourcesSkippedByScaleDown() {
-        return findStreamsThatMaySkipSources().stream()
-                .<PlanWarning>map(stream -> new DataWarning.SourcedMessagesSkipped(stream, context.version()))
-                .toList();
-    }
-
-    private List<StreamId> findStreamsThatMaySkipSources() {
-        if (ServerFact.COPYING_SURVIVES_SHRINKING.isTrueFor(context.version())) {
-            return List.of();
-        }
-        return context.streams(stream -> stream.leader() != null && projected.isEverScaledToOne(stream))
-                .filter(stream -> CopyingStreams.hasSources(stream.state()))
-                .map(StreamAssessment::id)
                 .toList();
     }
 

@@ -34,7 +34,6 @@ public final class ProjectedState {
         /** The number of replicas after the last scaling; null if there was none. */
         private @Nullable Integer replicas;
 
-        private boolean scaledToOne;
         private boolean finishesEarlierMove;
         private final List<ServerName> removedPeers = new ArrayList<>();
 
@@ -103,11 +102,6 @@ public final class ProjectedState {
         return changesOf(stream.id()).replicas != null;
     }
 
-    /** Returns whether any step scales the stream to one replica, even temporarily. */
-    boolean isEverScaledToOne(StreamAssessment stream) {
-        return changesOf(stream.id()).scaledToOne;
-    }
-
     /** Returns whether a step moves the stream to non-empty placement tags. */
     boolean hasNewPlacement(StreamAssessment stream) {
         return changesOf(stream.id()).effectiveTags != null;
@@ -159,9 +153,7 @@ public final class ProjectedState {
     }
 
     void recordScaling(StreamAssessment stream, int replicas) {
-        StreamChanges changes = involve(stream);
-        changes.replicas = replicas;
-        changes.scaledToOne |= replicas == 1;
+        involve(stream).replicas = replicas;
     }
 
     void recordPeerRemoval(StreamAssessment stream, ServerName peer) {

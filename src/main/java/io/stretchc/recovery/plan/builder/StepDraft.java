@@ -1,6 +1,7 @@
 package io.stretchc.recovery.plan.builder;
 
 import com.google.errorprone.annotations.CheckReturnValue;
+import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ByHand;
 import io.stretchc.recovery.steps.Condition;
@@ -30,6 +31,7 @@ public final class StepDraft {
     private ByHand manualInstructions = new ByHand("");
     private @Nullable String previousValue;
     private @Nullable Instant targetCreated;
+    private @Nullable String targetGroup;
 
     StepDraft(StepSequence sequence, String baseId, Action action) {
         this.sequence = sequence;
@@ -64,9 +66,10 @@ public final class StepDraft {
         return this;
     }
 
-    /** Records when a target was created that the snapshot of the planner leaves out. */
-    StepDraft targetCreatedAt(@Nullable Instant time) {
-        targetCreated = time;
+    /** Binds the step to a stream that the snapshot of the planner leaves out. */
+    StepDraft targets(StreamState stream) {
+        targetCreated = stream.live().latestCreation();
+        targetGroup = stream.live().raftGroup();
         return this;
     }
 
@@ -117,7 +120,8 @@ public final class StepDraft {
                 manualInstructions,
                 reason,
                 previousValue,
-                targetCreated));
+                targetCreated,
+                targetGroup));
     }
 
     private static List<Condition> withoutEmpty(List<Condition> conditions) {

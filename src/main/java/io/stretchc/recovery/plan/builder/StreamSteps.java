@@ -357,7 +357,7 @@ public final class StreamSteps {
         return draft("delete", new DeleteStream(stream, state.config().subjects()))
                 .requires(new MetaLeaderElected())
                 .ensures(new StreamAbsent(stream))
-                .targetCreatedAt(state.live().latestCreation())
+                .targets(state)
                 .irreversible()
                 .manually("the stream no longer exists", commands.forStream(stream, "rm -f"));
     }

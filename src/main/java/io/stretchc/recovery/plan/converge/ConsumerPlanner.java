@@ -22,6 +22,7 @@ import io.stretchc.recovery.plan.builder.StepDraft;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
+import io.stretchc.recovery.plan.risk.RetentionLosses;
 import io.stretchc.recovery.plan.warning.ConsumerWarning;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.release.ServerFact;
@@ -302,9 +303,7 @@ final class ConsumerPlanner {
             return Optional.empty();
         }
         long unacknowledged = deleted.stream()
-                .map(consumer -> Optional.ofNullable(consumer.live()))
-                .mapToLong(position ->
-                        position.map(live -> live.pending() + live.ackPending()).orElse(stream.messages()))
+                .mapToLong(consumer -> RetentionLosses.countUnprocessed(consumer, stream.state()))
                 .sum();
         return Optional.of(LossReport.forDeletedInterest(
                 stream, deleted.stream().map(ConsumerState::name).toList(), unacknowledged));

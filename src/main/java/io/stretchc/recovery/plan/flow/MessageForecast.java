@@ -11,6 +11,7 @@ import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StepId;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.Trait;
 import java.util.ArrayList;
@@ -33,7 +34,7 @@ public record MessageForecast(ResolvedTopology topology, ClusterSnapshot snapsho
         return plan.withMessageEffects(findEffects(plan, plan.steps()));
     }
 
-    /** Returns false for an action of a plan that has no effects, whatever the streams hold. */
+    /** Returns whether the effects of an action of a plan depend on what the streams hold. */
     public static boolean mayHaveEffects(Plan plan, Action action) {
         return plan.scenario().changesTopology()
                 && (action.is(Trait.CREATES_STREAM)
@@ -41,11 +42,9 @@ public record MessageForecast(ResolvedTopology topology, ClusterSnapshot snapsho
                         || action.consumerAction().isPresent());
     }
 
-    /** Returns the effects of some steps of a plan. Only a change of the topology has any. */
+    /** Returns the effects of some steps of a plan. Scaling has the same ones in every kind of plan. */
     public List<MessageEffect> findEffects(Plan plan, List<Step> steps) {
-        if (!plan.scenario().changesTopology()) {
-            return List.of();
-        }
+        Map<StepId, List<MessageEffect>> ofScaling = SkippedSources.ofSteps(steps, snapshot, plan.version());
         var declared = new HashMap<StreamId, StreamSpec>();
         topology.source().streams().forEach(stream -> declared.put(StreamId.of(stream), stream));
         var streams = new StreamCatalog(snapshot, declared, provider);
@@ -53,7 +52,8 @@ public record MessageForecast(ResolvedTopology topology, ClusterSnapshot snapsho
         var effects = new ArrayList<MessageEffect>();
         for (Step step : steps) {
             StreamSpec spec = declared.get(step.action().stream());
-            if (spec != null) {
+            effects.addAll(Lists.without(ofScaling.getOrDefault(step.id(), List.of()), effects));
+            if (spec != null && plan.scenario().changesTopology()) {
                 findEffects(step.action(), spec, streams, plan.version(), addedSources)
                         .filter(effect -> !effect.count().isNone())
                         .forEach(effects::add);

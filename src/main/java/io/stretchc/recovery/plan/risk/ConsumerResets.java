@@ -62,7 +62,7 @@ public final class ConsumerResets {
                 .filter(edit -> edit.changes().contains(ConsumerEdit.scaling(1, ConsumerEdit.AS_MANY_AS_STREAM)))
                 .ifPresent(edit -> consumersScaledFirst.add(Map.entry(stream, edit.consumer())));
         Peer removedPeer = action.removedStreamPeer();
-        if (action.is(Trait.CHANGES_REPLICAS) || removedPeer != null) {
+        if (changesPeers(action)) {
             firstPeerChanges.putIfAbsent(stream, step.id());
         }
         if (action.configuredReplicas().isPresent()) {
@@ -73,6 +73,11 @@ public final class ConsumerResets {
         if (removedPeer != null) {
             removedPeers.computeIfAbsent(stream, id -> new ArrayList<>()).add(removedPeer);
         }
+    }
+
+    /** Returns whether an action moves or scales its stream, or replaces one of its peers. */
+    public static boolean changesPeers(Action action) {
+        return action.is(Trait.CHANGES_REPLICAS) || action.removedStreamPeer() != null;
     }
 
     public boolean changesPeersOf(StreamId stream) {
@@ -87,15 +92,26 @@ public final class ConsumerResets {
     public List<ConsumerLoss> findAt(Step step, ClusterSnapshot snapshot) {
         StreamId changed = step.action().stream();
         Peer removed = step.action().removedMetaPeer();
-        Stream<StreamState> affected = Stream.empty();
         if (changed != null && step.id().equals(firstPeerChanges.get(changed))) {
-            affected = changed.in(snapshot).stream();
-        } else if (removed != null) {
-            affected = snapshot.streams().stream()
-                    .filter(stream -> stream.members().stream()
-                            .anyMatch(peer -> peer.peer().equals(removed.id())));
+            return changed.in(snapshot).stream()
+                    .flatMap(stream -> Stream.concat(find(stream, snapshot).stream(), findSkipRisk(stream).stream()))
+                    .toList();
         }
-        return affected.flatMap(stream -> find(stream, snapshot).stream()).toList();
+        if (removed == null) {
+            return List.of();
+        }
+        return snapshot.streams().stream()
+                .filter(stream ->
+                        stream.members().stream().anyMatch(peer -> peer.peer().equals(removed.id())))
+                .flatMap(stream -> find(stream, snapshot).stream())
+                .toList();
+    }
+
+    private static Optional<ConsumerLoss> findSkipRisk(StreamState stream) {
+        boolean hasUnconsumedMessages = stream.config().hasInterestRetention()
+                && !stream.consumers().isEmpty()
+                && stream.maxOverReplicas(StreamState.Replica::messages) > 0;
+        return hasUnconsumedMessages ? Optional.of(ConsumerLoss.ofNewInterestReplica(stream)) : Optional.empty();
     }
 
     /** Returns the consumers of a stream that any of the steps puts at risk. */

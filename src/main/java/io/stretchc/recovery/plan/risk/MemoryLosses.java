@@ -39,7 +39,7 @@ public record MemoryLosses(List<LossEntry> streams, List<ConsumerLoss> consumers
 
     /** Returns what an action would discard if it ran now. */
     public static MemoryLosses of(Action action, ClusterSnapshot snapshot) {
-        return of(findStoppedServers(action), Set.of(), snapshot.streams().stream());
+        return of(findStoppedServers(action), Set.of(), snapshot.streams().stream(), snapshot);
     }
 
     /**
@@ -57,7 +57,8 @@ public record MemoryLosses(List<LossEntry> streams, List<ConsumerLoss> consumers
             MemoryLosses found = of(
                     stopping,
                     down,
-                    snapshot.streams().stream().filter(stream -> !relocated.contains(StreamId.of(stream))));
+                    snapshot.streams().stream().filter(stream -> !relocated.contains(StreamId.of(stream))),
+                    snapshot);
             if (!found.isEmpty()) {
                 losses.put(step.id(), found);
             }
@@ -72,13 +73,13 @@ public record MemoryLosses(List<LossEntry> streams, List<ConsumerLoss> consumers
     }
 
     private static boolean replacesReplicas(Action action) {
-        return action.is(Trait.CHANGES_REPLICAS)
+        return ConsumerResets.changesPeers(action)
                 || action.is(Trait.DELETES_STREAM)
-                || action.is(Trait.RECREATES_STREAM)
-                || action.removedStreamPeer() != null;
+                || action.is(Trait.RECREATES_STREAM);
     }
 
-    private static MemoryLosses of(List<ServerName> stopping, Set<ServerName> down, Stream<StreamState> candidates) {
+    private static MemoryLosses of(
+            List<ServerName> stopping, Set<ServerName> down, Stream<StreamState> candidates, ClusterSnapshot snapshot) {
         if (stopping.isEmpty()) {
             return new MemoryLosses(List.of(), List.of());
         }
@@ -93,7 +94,7 @@ public record MemoryLosses(List<LossEntry> streams, List<ConsumerLoss> consumers
                 streams.add(describeMessages(stream, Lists.without(findHolders(stream), down)));
             }
             List<String> names = stream.consumers().stream()
-                    .filter(consumer -> consumer.durable() && areLastToStop.test(findHolders(consumer)))
+                    .filter(consumer -> consumer.durable() && areLastToStop.test(findHolders(consumer, snapshot)))
                     .filter(consumer -> stream.config().isMemoryStorage()
                             || consumer.parsedConfig().hasMemoryStorage())
                     .map(ConsumerState::name)
@@ -119,9 +120,11 @@ public record MemoryLosses(List<LossEntry> streams, List<ConsumerLoss> consumers
                 .toList();
     }
 
-    private static List<ServerName> findHolders(ConsumerState consumer) {
+    /** An unreachable peer has probably lost its memory already. */
+    private static List<ServerName> findHolders(ConsumerState consumer, ClusterSnapshot snapshot) {
         return consumer.members().stream()
                 .flatMap(peer -> Stream.ofNullable(peer.name()))
+                .filter(server -> snapshot.server(server).isPresent())
                 .toList();
     }
 
@@ -133,7 +136,7 @@ public record MemoryLosses(List<LossEntry> streams, List<ConsumerLoss> consumers
         return new LossEntry(
                 stream.account(),
                 stream.name(),
-                LossEntry.Impact.MESSAGES_DELETED,
+                LossEntry.Impact.MEMORY_EMPTIED,
                 holders,
                 messages,
                 stream.maxOverReplicas(Replica::lastSequence),

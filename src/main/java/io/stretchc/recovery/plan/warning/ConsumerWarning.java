@@ -3,20 +3,9 @@ package io.stretchc.recovery.plan.warning;
 import io.stretchc.compiler.conf.ConfNormalizer;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.steps.StreamId;
-import java.util.List;
 
 /** What a plan may do to consumers and their subscribers. */
 public sealed interface ConsumerWarning extends PlanWarning {
-    record ConsumersUnlisted(List<StreamId> streams) implements ConsumerWarning {
-        @Override
-        public String text() {
-            return Messages.format("""
-                The consumers of %s cannot be listed. A consumer that has no surviving replica restarts from its
-                deliver policy, so it may redeliver or skip messages. If you made a backup with `stretchc backup`,
-                its file `stretchc.json` has the earlier position.""", streams);
-        }
-    }
-
     record ConsumerMayStall(String consumer, StreamId stream) implements ConsumerWarning {
         @Override
         public String text() {

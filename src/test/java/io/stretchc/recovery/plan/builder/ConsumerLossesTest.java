@@ -17,8 +17,6 @@ import io.stretchc.recovery.plan.PlannedScenario;
 import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.UnreachableServerFixtures;
-import io.stretchc.recovery.plan.Warnings;
-import io.stretchc.recovery.plan.warning.ConsumerWarning;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -87,15 +85,18 @@ class ConsumerLossesTest {
 
     /** Without a meta leader, consumers without a surviving replica are not listed. */
     @Test
-    void unlistedConsumersCauseWarning() {
+    void unlistedConsumersAreDataAtRisk() {
         ClusterFixture world = LostSite.of("2.10.27").gap("account APP", "its list of streams could not be read");
         PlanResult recovery = LostSite.result(world, LostSite.RICH, new Scenario.Recover(new SiteName("us")), null);
         PlanResult bridge = LostSite.result(world, LostSite.RICH, new Scenario.Bridge(new SiteName("us")), null);
 
-        assertThat(Warnings.only(recovery, ConsumerWarning.ConsumersUnlisted.class))
-                .contains("`APP/em2`, `APP/foo`")
-                .doesNotContain("usr3", "r1em");
-        assertThat(Warnings.kinds(bridge)).doesNotContain(ConsumerWarning.ConsumersUnlisted.class);
+        assertThat(LostSite.planned(recovery).consumers())
+                .filteredOn(ConsumerLoss::isAboutUnlisted)
+                .singleElement()
+                .satisfies(loss -> assertThat(loss.reason())
+                        .contains("`APP/em2`, `APP/foo`")
+                        .doesNotContain("usr3", "r1em"));
+        assertThat(LostSite.planned(bridge).consumers()).noneMatch(ConsumerLoss::isAboutUnlisted);
     }
 
     /** Consumers of a restored stream get the position of the backup; those of a recreated stream are lost. */

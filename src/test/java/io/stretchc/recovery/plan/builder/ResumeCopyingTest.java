@@ -13,8 +13,6 @@ import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.StalePeerFixtures;
-import io.stretchc.recovery.plan.Warnings;
-import io.stretchc.recovery.plan.warning.DataWarning;
 import io.stretchc.recovery.simulate.SafetyRule;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.simulate.Violation;
@@ -120,25 +118,6 @@ class ResumeCopyingTest {
 
         assertThat(ids).contains("scale-APP-foo");
         assertThat(ids.contains("resume-APP-foo")).isEqualTo(needed);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"2.9.25, false", "2.14.10, true", "2.15.3, false"})
-    void scaleDownThatMaySkipSourcedMessagesCausesWarning(String version, boolean warns) {
-        ClusterFixture world = LostSite.beforeLoss(version);
-        world.stream("foo").more = ",\"sources\":[{\"name\":\"em2\"}]";
-        PlanResult result = LostSite.result(
-                world,
-                Topologies.resolve(LostSite.TEXT
-                        .replace("replicas: 3, placement: ha1", "replicas: 1, placement: ha1")
-                        .replace("server_version: 2.10.27", "server_version: " + version)),
-                LostSite.change(List.of(), List.of()),
-                null);
-
-        assertThat(LostSite.ids(LostSite.planned(result))).contains("scale-APP-foo");
-        assertThat(Warnings.texts(result, DataWarning.SourcedMessagesSkipped.class))
-                .hasSize(warns ? 1 : 0)
-                .allMatch(text -> text.contains("`APP/foo`"));
     }
 
     private static Plan restore(ClusterFixture world) {

@@ -1,0 +1,89 @@
+package io.stretchc.recovery.plan.risk;
+
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ConsumerState;
+import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.cluster.snapshot.StreamState.Replica;
+import io.stretchc.compiler.compile.ConsumerEdit;
+import io.stretchc.compiler.compile.StreamSettingChange;
+import io.stretchc.compiler.compile.StreamUpdateRules;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.ConsumerDifference;
+import io.stretchc.recovery.plan.LossEntry;
+import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.ConsumerAction;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds the stored messages that a stream would stop retaining if an action ran now. A plan lists those that it can
+ * foresee, but a stream can fill up, or be given interest retention, before the step is due.
+ */
+public final class RetentionLosses {
+    private RetentionLosses() {}
+
+    public static Optional<LossEntry> of(Action action, ClusterSnapshot snapshot) {
+        return Optional.ofNullable(action.stream())
+                .flatMap(id -> id.in(snapshot))
+                .flatMap(stream -> action.consumerAction()
+                        .map(change -> ofConsumerChange(change, stream))
+                        .orElseGet(() -> ofEdit(action.settingChanges(), stream)));
+    }
+
+    private static Optional<LossEntry> ofEdit(List<StreamSettingChange> changes, StreamState stream) {
+        long messages = stream.maxOverReplicas(Replica::messages);
+        long bytes = stream.bytes();
+        return changes.stream()
+                .filter(change -> !change.isAppliedIn(stream.config().json()))
+                .flatMap(change -> change.details().stream())
+                .filter(change -> StreamUpdateRules.mayDeleteMessages(change, messages, bytes))
+                .flatMap(change -> describe(
+                        stream,
+                        "Changing " + Messages.quote(change.name()),
+                        StreamUpdateRules.deletedMessages(change, messages, bytes)
+                                .orElse(messages))
+                        .stream())
+                .findFirst();
+    }
+
+    private static Optional<LossEntry> ofConsumerChange(ConsumerAction change, StreamState stream) {
+        if (!stream.config().hasInterestRetention() || !endsInterest(change)) {
+            return Optional.empty();
+        }
+        String cause = Messages.format(
+                "The stream keeps only messages that a consumer still needs, so the step for `%s`", change.consumer());
+        return stream.consumer(change.consumer())
+                .flatMap(consumer -> describe(stream, cause, countUnprocessed(consumer, stream)));
+    }
+
+    /** A consumer is deleted and created again to change an immutable setting. */
+    private static boolean endsInterest(ConsumerAction change) {
+        return change.createdConfig().isEmpty()
+                && (change.deletesConsumer()
+                        || !ConsumerEdit.findImmutable(change.changes()).isEmpty()
+                        || ConsumerDifference.narrowsFilter(change.changes()));
+    }
+
+    /** Returns how many stored messages a consumer has yet to acknowledge; all of them if it has no leader. */
+    public static long countUnprocessed(ConsumerState consumer, StreamState stream) {
+        long messages = stream.maxOverReplicas(Replica::messages);
+        ConsumerState.Live position = consumer.live();
+        return position == null ? messages : Math.min(messages, position.pending() + position.ackPending());
+    }
+
+    private static Optional<LossEntry> describe(StreamState stream, String cause, long deleted) {
+        if (deleted == 0) {
+            return Optional.empty();
+        }
+        return Optional.of(new LossEntry(
+                stream.account(),
+                stream.name(),
+                LossEntry.Impact.MESSAGES_DELETED,
+                stream.live().replicas().stream().map(Replica::server).toList(),
+                stream.maxOverReplicas(Replica::messages),
+                stream.maxOverReplicas(Replica::lastSequence),
+                cause + " deletes up to " + Messages.formatCount(deleted, "message") + ".",
+                null,
+                new LossEntry.Deletion(deleted, /* upperBound= */ true)));
+    }
+}
