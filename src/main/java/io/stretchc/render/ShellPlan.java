@@ -14,6 +14,7 @@ import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.render.plan.OwnerTasks;
+import io.stretchc.render.plan.PlanSummary;
 import io.stretchc.render.shell.ShellActions;
 import io.stretchc.render.shell.ShellCheck;
 import io.stretchc.render.shell.ShellChecks;
@@ -50,6 +51,9 @@ public final class ShellPlan {
     private String renderScript(String id) {
         var text = new StringBuilder("#!/bin/sh\n");
         text.append("# " + Messages.escapeControls(plan.title()) + "\n# plan " + Messages.escapeControls(id) + "\n");
+        if (plan.needsApprovalById()) {
+            PlanSummary.dataAtRisk(plan, Screen.FILE).lines().forEach(line -> text.append(("# " + line).strip() + "\n"));
+        }
         plan.warnings().forEach(warning -> text.append("# Warning: " + Messages.escapeControls(warning) + "\n"));
         ApprovalLimits limits = plan.limits();
         if (limits != null) {

@@ -1,7 +1,6 @@
 package io.stretchc.recovery.plan.warning;
 
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
@@ -14,15 +13,6 @@ public sealed interface DataWarning extends PlanWarning {
             return Messages.format("""
                 This plan does not recover %s: no replica survives. Delete [it|them] if still listed, then restore
                 [it|them] from a backup.""", streams);
-        }
-    }
-
-    record SourcedMessagesSkipped(StreamId stream, ServerVersion version) implements DataWarning {
-        @Override
-        public String text() {
-            return Messages.format("""
-                Stream `%s` can permanently skip messages from its sources while nats-server %s scales it to one
-                replica. Pause the publishers of its sources during that step.""", stream, version);
         }
     }
 
