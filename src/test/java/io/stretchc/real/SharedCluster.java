@@ -208,10 +208,6 @@ final class SharedCluster implements AutoCloseable {
         names.forEach(servers::kill);
     }
 
-    void restart(String name) {
-        servers.restart(name);
-    }
-
     void shutDown(List<String> names) {
         names.forEach(servers::shutDown);
     }

@@ -9,6 +9,7 @@ import io.nats.client.JetStreamManagement;
 import io.nats.client.PublishOptions;
 import io.nats.client.api.ClusterInfo;
 import io.nats.client.api.Replica;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.context.Lists;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -98,19 +100,64 @@ final class ThreeSitesIT {
     }
 
     @Test
+    @Tag("long")
+    void aFailoverSucceedsWhileAnotherServerIsDown() throws Exception {
+        try (var cluster = SharedCluster.ofThreeSites("2.12.15", home)) {
+            cluster.planAndApply();
+            cluster.createStream("tagged", 3, "spread:2");
+            cluster.shutDown(List.of("east_1", "west_2"));
+
+            Plan failover = cluster.planAndApply("--lost", "east_1");
+
+            assertThat(failover.steps().stream()
+                            .flatMap(step -> step.action().unreachableMembers().stream())
+                            .map(ServerName::text))
+                    .containsExactly("west_2");
+            assertThat(cluster.publish("tagged")).isGreaterThan(1);
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void aFailbackSucceedsWhileALostStreamIsListed() throws Exception {
+        try (var cluster = SharedCluster.ofThreeSites("2.12.15", home)) {
+            cluster.shareCredentials();
+            cluster.planAndApply();
+            cluster.createStream("lost", 1, "dc:east");
+            cluster.shutDown(EAST);
+            cluster.planAndApply("--lost", "east");
+
+            Plan failback = cluster.planAndApply();
+
+            assertThat(failback.warnings()).anyMatch(warning -> warning.contains("`nats stream rm -f STREAM`"));
+            cluster.runAsOwner("nats stream rm -f lost");
+            await().untilAsserted(() ->
+                    assertThat(cluster.stretchc("verify").toString()).containsIgnoringWhitespaces("PASS IV201"));
+        }
+    }
+
+    @Test
     @Tag("slow")
     void theLastServerRunsAloneAfterARescue() throws Exception {
         loseTwoSites("2.15.4", cluster -> {});
     }
 
-    /** The restart is what the plan advises on this version. */
+    /** On this version, a stream without a leader that is scaled to one replica needs a restart of its server. */
     @Test
-    @Tag("long")
-    void theLastServerRunsWithAnArbiter() throws Exception {
-        loseTwoSites("2.10.27", cluster -> cluster.restart("witness_1"));
+    @Tag("slow")
+    void theLastServerRunsWithAnArbiterAndRestartsForItsLastReplicas() throws Exception {
+        loseTwoSites("2.10.27", cluster -> {
+            await().untilAsserted(() -> assertThat(cluster.stretchc("verify").toString())
+                    .containsIgnoringWhitespaces("FAIL IV204 Every stream has one leader stream SHOP/tagged"));
+
+            Plan rest = cluster.planAndApply("--lost", "east,west");
+
+            assertThat(rest.steps()).anyMatch(step -> step.action().restartedServer() != null);
+            assertThat(cluster.stretchc("verify").toString()).containsIgnoringWhitespaces("PASS IV204");
+        });
     }
 
-    private void loseTwoSites(String version, Consumer<SharedCluster> afterSecondFailover) throws Exception {
+    private void loseTwoSites(String version, ThrowingConsumer<SharedCluster> afterOwnerTasks) throws Exception {
         try (var cluster = SharedCluster.ofThreeSites(version, home);
                 TestClient app = cluster.connectAs("app");
                 TestClient shop = cluster.connectAs("shop")) {
@@ -124,8 +171,10 @@ final class ThreeSitesIT {
             cluster.planAndApply("--lost", "east");
             writeAndReadAll(clients, "after the first failover");
             cluster.shutDown(WEST);
-            cluster.runOwnerTasks(cluster.planAndApply("--lost", "east,west"));
-            afterSecondFailover.accept(cluster);
+            Plan secondFailover = cluster.planAndApply("--lost", "east,west");
+            clients.get(0).write("before the owner acts");
+            cluster.runOwnerTasks(secondFailover);
+            afterOwnerTasks.accept(cluster);
 
             writeAndReadAll(clients, "after the second failover");
             cluster.createStream("new", 1, "dc:witness");

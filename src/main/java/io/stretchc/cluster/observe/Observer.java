@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>For accounts with credentials, list the streams that the meta leader knows ({@link AccountLister}).
  *   <li>On request, read the accounts of a cluster in operator mode ({@link AccountReader}), during the previous phase.
  *   <li>Check whether lagging members keep up with their leaders ({@link CatchUpProbe}).
- *   <li>On request, ask each server for its health ({@link HealthProbe}), and compare replicas ({@link ReplicaProbe}).
+ *   <li>On request, ask each server for its health ({@link HealthProbe}, {@link SubscriptionProbe}), and compare replicas ({@link ReplicaProbe}).
  * </ol>
  *
  * <p>What cannot be observed is recorded as a {@link Gap}. Only a cluster that cannot be queried at all causes an
@@ -235,6 +235,7 @@ public final class Observer {
         ClusterSnapshot probed = RestartedPeers.markUnconfirmed(new CatchUpProbe(system, timeouts).probe(snapshot));
         if (readsHealth) {
             probed = new HealthProbe(system, timeouts).probe(probed);
+            probed = new SubscriptionProbe(system, timeouts).probe(probed);
         }
         return comparesReplicas ? new ReplicaProbe(system, timeouts).probe(probed) : probed;
     }

@@ -5,20 +5,45 @@ import io.stretchc.platform.json.Stored;
 import java.util.List;
 
 /**
- * The result of a server's own health check, HEALTHZ.
+ * The result of a server's own health check, HEALTHZ, and of the check that its streams are subscribed to their subjects.
  *
  * @param answered whether the server gave a result
  * @param errors those that two checks in a row have reported
+ * @param inactiveStreams the streams whose only replica is on this server, and receives no messages
+ * @param subscriptionsUnknown whether the server has not answered a request that would show such streams
  */
 public record ServerHealth(
         @JsonProperty("answered") boolean answered,
-        @JsonProperty("errors") @Stored(optional = true) List<Failure> errors) {
+        @JsonProperty("errors") @Stored(optional = true) List<Failure> errors,
+
+        @JsonProperty("inactive_streams") @Stored(optional = true)
+        List<InactiveStream> inactiveStreams,
+
+        @JsonProperty("subscriptions_unknown") @Stored(optional = true)
+        boolean subscriptionsUnknown) {
 
     public static final ServerHealth UNANSWERED = new ServerHealth(/* answered= */ false, List.of());
 
     public ServerHealth {
         errors = List.copyOf(errors);
+        inactiveStreams = List.copyOf(inactiveStreams);
     }
+
+    /** Creates the result of HEALTHZ alone. */
+    public ServerHealth(boolean answered, List<Failure> errors) {
+        this(answered, errors, List.of(), /* subscriptionsUnknown= */ false);
+    }
+
+    /** Returns the inactive streams of a server; none if it was not checked. */
+    public static List<InactiveStream> inactiveStreamsOf(ServerState server) {
+        ServerHealth health = server.live().health();
+        return health == null ? List.of() : health.inactiveStreams();
+    }
+
+    /** A stream whose only replica reports itself as the leader, but never subscribed to the stream's subjects. */
+    public record InactiveStream(
+            @JsonProperty("account") String account,
+            @JsonProperty("stream") String stream) {}
 
     /**
      * One error of a health check. The names are empty where it is not about an account, a stream or a consumer.

@@ -6,6 +6,7 @@ import io.stretchc.cluster.snapshot.BlockedPeers;
 import io.stretchc.cluster.snapshot.ComparedReplicas;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.OriginProgress;
+import io.stretchc.cluster.snapshot.ServerHealth;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.status.Instruction.Nats;
 import io.stretchc.language.topology.ServerName;
@@ -31,6 +32,14 @@ record DamageAdvisor(StatusInputs inputs) {
                 steps.add(NextStep.manual(Messages.format("""
                     Restart %s, one at a time. Servers do not create the Raft groups of an account that becomes usable
                     again while they run.""", withoutGroups)));
+            }
+            List<ServerName> withInactiveStreams = inputs.membership()
+                    .respondingNames(
+                            server -> !ServerHealth.inactiveStreamsOf(server).isEmpty());
+            if (!withInactiveStreams.isEmpty()) {
+                steps.add(NextStep.manual(Messages.format("""
+                    To make the streams with one replica on %s accept writes, give them more replicas, or restart
+                    [that server|those servers]. A restart deletes messages that are only in memory there.""", withInactiveStreams)));
             }
             List<ServerName> blocked = BlockedPeers.in(inputs.context().snapshot());
             if (!blocked.isEmpty()) {

@@ -23,6 +23,7 @@ final class ServerHealthChecks {
     static void checkHealth(CheckContext context, FindingCollector findings) {
         for (ServerState server : context.membership().responding()) {
             server.stoppedReplicas().forEach(error -> reportStopped(server.name(), error, findings));
+            checkSubscriptions(server, findings);
             List<String> errors = server.healthErrors().stream()
                     .filter(error -> !error.stopped())
                     .map(error -> Messages.sanitizeSentence(error.text()))
@@ -46,6 +47,28 @@ final class ServerHealthChecks {
                     A replica that has stopped after a write error may be missed: %s did not answer the health check.""", unanswered);
             findings.addClusterProblem(null, ProblemKind.HEALTH_CHECK_FAILS, SERVERS, unanswered, "%s", sentence);
             findings.addUnknown(IV203, SERVERS, "%s", sentence);
+        }
+    }
+
+    private static void checkSubscriptions(ServerState server, FindingCollector findings) {
+        for (ServerHealth.InactiveStream stream : ServerHealth.inactiveStreamsOf(server)) {
+            findings.addStreamProblem(
+                    Invariant.IV204,
+                    ProblemKind.NO_LEADER,
+                    stream.account(),
+                    stream.stream(),
+                    List.of(server.name()),
+                    text("""
+                    The stream rejects writes: its only replica, on `%s`, is not subscribed to its subjects. On
+                    nats-server %s, a follower does not take over when it is scaled to one replica.""", server.name(), server.version()));
+        }
+        ServerHealth health = server.live().health();
+        if (health != null && health.subscriptionsUnknown()) {
+            String sentence = text("""
+                    A stream with one replica that rejects writes may be missed: `%s` did not report its subscriptions.""", server.name());
+            findings.addClusterProblem(
+                    null, ProblemKind.HEALTH_CHECK_FAILS, SERVERS, List.of(server.name()), "%s", sentence);
+            findings.addUnknown(Invariant.IV204, SERVERS, "%s", sentence);
         }
     }
 

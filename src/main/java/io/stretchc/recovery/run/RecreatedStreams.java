@@ -8,11 +8,14 @@ import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.platform.text.StreamPath;
+import io.stretchc.recovery.plan.ApprovalLimits;
+import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.Quorum;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Finds the streams that lost all replicas, and that nats-server has created again during a plan. */
@@ -26,9 +29,12 @@ record RecreatedStreams(Plan plan) {
         if (!PlanGoal.of(plan).isPermanentFailover()) {
             return List.of();
         }
-        return plan.losses().stream()
-                .filter(loss -> loss.impact().hasNoSurvivor() && plan.hasCredentialsFor(loss.id()))
-                .flatMap(loss -> loss.id().in(snapshot).stream())
+        Stream<StreamId> listed = plan.losses().stream()
+                .filter(loss -> loss.impact().hasNoSurvivor())
+                .map(LossEntry::id);
+        return Stream.concat(listed, findUnlisted(snapshot).stream())
+                .filter(plan::hasCredentialsFor)
+                .flatMap(stream -> stream.in(snapshot).stream())
                 .filter(stream -> !stream.live().replicas().isEmpty())
                 .filter(stream ->
                         countReachablePeers(snapshot, stream) < stream.config().replicas())
@@ -37,10 +43,49 @@ record RecreatedStreams(Plan plan) {
     }
 
     /**
+     * Finds the streams that lack peers after a failover, and that its plan does not know: no reachable server had a
+     * replica. One that has messages again is left out if a successor plan has the credentials to repair it.
+     */
+    List<StreamId> findUnlisted(ClusterSnapshot snapshot) {
+        if (!plan.allows(ApprovalLimits.Allowance.ABANDON_UNLISTED_REPLICAS)) {
+            return List.of();
+        }
+        Set<String> accounts = plan.accountsWithoutCredentials();
+        var known = new HashSet<>(plan.streamsLeftToOwners().keySet());
+        plan.losses().forEach(loss -> known.add(loss.id()));
+        plan.steps().forEach(step -> known.add(step.action().stream()));
+        return snapshot.streams().stream()
+                .filter(stream -> !known.contains(StreamId.of(stream)))
+                .filter(stream -> accounts.contains(stream.account())
+                        || stream.maxOverReplicas(StreamState.Replica::lastSequence) == 0)
+                .filter(stream ->
+                        countReachablePeers(snapshot, stream) < stream.config().replicas())
+                .map(StreamId::of)
+                .toList();
+    }
+
+    /** Returns the warnings of the verification about streams that nats-server has created again. */
+    List<String> describeEmpty(ClusterSnapshot snapshot) {
+        return Stream.concat(describeWritable(snapshot).stream(), describeUnlisted(snapshot).stream())
+                .toList();
+    }
+
+    private List<String> describeUnlisted(ClusterSnapshot snapshot) {
+        List<String> unlisted = findUnlisted(snapshot).stream()
+                .filter(stream -> !plan.hasCredentialsFor(stream))
+                .map(plan::displayName)
+                .toList();
+        return unlisted.isEmpty() ? List.of() : List.of(Messages.format("""
+                    Warning: %s [lacks|lack] replicas, and may be empty or reject writes. The plan could not list
+                    [it|them], and has no credentials to repair [it|them]. Run `plan` again with the same `--lost`
+                    for the commands that the owner must run.""", unlisted));
+    }
+
+    /**
      * Describes the streams that lost all replicas and exist again although no step recreated them. They are empty,
      * unless their site returned with its stores. This includes unlisted streams whose peers are all stand-ins now.
      */
-    List<String> describeEmpty(ClusterSnapshot snapshot) {
+    private List<String> describeWritable(ClusterSnapshot snapshot) {
         if (PlanGoal.of(plan).keepsStores()) {
             return List.of();
         }

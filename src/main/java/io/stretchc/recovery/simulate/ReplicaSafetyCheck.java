@@ -57,7 +57,10 @@ final class ReplicaSafetyCheck extends SafetyCheck {
         }
         ServerName restarted = action.restartedServer();
         if (restarted != null) {
-            checkQuorumDuringRestart(action.restartedServers(), world);
+            // A failover restarts a server only to end an outage, and too few may survive to avoid a pause.
+            if (!trace.expected().isPermanentLoss()) {
+                checkQuorumDuringRestart(action.restartedServers(), world);
+            }
             if (!action.is(COMPATIBLE_WITH_OLDER_SERVERS)) {
                 checkVersionCompatibility(restarted);
             }

@@ -234,6 +234,11 @@ public sealed interface Action permits ClusterAction, HostAction, Action.OnServe
         return List.of();
     }
 
+    /** Returns the members of the meta group that a verification allows to be down, although they are not lost. */
+    default List<ServerName> unreachableMembers() {
+        return List.of();
+    }
+
     /** Returns the servers that the action installs on their hosts. */
     default List<ServerLocation> preparedServers() {
         return List.of();

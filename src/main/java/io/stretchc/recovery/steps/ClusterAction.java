@@ -310,9 +310,19 @@ public sealed interface ClusterAction extends Action {
      * Checks the invariants that must hold at the end of the plan. Changes nothing.
      *
      * @param site the site that is expected to be missing, or null if all sites must be up
+     * @param unreachableMembers the other members of the meta group that were down at planning, and may still be
      */
     @JsonTypeName("verify_cluster")
-    record VerifyCluster(@JsonProperty("without") @Nullable SiteName site) implements ClusterAction {
+    record VerifyCluster(
+            @JsonProperty("without") @Nullable SiteName site,
+
+            @JsonProperty("unreachable") @Stored(optional = true)
+            List<ServerName> unreachableMembers)
+            implements ClusterAction {
+        public VerifyCluster(@Nullable SiteName site) {
+            this(site, List.of());
+        }
+
         @Override
         public String title() {
             return site == null ? "Verify the cluster" : "Verify the cluster after the failover";

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.status.ClusterFixture;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.OwnerTask;
 import io.stretchc.recovery.plan.Plan;
@@ -72,7 +73,7 @@ class PlannedEndTest {
     }
 
     @Test
-    void aLostStreamMayComeBackWithFewerReplicasIfThePlanNamesIt() {
+    void aLostStreamMayComeBackWithFewerReplicasIfThePlanNamesOrAllowsIt() {
         ClusterFixture before = Tenants.healthy("2.15.4");
         Tenants.add(before, "gone", "us_1", "us_2");
         PlanInput input = Tenants.input(Tenants.healthy("2.15.4")
@@ -89,10 +90,30 @@ class PlannedEndTest {
                 .withMetaMembers(3, "emea_1", "emea_2", "emea_3")
                 .snapshot();
 
-        assertThat(new PlannedEnd(ClusterFixture.TOPOLOGY, silent).broken(snapshot, null, null))
+        assertThat(new PlannedEnd(ClusterFixture.TOPOLOGY, silent.withLimits(null)).broken(snapshot, null, null))
                 .anyMatch(b -> b.startsWith("IV202"));
-        assertThat(new PlannedEnd(ClusterFixture.TOPOLOGY, naming).broken(snapshot, null, null))
+        assertThat(new PlannedEnd(ClusterFixture.TOPOLOGY, naming.withLimits(null)).broken(snapshot, null, null))
                 .isEmpty();
+        assertThat(new PlannedEnd(ClusterFixture.TOPOLOGY, silent).broken(snapshot, null, null))
+                .isEmpty();
+        assertThat(new RecreatedStreams(silent).describeEmpty(snapshot))
+                .singleElement()
+                .asString()
+                .contains("SHOP/gone");
+    }
+
+    @Test
+    void onlyAServerThatWasDownAtPlanningMayBeDownAfterAFailover() {
+        ClusterFixture before = Tenants.healthy("2.10.27").killed("us_3", "emea_3");
+        SiteName lost = new SiteName("us_3");
+        Plan plan = LostSite.planned(
+                Tenants.result(Tenants.input(before.snapshot()).withFailureScope(lost), new Scenario.Recover(lost)));
+        var end = new PlannedEnd(ClusterFixture.TOPOLOGY, plan);
+
+        assertThat(end.broken(before.snapshot(), null, lost)).anyMatch(b -> b.startsWith("IV103"));
+        ClusterFixture after = before.withMetaMembers(5, "us_1", "us_2", "emea_1", "emea_2", "emea_3");
+        assertThat(end.broken(after.snapshot(), null, lost)).isEmpty();
+        assertThat(end.broken(after.killed("emea_2").snapshot(), null, lost)).anyMatch(b -> b.startsWith("IV103"));
     }
 
     private static Plan restoreWithoutCredentialsForOld(OwnerTask... tasks) {

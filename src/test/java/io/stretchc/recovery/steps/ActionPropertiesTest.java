@@ -61,6 +61,8 @@ class ActionPropertiesTest {
         properties.put("removedStreamPeer", action -> action.removedStreamPeer() != null);
         properties.put("awaitedReplicas", action -> action.awaitedReplicas() > 0);
         properties.put("backup", action -> action.backup() != null);
+        properties.put(
+                "unreachableMembers", action -> !action.unreachableMembers().isEmpty());
         return properties;
     }
 

@@ -3,6 +3,7 @@ package io.stretchc.recovery.plan.builder;
 import com.google.errorprone.annotations.CheckReturnValue;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.manual.CliCommands;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.PlanningContext;
@@ -41,12 +42,18 @@ public final class ClusterSteps {
     private final StepSequence sequence;
     private final ProjectedState projected;
     private final CliCommands commands;
+    private List<ServerName> unreachableMembers = List.of();
 
     ClusterSteps(PlanningContext context, StepSequence sequence, ProjectedState projected, CliCommands commands) {
         this.context = context;
         this.sequence = sequence;
         this.projected = projected;
         this.commands = commands;
+    }
+
+    /** Lets the verification pass while these members are down. */
+    void allowUnreachable(List<ServerName> members) {
+        unreachableMembers = members;
     }
 
     /** Adds the first step of a plan, which checks that these servers are reachable. */
@@ -208,8 +215,9 @@ public final class ClusterSteps {
      * @param lostSite the site that is expected to be down; null if all servers must be up
      */
     public StepDraft verify(@Nullable SiteName lostSite) {
-        return sequence.draft("verify", new VerifyCluster(lostSite))
+        String exception = unreachableMembers.isEmpty() ? "" : Messages.format(", except %s", unreachableMembers);
+        return sequence.draft("verify", new VerifyCluster(lostSite, unreachableMembers))
                 .requires(context.cluster().hasMetaGroup() ? List.of(new MetaLeaderElected()) : List.of())
-                .manually("there is one meta leader, and every peer is online", commands.jetStreamReport());
+                .manually("there is one meta leader, and every peer is online" + exception, commands.jetStreamReport());
     }
 }

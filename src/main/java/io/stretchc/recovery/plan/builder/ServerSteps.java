@@ -105,10 +105,20 @@ public final class ServerSteps {
 
     /** Like {@link #restart}, but does not wait for streams afterwards, because they may need a later restart too. */
     public StepDraft restartBeforeOthersRecover(ServerName server, List<ServerName> otherMembers) {
+        return draftRestart(server, otherMembers).requires(new QuorumWithout(server));
+    }
+
+    /** Restarts a member even if Raft groups have no quorum without it, to end an outage that is worse than their pause. */
+    public StepDraft restartDespitePause(ServerName server, List<ServerName> otherMembers) {
+        return draftRestart(server, otherMembers)
+                .requires(otherMembers.isEmpty() ? List.of() : List.of(new MetaCurrent(otherMembers)));
+    }
+
+    private StepDraft draftRestart(ServerName server, List<ServerName> otherMembers) {
         String processId =
                 context.snapshot().server(server).orElseThrow().live().id();
         return sequence.draft("restart-" + server, new RestartServer(server, context.roleOf(server)))
-                .requires(new MetaLeaderElected(), new JetStreamEnabled(otherMembers), new QuorumWithout(server))
+                .requires(new MetaLeaderElected(), new JetStreamEnabled(otherMembers))
                 .ensures(new Restarted(server, processId), new MetaCurrent(List.of(server)))
                 .disruptive("nothing to undo")
                 .manually("restart " + describeProcess(server)

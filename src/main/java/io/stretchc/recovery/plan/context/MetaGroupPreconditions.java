@@ -127,9 +127,9 @@ final class MetaGroupPreconditions {
         }
         String remedy = context.snapshot().meta().live().leader() != null
                 ? "Remove the stale peers first: `stretchc plan --remove-stale-peers TOPOLOGY`."
-                : "List every permanently lost server that had joined the cluster: `stretchc plan --lost"
-                        + " NAME,NAME TOPOLOGY`. If the topology changed recently, use its previous revision (`git"
-                        + " show REV:FILE`).";
+                : "List every permanently lost server that had joined the cluster, but omit the servers and sites that"
+                        + " an earlier failover has removed: `stretchc plan --lost NAME,NAME TOPOLOGY`. If the topology"
+                        + " changed recently, use its previous revision (`git show REV:FILE`).";
         return List.of(Refusal.of(
                 Reason.MEMBERS_UNCLEAR, """
                 Cannot identify the peers of the meta group. It has %s, which does not match the topology or the

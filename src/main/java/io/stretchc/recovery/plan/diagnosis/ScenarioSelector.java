@@ -19,6 +19,7 @@ import io.stretchc.recovery.plan.Recommendation.Proposal;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.context.InactiveStreams;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.SuggestedCommands;
 import io.stretchc.recovery.plan.hosts.HostWording;
@@ -343,7 +344,8 @@ public final class ScenarioSelector {
 
     private boolean needsRepair() {
         return !diagnosis.damagedStreams().isEmpty()
-                || !diagnosis.serversWithStoppedReplicas().isEmpty();
+                || !diagnosis.serversWithStoppedReplicas().isEmpty()
+                || !InactiveStreams.findServersToRestart(context).isEmpty();
     }
 
     private boolean isRecoveryUnfinished() {
@@ -517,6 +519,12 @@ public final class ScenarioSelector {
 
     private Optional<Recommendation> tryRepair() {
         List<ServerName> stopped = diagnosis.serversWithStoppedReplicas();
+        List<ServerName> inactive = InactiveStreams.findServersToRestart(context);
+        if (stopped.isEmpty() && !inactive.isEmpty()) {
+            return tryPlan(
+                    Messages.format("Streams with one replica reject writes until a restart of %s.", inactive),
+                    new Scenario.Refill());
+        }
         String reason = stopped.isEmpty()
                 ? Messages.format(
                         "Data is at risk: %s [has|have] a replica that lacks messages. The plan rebuilds it from a complete one.",

@@ -11,6 +11,7 @@ import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.builder.PlacementWarnings;
 import io.stretchc.recovery.plan.builder.StalledCopies;
 import io.stretchc.recovery.plan.builder.StepDraft;
+import io.stretchc.recovery.plan.builder.UnreachableMembers;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.MoveCapacity;
 import io.stretchc.recovery.plan.context.PlanningContext;
@@ -28,6 +29,7 @@ import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.MetaCondition.MetaLeaderAmong;
 import io.stretchc.release.Quorum;
+import io.stretchc.release.ServerFact;
 import io.stretchc.release.Technique;
 import java.util.Comparator;
 import java.util.List;
@@ -49,6 +51,7 @@ import java.util.stream.Stream;
  *   <li>Give evacuated survivors their tags back, if the streams have no other servers.
  *   <li>Recover the streams and remove the dead members, in the {@link RecoveryOrder} that the version needs. Arbiters
  *       leave right after the dead members, because only then is the quorum safe without them.
+ *   <li>Restart the servers whose last replicas need that to accept writes ({@link LastReplicaRestarts}).
  *   <li>Move leaders to their preferred sites, and verify the cluster without the site.
  * </ol>
  *
@@ -85,6 +88,7 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
                 && context.lostMembers().isEmpty()
                 && arbitersToRemove().isEmpty()
                 && !decisions.changesStreams()
+                && decisions.restarts().isEmpty()
                 && decisions.streamsRepairedInPlace().isEmpty()
                 && context.streams().stream().noneMatch(this::isStillRecovering)
                 && context.standInsForSite().stream().noneMatch(standIn -> standIn.equals(context.metaLeader()));
@@ -145,8 +149,17 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
             case MOVES_FIRST -> recoverWithMovesFirst();
         }
         decisions.creations().forEach(this::createStream);
-        moveLeaders();
-        systemAccountRecovery.addFinalWaits(steps.streams());
+        if (decisions.restarts().isEmpty()) {
+            moveLeaders();
+            systemAccountRecovery.addFinalWaits(steps.streams());
+        } else {
+            // No replica may be catching up while its source restarts, and a restart displaces leaders.
+            systemAccountRecovery.addFinalWaits(steps.streams());
+            decisions.restarts().addSteps(steps.servers());
+            moveLeaders();
+        }
+        new UnreachableMembers(context, context.lostMembers())
+                .announce(steps.cluster(), findings, SuggestedCommands.planForSite("--lost", context));
         steps.cluster()
                 .verify(context.failureScope())
                 .addWithReason("Runs the checks of `stretchc verify`, except those that need the lost servers.");
@@ -168,9 +181,12 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
 
     /** A plan gives these commands too, but not while a peer of the stream may still return. */
     private String describeOwnerCommands() {
+        String followUp = ServerFact.LAST_REPLICA_TAKES_OVER.isTrueFor(context.version())
+                ? ""
+                : " Then run this command again, because a last replica needs a restart on this version.";
         return systemAccountRecovery.commandsForUnavailableStreams().entrySet().stream()
                 .map(account -> " To make the streams of account " + Messages.quote(account.getKey())
-                        + " writable, its owner must run `" + String.join(" && ", account.getValue()) + "`.")
+                        + " writable, its owner must run `" + String.join(" && ", account.getValue()) + "`." + followUp)
                 .collect(Collectors.joining());
     }
 
@@ -505,6 +521,7 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
         List<ServerName> preferred = placements.preferredMetaLeaders();
         // A stand-in may have won the election. If there are arbiters, the leader has moved before their removal.
         boolean mayLeadElsewhere = order == RecoveryOrder.STAND_INS
+                || !decisions.restarts().isEmpty()
                 || (arbitersToRemove().isEmpty() && findRemainingArbiter().isPresent())
                 || ((temporaryArbiters().isEmpty()
                                 || systemAccountRecovery.requiredMetaLeader().isPresent())

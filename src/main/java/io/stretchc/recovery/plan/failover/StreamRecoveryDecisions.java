@@ -28,7 +28,6 @@ import io.stretchc.recovery.plan.warning.UnderReplicatedWarning;
 import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.Quorum;
-import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -105,6 +104,7 @@ final class StreamRecoveryDecisions {
     private final AccountLimits limits;
     private final ReplicaReservations reservations;
     private final SystemAccountRecovery systemAccountRecovery;
+    private final LastReplicaRestarts restarts;
     private final Map<StreamAssessment, List<String>> moves = new LinkedHashMap<>();
     private final Set<StreamAssessment> streamsRepairedInPlace = new LinkedHashSet<>();
     private final List<ScaleDown> scaleDowns = new ArrayList<>();
@@ -123,6 +123,7 @@ final class StreamRecoveryDecisions {
         this.limits = limits;
         this.reservations = new ReplicaReservations(context, placements, findings);
         this.systemAccountRecovery = new SystemAccountRecovery(context, placements, findings, order);
+        this.restarts = new LastReplicaRestarts(context);
         this.context = context;
         this.placements = placements;
         this.findings = findings;
@@ -141,6 +142,10 @@ final class StreamRecoveryDecisions {
 
     SystemAccountRecovery systemAccountRecovery() {
         return systemAccountRecovery;
+    }
+
+    LastReplicaRestarts restarts() {
+        return restarts;
     }
 
     List<ScaleDown> scaleDowns() {
@@ -192,6 +197,12 @@ final class StreamRecoveryDecisions {
                 context.missingStreams().stream().map(StreamId::of).collect(Collectors.toSet()));
         refuseIfStreamsAreBlocked();
         systemAccountRecovery.decide();
+        restarts.decide(
+                scaleDowns.stream()
+                        .filter(scaling -> scaling.finalReplicas() > 1)
+                        .map(scaling -> scaling.stream().id())
+                        .collect(Collectors.toSet()),
+                findings);
     }
 
     /** Refuses once for all blocked streams, because starting the servers resolves all of them. */
@@ -410,11 +421,8 @@ final class StreamRecoveryDecisions {
             return;
         }
         scaleDowns.add(new ScaleDown(stream, interimReplicas, finalReplicas));
-        if (finalReplicas == 1
-                && stream.hasOnlyMinorityLeft()
-                && !ServerFact.LAST_REPLICA_TAKES_OVER.isTrueFor(context.version())) {
-            findings.warn(new FollowUpWarning.RestartLastReplica(
-                    stream.id(), stream.holders().get(0), context.version()));
+        if (finalReplicas == 1) {
+            restarts.addScaledToOne(stream);
         }
         if (finalReplicas < replicas) {
             boolean failbackKnowsReplicas = context.declarationOf(stream).isPresent()

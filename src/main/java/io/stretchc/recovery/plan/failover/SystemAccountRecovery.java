@@ -9,6 +9,7 @@ import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.PlacementSearch;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
+import io.stretchc.recovery.plan.context.SuggestedCommands;
 import io.stretchc.release.Quorum;
 import io.stretchc.release.ServerFact;
 import java.util.Comparator;
@@ -201,7 +202,8 @@ final class SystemAccountRecovery {
                 && placements.findFallbackTags(stream).isEmpty()
                 && !ServerFact.LAST_REPLICA_TAKES_OVER.isTrueFor(context.version());
         return needsRestart
-                ? " On this version, the server with the last replica may need a restart after the command."
+                ? " On this version, the stream accepts writes only after a restart of its server: after the command, run "
+                        + SuggestedCommands.planForSite("--lost", context) + " again."
                 : "";
     }
 

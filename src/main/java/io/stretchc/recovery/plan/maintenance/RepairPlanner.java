@@ -2,6 +2,8 @@ package io.stretchc.recovery.plan.maintenance;
 
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.ReplicaDamage;
+import io.stretchc.cluster.snapshot.ServerHealth;
+import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.compile.ConsumerEdit;
 import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.language.topology.ServerName;
@@ -13,6 +15,7 @@ import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
 import io.stretchc.recovery.plan.builder.DamagedStreams;
 import io.stretchc.recovery.plan.builder.RollingRestart;
+import io.stretchc.recovery.plan.context.InactiveStreams;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.plan.warning.FollowUpWarning;
@@ -27,7 +30,7 @@ import java.util.stream.Stream;
  * Plans the repair of replicas while their streams accept writes.
  *
  * <ul>
- *   <li>A replica that has stopped after a write error needs a restart of its server. These come first, in a plan of
+ *   <li>A replica that has stopped after a write error, or is inactive, needs a restart of its server. These come first, in a plan of
  *       their own, because such a replica cannot be compared yet.
  *   <li>A damaged follower moves to a spare server, which keeps the fault tolerance and needs no credentials.
  *   <li>Otherwise the stream is scaled down to a complete replica, and up again.
@@ -48,8 +51,9 @@ public final class RepairPlanner extends AbstractScenarioPlanner {
     public RepairPlanner(PlanningContext context, Scenario.Refill scenario) {
         super(context, scenario, context.hostTags());
         this.scenario = scenario;
-        serversToRestart =
-                context.findRunning(server -> !server.stoppedReplicas().isEmpty());
+        List<ServerName> withInactiveStreams = InactiveStreams.findServersToRestart(context);
+        serversToRestart = context.findRunning(
+                server -> !server.stoppedReplicas().isEmpty() || withInactiveStreams.contains(server.name()));
     }
 
     @Override
@@ -129,10 +133,17 @@ public final class RepairPlanner extends AbstractScenarioPlanner {
             findings.warn(new FollowUpWarning.DamageRemains(
                     remaining.keySet().stream().map(StreamAssessment::id).toList()));
         }
-        String strategy = serversToRestart.isEmpty()
-                ? "Each damaged replica is discarded, and copied again from a complete one. Consumers keep their positions."
+        return finishWithLeadersAndVerification(LeaderScope.INVOLVED_STREAMS, describeStrategy(), NOTHING_TO_DO);
+    }
+
+    private String describeStrategy() {
+        if (serversToRestart.isEmpty()) {
+            return "Each damaged replica is discarded, and copied again from a complete one. Consumers keep their positions.";
+        }
+        return context.findRunning(server -> !server.stoppedReplicas().isEmpty())
+                        .isEmpty()
+                ? "A follower that has become the only replica of its stream takes over only when its server restarts."
                 : "A replica that has stopped after a write error continues only when its server restarts.";
-        return finishWithLeadersAndVerification(LeaderScope.INVOLVED_STREAMS, strategy, NOTHING_TO_DO);
     }
 
     /** The rest of an interrupted repair no longer finds the damage. */
@@ -162,7 +173,15 @@ public final class RepairPlanner extends AbstractScenarioPlanner {
     }
 
     private String describeStoppedReplicas(ServerName server) {
-        List<String> streams = context.snapshot().server(server).orElseThrow().stoppedReplicas().stream()
+        ServerState state = context.snapshot().server(server).orElseThrow();
+        if (state.stoppedReplicas().isEmpty()) {
+            return Messages.format(
+                    "The only replica of %s accepts writes only after a restart.",
+                    ServerHealth.inactiveStreamsOf(state).stream()
+                            .map(stream -> StreamPath.of(stream.account(), stream.stream()))
+                            .toList());
+        }
+        List<String> streams = state.stoppedReplicas().stream()
                 .map(error -> StreamPath.of(error.account(), error.stream()))
                 .distinct()
                 .toList();

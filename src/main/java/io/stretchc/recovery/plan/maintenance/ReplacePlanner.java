@@ -11,10 +11,12 @@ import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
 import io.stretchc.recovery.plan.builder.OwnerCommands;
 import io.stretchc.recovery.plan.builder.ServerSteps.Readiness;
 import io.stretchc.recovery.plan.builder.ServerSteps.Store;
+import io.stretchc.recovery.plan.builder.UnreachableMembers;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.SiteSpread;
 import io.stretchc.recovery.plan.context.StreamAssessment;
+import io.stretchc.recovery.plan.context.SuggestedCommands;
 import io.stretchc.recovery.plan.context.TagLists;
 import io.stretchc.recovery.plan.warning.FollowUpWarning;
 import io.stretchc.recovery.plan.warning.ServerWarning;
@@ -260,6 +262,8 @@ public final class ReplacePlanner extends AbstractScenarioPlanner {
                     stream -> new OwnerCommands(context, stream).leaveStalePeers(findings, List.of(lostServer)));
         }
         addWarnings(successor);
+        new UnreachableMembers(context, List.of(lostServer))
+                .announce(steps.cluster(), findings, SuggestedCommands.plan());
         String strategy = Messages.format("""
                 The meta group has a quorum. `%s` takes over the replicas before `%s` is removed.""", successor.name(), lostServer);
         String nothingToDoReason = Messages.format("""

@@ -11,8 +11,9 @@ public sealed interface DataWarning extends PlanWarning {
         @Override
         public String text() {
             return Messages.format("""
-                This plan does not recover %s: no replica survives. Delete [it|them] if still listed, then restore
-                [it|them] from a backup.""", streams);
+                This plan does not recover %s: no replica survives. While [it is|they are] listed, `verify` fails. Delete
+                [it|each] with `nats stream rm -f STREAM`. Then restore [it|them] from a backup; otherwise the next plan
+                creates declared streams empty.""", streams);
         }
     }
 

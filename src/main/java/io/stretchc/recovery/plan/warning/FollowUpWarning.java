@@ -58,16 +58,6 @@ public sealed interface FollowUpWarning extends PlanWarning {
         }
     }
 
-    record RestartLastReplica(StreamId stream, ServerName server, ServerVersion version) implements FollowUpWarning {
-        @Override
-        public String text() {
-            return Messages.format("""
-                Stream `%s` may reject writes after this plan, because nats-server %s does not activate the last
-                replica of a stream that had no leader. If it does, restart `%s` with its store. That empties
-                memory streams with no other replica.""", stream, version, server);
-        }
-    }
-
     record ArbiterStays(ServerName arbiter) implements FollowUpWarning {
         @Override
         public String text() {

@@ -30,6 +30,33 @@ public sealed interface ObservationWarning extends PlanWarning {
         }
     }
 
+    record StreamsAwaitMembers(List<ServerName> members, String command) implements ObservationWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                Streams with a replica on %s can stay under-replicated or unavailable after this plan, and `verify` reports
+                them. When [that server is|those servers are] up, run %s to repair them.""", members, command);
+        }
+    }
+
+    /**
+     * Streams that only the meta leader could list.
+     *
+     * @param mayBeOutvoted whether the servers that take the places of lost peers can be a majority of such a stream
+     */
+    record StreamsOnUnreachableMembersUnlisted(List<ServerName> members, boolean mayBeOutvoted)
+            implements ObservationWarning {
+        @Override
+        public String text() {
+            String consequence = mayBeOutvoted
+                    ? "If most replicas of such a stream are lost, it can come back EMPTY, which DISCARDS its remaining"
+                            + " messages. To rule that out, start the servers that are not lost, and create a new plan."
+                    : "They keep their messages, and the next plan recovers them.";
+            return Messages.format("""
+                This plan cannot detect undeclared streams whose only surviving replicas are on %s. %s""", members, consequence);
+        }
+    }
+
     record ServersAssumedNotJoined(List<ServerName> servers) implements ObservationWarning {
         @Override
         public String text() {

@@ -3,7 +3,12 @@ package io.stretchc.recovery.plan.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.status.CheckContext;
+import io.stretchc.cluster.status.ConfigComparison;
+import io.stretchc.cluster.status.HealthChecks;
 import io.stretchc.cluster.status.Instruction;
+import io.stretchc.cluster.status.Invariant;
+import io.stretchc.cluster.status.Verdict;
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;
@@ -21,6 +26,7 @@ import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.Tenants;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.diagnosis.OutageDesign.StreamDesign;
+import io.stretchc.recovery.plan.warning.ObservationWarning;
 import io.stretchc.recovery.run.PlannedEnd;
 import io.stretchc.recovery.simulate.ModelCluster;
 import io.stretchc.recovery.simulate.StreamGroup;
@@ -31,6 +37,7 @@ import io.stretchc.recovery.steps.StreamAction.MoveStream;
 import io.stretchc.recovery.steps.StreamAction.RemoveStreamPeer;
 import io.stretchc.recovery.steps.StreamAction.ScaleStream;
 import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.release.Quorum;
 import io.stretchc.release.Technique;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,6 +75,9 @@ final class OutageOperator {
     /** The streams that have had a replica on a running server at all times. */
     private final List<StreamId> surviving = new ArrayList<>();
 
+    /** The streams that a plan has advised to delete. */
+    private final Set<StreamId> unrecovered = new TreeSet<>();
+
     private OutageDesign design;
     private ResolvedTopology topology;
     private @Nullable Technique technique;
@@ -101,10 +111,6 @@ final class OutageOperator {
             transcript.add("down: " + second);
             stopped.addAll(second);
             cluster.kill(second);
-            // Without a meta leader, nothing lists an undeclared stream without a reachable replica. Plans warn of
-            // that.
-            ClusterSnapshot snapshot = observe();
-            surviving.removeIf(id -> id.in(snapshot).isEmpty() && !isDeclared(id));
         }
         failOver();
 
@@ -151,7 +157,12 @@ final class OutageOperator {
     private void failBack() {
         technique = null;
         repeatUntilDone(() -> plan(List.of()));
-
+        deleteUnrecoveredStreams();
+        repeatUntilDone(() -> plan(List.of()));
+        assertThat(HealthChecks.evaluateInvariants(
+                        new CheckContext(topology, observe(), null, null, ConfigComparison.UNKNOWN)))
+                .as("missing streams after the failback")
+                .noneMatch(finding -> finding.invariant() == Invariant.IV201 && finding.verdict() == Verdict.BROKEN);
         World end = cluster.world();
         assertThat(end.meta().peers())
                 .as("the meta group after the failback")
@@ -164,6 +175,18 @@ final class OutageOperator {
                     .as("the peers of %s after the failback", id)
                     .hasSize(stream.replicas())
                     .isSubsetOf(end.reachableServers());
+        }
+    }
+
+    /** This comes last, because no plan may depend on it. */
+    private void deleteUnrecoveredStreams() {
+        for (StreamId id : unrecovered) {
+            if (id.in(observe())
+                    .filter(stream -> stream.live().replicas().isEmpty())
+                    .isPresent()) {
+                assertThat(surviving).as("streams that must not be deleted").doesNotContain(id);
+                runAsOwner(id, "nats stream rm -f " + id.name());
+            }
         }
     }
 
@@ -221,10 +244,39 @@ final class OutageOperator {
 
     private void actOn(PlanResult result) {
         if (result instanceof PlanResult.Planned planned) {
-            apply(planned.plan());
+            if (!stopped.isEmpty() && mustStartServersFirst(planned.plan())) {
+                startStoppedServers();
+            } else {
+                apply(planned.plan());
+            }
         } else if (result instanceof PlanResult.Refused refused) {
             follow(refused.reasons().get(0));
         }
+    }
+
+    /**
+     * Reads the warnings about the stopped servers. The operator knows the streams that the plan cannot detect, and accepts
+     * the plan unless most replicas of one of them are lost.
+     */
+    private boolean mustStartServersFirst(Plan plan) {
+        assertThat(plan.warnings()).as("the warnings").anyMatch(warning -> warning.contains("to repair them"));
+        ClusterSnapshot snapshot = observe();
+        List<StreamId> unlisted = surviving.stream()
+                .filter(id -> id.in(snapshot).isEmpty() && !isDeclared(id))
+                .toList();
+        if (unlisted.isEmpty()) {
+            return false;
+        }
+        events.add("unlisted");
+        boolean isOutvoted = unlisted.stream()
+                .map(id -> stream(id).peers().keySet())
+                .anyMatch(
+                        peers -> Quorum.isReached(Lists.without(peers, stopped).size(), peers.size()));
+        var warning = new ObservationWarning.StreamsOnUnreachableMembersUnlisted(stopped, /* mayBeOutvoted= */ true);
+        assertThat(plan.warnings())
+                .as("the warnings about %s", unlisted)
+                .anyMatch(text -> isOutvoted ? text.equals(warning.text()) : text.contains("only surviving replicas"));
+        return isOutvoted;
     }
 
     private void apply(Plan plan) {
@@ -240,11 +292,14 @@ final class OutageOperator {
             lost.remove(replace.server().text());
         }
 
-        if (plan.scenario().lost() == null && stopped.isEmpty()) {
-            deleteUnrecoveredStreams(plan);
-        }
-        if (stopped.isEmpty()) { // otherwise the verification names these servers, and waits for them
-            assertVerificationPasses(plan, scoped);
+        assertThat(new PlannedEnd(scoped, plan)
+                        .broken(observe(), null, plan.scenario().lost()))
+                .as("the verification of `apply`")
+                .isEmpty();
+        if (plan.warnings().stream().anyMatch(warning -> warning.contains("`nats stream rm -f STREAM`"))) {
+            plan.losses().stream()
+                    .filter(loss -> loss.impact().hasNoSurvivor())
+                    .forEach(loss -> unrecovered.add(loss.id()));
         }
         for (PlanAccount account : plan.accounts()) {
             for (OwnerTask task : account.tasks()) {
@@ -261,27 +316,6 @@ final class OutageOperator {
                         && action.role().votesOnly())
                 .as("the standbys that the plan starts")
                 .noneMatch(action -> lostSites.contains(String.valueOf(action.site())));
-    }
-
-    /** A failback warns that it does not recover these, and that they must be deleted. */
-    private void deleteUnrecoveredStreams(Plan plan) {
-        plan.losses().stream()
-                .filter(loss -> loss.impact().hasNoSurvivor())
-                .forEach(loss -> cluster.runCommand(new DeleteStream(loss.id(), List.of())));
-    }
-
-    /** Leaves out the streams that have no surviving replica. */
-    private void assertVerificationPasses(Plan plan, ResolvedTopology scoped) {
-        List<String> gone = design.streams().stream()
-                .map(StreamDesign::id)
-                .filter(id -> !surviving.contains(id))
-                .map(StreamId::path)
-                .toList();
-        assertThat(new PlannedEnd(scoped, plan)
-                        .broken(observe(), null, plan.scenario().lost()))
-                .as("the verification of `apply`")
-                .filteredOn(violation -> gone.stream().noneMatch(violation::contains))
-                .isEmpty();
     }
 
     /** Runs the commands in a text, each of which ends with the name of a stream. */
@@ -342,7 +376,9 @@ final class OutageOperator {
             command.ifPresent(options -> actOn(plan(options)));
         } else if (remedy.startsWith("Have its owner run")) {
             runAsTenant(remedy);
-        } else if (remedy.contains("NAME,NAME") && lost.size() > 1 && lost.removeAll(outage.firstLoss())) {
+        } else if (remedy.contains("omit the servers and sites that an earlier failover has removed")
+                && lost.size() > 1
+                && lost.removeAll(outage.firstLoss())) {
             transcript.add("  without the servers that were removed");
         } else if (remedy.contains("generation: ") && recordGenerations()) {
             edit(design);
@@ -399,7 +435,15 @@ final class OutageOperator {
                 .withoutCredentialsFor(new TreeSet<>(Set.of(OutageDesign.TENANT)));
     }
 
+    /** Without credentials, only a reachable replica shows a stream. */
     private ClusterSnapshot observe() {
-        return AfterRecovery.withDeclaredSettings(topology, cluster.observe());
+        ClusterSnapshot all = AfterRecovery.withDeclaredSettings(topology, cluster.observe());
+        return all.with(
+                all.servers(),
+                all.meta(),
+                all.streams().stream()
+                        .filter(stream -> !stream.account().equals(OutageDesign.TENANT)
+                                || !stream.live().replicas().isEmpty())
+                        .toList());
     }
 }

@@ -47,7 +47,8 @@ class OutageSweepTest {
         assertThat(runSeeds(LongStream.range(SAMPLED_SEEDS, SLOW_SEEDS)))
                 .containsAll(
                         Stream.of(Technique.values()).map(Technique::toString).toList())
-                .contains("recover", "replace", "restore", "readmit", "SURVIVORS_MISSING", "STANDBYS_MISSING");
+                .contains("recover", "replace", "restore", "readmit", "SURVIVORS_MISSING", "STANDBYS_MISSING")
+                .contains("MEMBERS_UNCLEAR", "unlisted");
     }
 
     @Test
@@ -105,6 +106,12 @@ class OutageSweepTest {
             4       | 2.12.15 | a_1 a_2 | SERVER_LOST | WITHOUT_CREDENTIALS | a_4 a_1      | a_4 a_1 a_3 a_2
             3       | 2.14.11 | a_1  | SERVER_LOST | DECLARED            | a_2 a_3 a_1     | a_2 a_3 a_1
             5       | 2.14.11 | a_1 a_2 a_3 | SERVER_LOST | DECLARED     | a_4             | ''
+            1 2 1   | 2.9.10  | a    | SITE_LOST   | WITHOUT_CREDENTIALS | b_1 b_2         | a_1 b_1 b_2 c_1
+            3 1 1   | 2.12.8  | a    | NONE        | WITHOUT_CREDENTIALS | a_3 a_2         | a_3 a_2 c_1
+            1 3     | 2.12.15 | a    | SERVER_DOWN | WITH_CREDENTIALS    | a_1 b_1         | ''
+            2 3     | 2.10.27 | a    | SERVER_DOWN | WITH_CREDENTIALS    | a_1 a_2 b_1     | ''
+            2 1     | 2.15.4  | a    | NONE        | DECLARED            | a_2 a_1         | a_2 a_1 b_1
+            2 1     | 2.10.27 | a    | NONE        | WITH_CREDENTIALS    | a_2 a_1         | ''
             """)
     void aKnownOutageEndsWithAFailback(
             String sizes,
@@ -121,7 +128,8 @@ class OutageSweepTest {
                     ServerVersion.parse(version).orElseThrow(),
                     replacements,
                     List.of(stream));
-            run(new Outage(design, null, words(lost).toList(), sequel, /* repeatsFirstLoss= */ false), "known");
+            boolean repeatsFirstLoss = replacements == 1;
+            run(new Outage(design, null, words(lost).toList(), sequel, repeatsFirstLoss), "known");
         }
     }
 
