@@ -75,7 +75,7 @@ public enum Expectation {
     /**
      * Describes the violations that a plan is answerable for.
      *
-     * @param isExempt selects the violations of streams that are left out
+     * @param isExempt selects the violations that are left out
      * @param staysAsItIs selects the servers that may remain lost or drained, with all that follows from that
      */
     public List<String> describeViolations(
@@ -90,7 +90,7 @@ public enum Expectation {
                 .filter(f -> !intended.contains(f))
                 .filter(f -> this != FAILED_BACK || !isPendingEdit(f))
                 .filter(f -> f.verdict() == Verdict.BROKEN && isExpected.test(f.invariant()))
-                .filter(f -> f.about().stream().isEmpty() || !isExempt.test(f))
+                .filter(f -> !isExempt.test(f))
                 .filter(f -> f.invariant() != IV103 || !MetaChecks.areOnlyPartnersUnreachable(context))
                 .map(f -> f.invariant().describeViolation(f.subject(), f.text()));
         return Stream.concat(violations, describeUnknown(new Evidence(context.snapshot()).ofConnectedServers()))

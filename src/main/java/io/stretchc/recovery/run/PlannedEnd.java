@@ -102,7 +102,8 @@ public record PlannedEnd(ResolvedTopology topology, Plan plan, Comparison compar
     private List<String> describeViolations(
             ClusterSnapshot snapshot, @Nullable ClusterSnapshot earlier, Predicate<Finding> isExempt) {
         ResolvedTopology current = ReplacementResolver.of(topology, snapshot).topology();
-        Set<StreamId> unrepaired = findStreamsLeftUnrepaired(snapshot);
+        Predicate<Finding> isAnnounced = new AnnouncedOutages(plan, snapshot).toExemption();
+        Set<StreamId> unrepaired = findStreamsLeftUnrepaired();
         snapshot.streams().stream()
                 .filter(this::hasUnavailableOrigin)
                 .map(StreamId::of)
@@ -119,6 +120,7 @@ public record PlannedEnd(ResolvedTopology topology, Plan plan, Comparison compar
                                 ConfigComparison.UNKNOWN),
                         finding -> unrepaired.contains(streamOf(finding))
                                 || isExempt.test(finding)
+                                || isAnnounced.test(finding)
                                 || dependsOnOtherSite(finding, snapshot),
                         server -> !isReturnedToService(server, current));
     }
@@ -177,18 +179,12 @@ public record PlannedEnd(ResolvedTopology topology, Plan plan, Comparison compar
     }
 
     /**
-     * Finds the streams that are left to their owners, and the lost ones that are back although no step recreates them.
-     * Removing the lost peers does that, and can give them fewer replicas than they are configured to have (2.15.4).
+     * Finds the streams that are left to their owners, and the lost ones that no step recreates. Such a stream stays listed
+     * without a replica, or the removal of its peers brings it back, perhaps with too few replicas (2.15.4).
      */
-    private Set<StreamId> findStreamsLeftUnrepaired(ClusterSnapshot snapshot) {
+    private Set<StreamId> findStreamsLeftUnrepaired() {
         var streams = new HashSet<StreamId>();
-        plan.losses().stream()
-                .filter(loss -> loss.impact().hasNoSurvivor())
-                .filter(loss -> loss.id()
-                        .in(snapshot)
-                        .filter(stream -> !stream.live().replicas().isEmpty())
-                        .isPresent())
-                .forEach(loss -> streams.add(loss.id()));
+        plan.losses().stream().filter(loss -> loss.impact().hasNoSurvivor()).forEach(loss -> streams.add(loss.id()));
         plan.steps().forEach(step -> streams.remove(step.action().stream()));
         streams.addAll(plan.streamsLeftToOwners().keySet());
         return streams;
