@@ -1,5 +1,6 @@
 package io.stretchc.nats;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.nats.client.api.ServerInfo;
 import io.stretchc.cluster.observe.ClusterQuery.Doorkeeper;
 import io.stretchc.platform.json.JsonText;
@@ -25,12 +26,13 @@ import org.jspecify.annotations.Nullable;
  * @param info null if no nats-server responded
  * @param requiresClientCertificate whether the server requires a client certificate
  * @param failure null if a nats-server responded
+ * @param gatewayAddresses the gateway addresses of the server's cluster, which only a gateway listener announces
  */
 public record Greeting(
         String url,
         @Nullable ServerInfo info,
         boolean requiresClientCertificate,
-        @Nullable Failure failure) {
+        @Nullable Failure failure, List<String> gatewayAddresses) {
     /** The timeout for accepting the connection, and again for sending the greeting. */
     static final Duration TIMEOUT = Duration.ofSeconds(2);
 
@@ -58,7 +60,7 @@ public record Greeting(
     }
 
     static Greeting failed(String url, Failure failure) {
-        return new Greeting(url, null, /* requiresClientCertificate= */ false, failure);
+        return new Greeting(url, null, /* requiresClientCertificate= */ false, failure, List.of());
     }
 
     /** Describes the failure in a few words; empty if there is none. */
@@ -96,11 +98,10 @@ public record Greeting(
             return failed(url, line.isEmpty() ? Failure.BROKEN : Failure.NOT_NATS);
         }
         try {
-            // The library's ServerInfo does not expose tls_verify.
-            boolean requiresCertificate = JsonText.parseOrMissing(line.substring(INFO.length()))
-                    .path("tls_verify")
-                    .asBoolean();
-            return new Greeting(url, new ServerInfo(line), requiresCertificate, null);
+            // The library's ServerInfo exposes neither tls_verify nor gateway_urls.
+            JsonNode fields = JsonText.parseOrMissing(line.substring(INFO.length()));
+            return new Greeting(url, new ServerInfo(line), fields.path("tls_verify").asBoolean(), null,
+                    JsonText.texts(fields.path("gateway_urls")));
         } catch (IllegalArgumentException e) {
             return failed(url, Failure.NOT_NATS);
         }

@@ -1,5 +1,6 @@
 package io.stretchc.application.apply;
 
+import io.stretchc.recovery.plan.LossEntry;
 import static io.stretchc.recovery.steps.Trait.CONFIGURES_SERVER;
 
 import io.stretchc.application.session.Connection;
@@ -80,9 +81,12 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
             boolean configurations = plan.steps().stream()
                     .anyMatch(s -> s.action().is(CONFIGURES_SERVER)
                             || s.after().stream().anyMatch(Condition::needsConfigurations));
+            // Only the configurations show the gateways, and the addresses that servers have discovered.
+            boolean concernsConnectedCluster = plan.losses().stream()
+                    .anyMatch(loss -> loss.id().equals(LossEntry.UNLISTED_STREAMS) || !loss.possibleHolders().isEmpty());
             boolean health =
                     plan.steps().stream().anyMatch(step -> step.action().restartedServer() != null);
-            return new Needs(configurations, health, plan.needsRunningCluster(), plan.changesOnlyHosts());
+            return new Needs(configurations || concernsConnectedCluster, health, plan.needsRunningCluster(), plan.changesOnlyHosts());
         }
     }
 

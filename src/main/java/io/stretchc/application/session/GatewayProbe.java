@@ -1,5 +1,12 @@
 package io.stretchc.application.session;
 
+import java.util.ArrayList;
+import java.util.stream.Collectors;
+import java.util.HashMap;
+import java.util.Map;
+import io.stretchc.cluster.snapshot.ServerState;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.language.topology.GatewaySpec;
@@ -13,26 +20,53 @@ import java.util.stream.Stream;
 
 /**
  * The greetings at the gateway addresses of connected clusters, which are the only addresses of their servers that a
- * topology has. A gateway listener names its server before TLS and authentication.
+ * topology can learn. A gateway listener names its server before TLS and authentication.
+ *
+ * <p>A topology needs to declare only one address, since servers discover the others. So this also probes the addresses
+ * that reachable servers have discovered, and those that a responding gateway announces.
  */
 final class GatewayProbe {
-
     private static final String LAB_HOST = "127.0.0.1:";
 
-    private final List<GatewaySpec.Remote> remotes;
-    private final List<Greeting> greetings;
+    private final ClusterSnapshot snapshot;
+    private final boolean isLab;
+    private final Tunnels tunnels;
+    private final Map<String, String> clusterByAddress = new HashMap<>();
+    private final List<Greeting> greetings = new ArrayList<>();
 
     /** Probes the addresses, and waits for the results. A lab has only the gateways on its own machine. */
-    GatewayProbe(LiveTopology topology, Tunnels tunnels) {
-        ClusterModel cluster = topology.topology().backbone();
-        remotes = Stream.ofNullable(cluster.gateway())
-                .flatMap(gateway -> gateway.remotesExcept(cluster.name()).stream())
+    GatewayProbe(LiveTopology topology, ClusterSnapshot snapshot, Tunnels tunnels) {
+        this.snapshot = snapshot;
+        this.tunnels = tunnels;
+        isLab = topology.localCluster().isPresent();
+        probe(findKnownAddresses(topology.topology().backbone()));
+        var announced = new TreeMap<String, String>();
+        for (Greeting greeting : greetings) {
+            greeting.gatewayAddresses()
+                    .forEach(address -> announced.put(address, clusterByAddress.get(greeting.url())));
+        }
+        probe(announced);
+    }
+
+    private SortedMap<String, String> findKnownAddresses(ClusterModel cluster) {
+        var known = new TreeMap<String, String>();
+        snapshot.voters().forEach(server -> known.putAll(server.remoteGateways()));
+        if (cluster.gateway() != null) {
+            for (GatewaySpec.Remote remote : cluster.gateway().remotesExcept(cluster.name())) {
+                remote.hosts().forEach(address -> known.put(address, remote.name()));
+            }
+        }
+        known.values().removeIf(cluster.name()::equals);
+        return known;
+    }
+
+    private void probe(SortedMap<String, String> addresses) {
+        List<String> unprobed = addresses.keySet().stream()
+                .filter(address -> !clusterByAddress.containsKey(address))
+                .filter(address -> !isLab || address.startsWith(LAB_HOST))
                 .toList();
-        List<String> addresses = remotes.stream()
-                .flatMap(remote -> remote.hosts().stream())
-                .filter(address -> topology.localCluster().isEmpty() || address.startsWith(LAB_HOST))
-                .toList();
-        greetings = Greetings.collect(addresses, tunnels).awaitAll();
+        clusterByAddress.putAll(addresses);
+        greetings.addAll(Greetings.collect(unprobed, tunnels).awaitAll());
     }
 
     /** Describes those of the named servers that respond. */
@@ -45,15 +79,12 @@ final class GatewayProbe {
     }
 
     /** Describes the addresses that accept connections but send nothing, in clusters of which no server is reachable. */
-    List<String> findHanging(ClusterSnapshot snapshot) {
-        return remotes.stream()
-                .filter(remote -> snapshot.servers().stream()
-                        .noneMatch(server -> server.cluster().equals(remote.name())))
-                .flatMap(remote -> greetings.stream()
-                        .filter(greeting ->
-                                greeting.isHanging() && remote.hosts().contains(greeting.url()))
-                        .map(greeting ->
-                                "cluster " + Messages.quote(remote.name()) + " at gateway " + greeting.displayUrl()))
+    List<String> findHanging() {
+        Set<String> reachable = snapshot.servers().stream().map(ServerState::cluster).collect(Collectors.toSet());
+        return greetings.stream()
+                .filter(greeting -> greeting.isHanging() && !reachable.contains(clusterByAddress.get(greeting.url())))
+                .map(greeting -> Messages.format(
+                        "cluster `%s` at gateway %s", clusterByAddress.get(greeting.url()), greeting.displayUrl()))
                 .toList();
     }
 }

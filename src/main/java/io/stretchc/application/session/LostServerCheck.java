@@ -85,9 +85,9 @@ public final class LostServerCheck {
                     .ifPresent(target -> hanging.add(Messages.quote(target.server()) + " at " + greeting.displayUrl()));
         }
         if (!undeclared.isEmpty()) {
-            var gateways = new GatewayProbe(topology, tunnels);
+            var gateways = new GatewayProbe(topology, snapshot, tunnels);
             reachable.addAll(gateways.findResponding(undeclared));
-            hanging.addAll(gateways.findHanging(snapshot));
+            hanging.addAll(gateways.findHanging());
         }
         if (reachable.isEmpty() && hanging.isEmpty()) {
             return Optional.empty();
@@ -98,9 +98,6 @@ public final class LostServerCheck {
     /** Returns the lost servers that may belong to a connected cluster. */
     private Set<String> findUndeclaredServers(SortedSet<SiteName> sites) {
         ResolvedTopology resolved = topology.topology();
-        if (resolved.backbone().gateway() == null) {
-            return Set.of();
-        }
         return sites.stream()
                 .flatMap(site -> FailureScope.regroup(resolved, site).backbone().servers().stream())
                 .filter(server -> !server.isDeclared())

@@ -33,13 +33,13 @@ public enum GroupOutcome {
         return title;
     }
 
-    static GroupOutcome of(int size, int survivors, boolean directReads) {
-        if (size == 0 || Quorum.isReached(survivors, size)) { // a group without peers has nothing to lose
+    static GroupOutcome of(int size, int lostPeers, int peersUp, boolean directReads) {
+        if (size == 0 || Quorum.isReached(peersUp, size)) { // a group without peers has nothing to lose
             return SURVIVES;
         }
-        if (survivors == 0) {
+        if (lostPeers >= size) {
             return LOST;
         }
-        return directReads ? READ_ONLY : NO_QUORUM;
+        return directReads && peersUp > 0 ? READ_ONLY : NO_QUORUM;
     }
 }

@@ -1,5 +1,8 @@
 package io.stretchc.change.survival;
 
+import java.util.stream.Collectors;
+import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.change.survival.RaftGroup.Kind;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
@@ -37,52 +40,59 @@ public final class RaftGroups {
         return groups;
     }
 
-    /** Returns the observed groups on their actual peers. Of consumers, only durable ones count. */
-    public static List<RaftGroup> observed(ClusterSnapshot snapshot, ResolvedTopology topology) {
+    /** Returns the observed groups on their actual peers, whether those are up or not. Only durable consumers count. */
+    public static List<RaftGroup> observed(ClusterSnapshot observed, ResolvedTopology topology) {
+        ClusterSnapshot snapshot = observed.withMemberNames(topology.backbone().all().map(ServerModel::name).toList());
+        Set<ServerName> reachable = findReachable(snapshot);
         var groups = new ArrayList<RaftGroup>();
-        List<ServerName> voters = namesOf(snapshot.meta().members(), topology);
-        boolean areVotersUnknown = voters.isEmpty() && topology.backbone().hasMetaGroup();
-        groups.add(metaGroup(
-                areVotersUnknown ? ServerModel.names(topology.backbone().voters()) : voters));
+        groups.add(metaGroup(findVoters(snapshot, topology)).withPeersUp(snapshot.meta().size(), reachable));
         for (StreamState stream : snapshot.streams()) {
             ParsedStreamConfig config = stream.config().parsed();
             boolean directReads = config.allowsDirect() || (config.mirror().isPresent() && config.isMirrorDirect());
-            List<ServerName> members = namesOf(stream.members(), topology);
+            List<ServerName> members = namesOf(stream.members());
             if (!members.isEmpty()) {
-                groups.add(RaftGroup.onServers(Kind.STREAM, stream.account(), stream.name(), members, directReads));
+                groups.add(RaftGroup.onServers(Kind.STREAM, stream.account(), stream.name(), members, directReads).withPeersUp(members.size(), reachable));
             }
             for (ConsumerState consumer : stream.consumers()) {
-                List<ServerName> consumerPeers = namesOf(consumer.members(), topology);
+                List<ServerName> consumerPeers = namesOf(consumer.members());
                 if (consumer.durable() && !consumerPeers.isEmpty()) {
                     String name = stream.name() + RaftGroup.CONSUMER_SEPARATOR + consumer.name();
                     groups.add(RaftGroup.onServers(
-                            Kind.CONSUMER, stream.account(), name, consumerPeers, /* directReads= */ false));
+                            Kind.CONSUMER, stream.account(), name, consumerPeers, /* directReads= */ false).withPeersUp(consumerPeers.size(), reachable));
                 }
             }
         }
         return groups;
     }
 
+    /** Returns the servers, of any cluster, that respond and can vote. */
+    static Set<ServerName> findReachable(ClusterSnapshot snapshot) {
+        return snapshot.voters().stream()
+                .filter(server -> !server.isGreetingOnly() && server.jetstream() != ServerState.JetStream.DISABLED)
+                .map(ServerState::name)
+                .collect(Collectors.toSet());
+    }
+
+    /** Without a leader, the servers may not list the peers of the meta group. */
+    private static List<ServerName> findVoters(ClusterSnapshot snapshot, ResolvedTopology topology) {
+        List<ServerName> listed = namesOf(snapshot.meta().members());
+        if (!listed.isEmpty() || !topology.backbone().hasMetaGroup()) {
+            return listed;
+        }
+        return Lists.concat(
+                ServerModel.names(topology.backbone().voters()),
+                snapshot.connectedClusterVoters().stream().map(ServerState::name).toList());
+    }
+
     private static RaftGroup metaGroup(List<ServerName> voters) {
         return RaftGroup.onServers(Kind.META, "", "", voters, /* directReads= */ false);
     }
 
-    /**
-     * Returns the names of peers. One that is known only by its id gets its name from the topology, or else that id.
-     */
-    private static List<ServerName> namesOf(List<Member> members, ResolvedTopology topology) {
+    /** Returns the names of peers, or the id of one whose name is unknown. */
+    private static List<ServerName> namesOf(List<Member> members) {
         return members.stream()
-                .map(m -> m.name() != null ? m.name() : resolveName(m, topology))
+                .map(member -> member.name() != null ? member.name() : new ServerName(member.label()))
                 .distinct()
                 .toList();
-    }
-
-    private static ServerName resolveName(Member member, ResolvedTopology topology) {
-        return topology.backbone()
-                .all()
-                .map(ServerModel::name)
-                .filter(member::is)
-                .findFirst()
-                .orElseGet(() -> new ServerName(member.label()));
     }
 }

@@ -86,12 +86,18 @@ public record ServerFailures(
         /** For each server, the index of its placement slot; -1 if no peer can be on it. */
         private final int[] slotByServer;
 
+        private final boolean[] isSlotDown;
+        private final int peersUp;
+
         IndexedGroups(List<RaftGroup> groups, List<ServerName> servers) {
             first = groups.get(0);
             count = groups.size();
             slotByServer = new int[servers.size()];
             Arrays.fill(slotByServer, -1);
+            isSlotDown = new boolean[first.slots().size()];
+            peersUp = first.peersUp();
             for (int place = 0; place < first.slots().size(); place++) {
+                isSlotDown[place] = first.isDown(first.slots().get(place));
                 for (ServerName server : first.slots().get(place)) {
                     int index = servers.indexOf(server);
                     if (index >= 0) {
@@ -103,6 +109,7 @@ public record ServerFailures(
 
         GroupOutcome outcomeOf(int[] lost) {
             int hits = 0;
+ int stopped = 0;
             for (int i = 0; i < lost.length; i++) {
                 int place = slotByServer[lost[i]];
                 boolean hit = place >= 0;
@@ -110,8 +117,9 @@ public record ServerFailures(
                     hit &= slotByServer[lost[j]] != place;
                 }
                 hits += hit ? 1 : 0;
+ stopped += hit && !isSlotDown[place] ? 1 : 0;
             }
-            return first.outcome(Math.max(0, first.size() - hits));
+            return first.outcome(hits, Math.max(0, peersUp - stopped));
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.stretchc.change.survival;
 
+import java.util.stream.Collectors;
+import java.util.HashSet;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Member;
@@ -55,11 +57,12 @@ public final class SimulatedLoss {
 
     /** Returns an observed cluster after a loss. */
     public static ClusterSnapshot ofObservedCluster(ClusterSnapshot snapshot, Set<ServerName> lost) {
+        Set<ServerName> down = findDownAfter(snapshot, lost);
         ClusterSnapshot before = snapshot.withMappedMembers(
                 (group, m) -> m.name() == null || lost.contains(m.name()) ? asOffline(m) : m);
         List<ServerState> survivors =
                 before.servers().stream().filter(s -> !lost.contains(s.name())).toList();
-        MetaGroup meta = metaGroupAfterLoss(before.meta(), survivors, lost);
+        MetaGroup meta = metaGroupAfterLoss(before, survivors, down);
         ServerName leader = meta.live().leader();
         return before.with(
                 survivors.stream()
@@ -67,16 +70,32 @@ public final class SimulatedLoss {
                         .toList(),
                 meta,
                 before.streams().stream()
-                        .map(s -> streamAfterLoss(s, lost))
+                        .map(s -> streamAfterLoss(s, down))
                         .filter(s -> leader != null || !s.live().replicas().isEmpty())
                         .toList());
     }
 
-    private static MetaGroup metaGroupAfterLoss(MetaGroup before, List<ServerState> survivors, Set<ServerName> lost) {
+    /** Returns the lost servers, and the peers that are unreachable already. */
+    private static Set<ServerName> findDownAfter(ClusterSnapshot snapshot, Set<ServerName> lost) {
+        Set<ServerName> down = Stream.concat(
+                        snapshot.meta().members().stream(),
+                        snapshot.streams().stream().flatMap(stream -> stream.members().stream()))
+                .flatMap(member -> Stream.ofNullable(member.name()))
+                .collect(Collectors.toCollection(HashSet::new));
+        down.removeAll(RaftGroups.findReachable(snapshot));
+        down.addAll(lost);
+        return down;
+    }
+
+    private static MetaGroup metaGroupAfterLoss(ClusterSnapshot snapshot, List<ServerState> survivors, Set<ServerName> lost) {
+        MetaGroup before = snapshot.meta();
         ServerName leader =
                 leaderAfterLoss(before.members(), before.size(), before.live().leader(), lost);
+        // The topology can supply the peers of its own cluster only.
+        boolean isShared = !snapshot.connectedClusterVoters().isEmpty()
+                || snapshot.ownClusterServers().stream().anyMatch(ServerState::hasGatewayListener);
         boolean listsPeers =
-                leader != null || survivors.stream().anyMatch(s -> ServerFact.META_RESCUE.isTrueFor(s.version()));
+                leader != null || isShared || survivors.stream().anyMatch(s -> ServerFact.META_RESCUE.isTrueFor(s.version()));
         return new MetaGroup(before.size(), listsPeers ? before.members() : List.of(), ledBy(leader));
     }
 

@@ -69,7 +69,7 @@ public final class SurvivalAnalysis {
      * The smallest losses that cost a group its quorum.
      *
      * @param groups the group, and the others that have the same outcome in every loss
-     * @param servers the smallest number of its servers whose loss stops it
+     * @param servers the smallest number of its servers whose loss stops it; 0 if it has no quorum already
      * @param losses the smallest sets of sites whose loss stops it, all of the same size; empty if no set does. With
      *     too many sets to try, which takes at least 20 sites, only one example
      */
@@ -96,7 +96,8 @@ public final class SurvivalAnalysis {
 
     private static BreakingPoint breakingPoint(List<RaftGroup> groups, List<LossCase> sites) {
         RaftGroup group = groups.get(0);
-        int servers = Quorum.faultTolerance(group.size()) + 1;
+        int peersDown = group.size() - group.peersUp();
+        int servers = Math.max(0, Quorum.faultTolerance(group.size()) + 1 - peersDown);
         for (int size = 1; size <= sites.size(); size++) {
             if (Combinations.count(sites.size(), size) > MAX_SITE_COMBINATIONS) {
                 return new BreakingPoint(

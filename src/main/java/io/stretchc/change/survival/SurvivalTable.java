@@ -1,5 +1,8 @@
 package io.stretchc.change.survival;
 
+import java.util.stream.Collectors;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.compiler.resolve.ClusterModel;
@@ -113,6 +116,13 @@ public record SurvivalTable(
                         .toList(),
                 failures,
                 survival.breakingPoints(sites));
+    }
+
+    /** Returns the peers that are down before any loss. */
+    public SortedSet<ServerName> unreachablePeers() {
+        return breakingPoints.stream()
+                .flatMap(breaking -> breaking.group().unreachable().stream())
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     private static List<String> connectedClusters(ClusterModel cluster) {

@@ -138,7 +138,6 @@ public final class SimulateCommand extends AbstractCommand {
                 ReachabilityText.describe(census).forEach(console::say);
                 return ExitCode.REFUSED;
             }
-            warnAboutUnobservedPeers(console, new ConnectedClusters(topology, snapshot));
         }
         checkFeasible(topology.backbone());
         List<RaftGroup> groups =
@@ -157,16 +156,6 @@ public final class SimulateCommand extends AbstractCommand {
                     case json -> JsonSurvival.render(table);
                 });
         return ExitCode.OK;
-    }
-
-    private static void warnAboutUnobservedPeers(Console console, ConnectedClusters connected) {
-        List<String> peers =
-                connected.unobservedPeers().stream().map(Member::label).toList();
-        if (!peers.isEmpty()) {
-            console.say(Messages.format("""
-                    Warning: the meta group now tolerates fewer failures than shown. %s [is|are] unreachable, but
-                    [counts|count] as up below. Streams of connected clusters are not covered.""", peers));
-        }
     }
 
     private String simulateMirrored(Console console, MirroredTopology declared)

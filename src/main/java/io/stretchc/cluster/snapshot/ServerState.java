@@ -359,4 +359,19 @@ public record ServerState(
         return live.settings() != null
                 && JsonText.parseOrMissing(live.settings()).has("gateway");
     }
+
+    /**
+     * Returns the cluster at each gateway address that the server connects to. For the clusters that its configuration
+     * names, that includes the addresses that it has discovered (2.10.27, 2.12.15, 2.15.4).
+     */
+    public SortedMap<String, String> remoteGateways() {
+        var clusterByAddress = new TreeMap<String, String>();
+        JsonNode settings = JsonText.parseOrMissing(live.settings() == null ? "{}" : live.settings());
+        for (JsonNode remote : settings.path("gateway").path("gateways")) {
+            for (String url : JsonText.texts(remote.path("urls"))) {
+                clusterByAddress.put(url.replaceFirst("^.*://", ""), remote.path("name").asText());
+            }
+        }
+        return clusterByAddress;
+    }
 }

@@ -42,9 +42,10 @@ public final class ConnectedClusterAdvice {
                 ? ", or wait until five minutes have passed since the removal"
                 : "";
         return Messages.format("""
-                Rename each store directory and keep it: it may have messages that exist nowhere else. The meta leader
-                rejects removed names, so restart a server of another cluster and make it the meta leader%s. Then
-                start the servers with empty stores, and create a plan with this topology. Streams that were not
-                deleted come back EMPTY, and their mirrors skip new messages up to the old sequence.""", wait);
+                Rename each store directory and keep it: it may have messages that exist nowhere else. The other
+                servers reject removed names until they restart, so run `stretchc plan --restart` with the topology of
+                each other cluster and apply those plans%s. Then start the servers with empty stores, and create a plan
+                with this topology. Streams that were not deleted have lost their messages, and their mirrors skip new
+                ones up to the old sequence.""", wait);
     }
 }

@@ -1,5 +1,6 @@
 package io.stretchc.cluster.status;
 
+import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConnectedStream;
 import io.stretchc.cluster.snapshot.Member;
@@ -26,8 +27,10 @@ public final class ConnectedClusters {
     private final boolean sharesMetaGroup;
     private final List<Member> unobservedPeers;
     private final List<ServerName> peersInFailureScope;
+    private final boolean hasUnlistedPeers;
     private final boolean areOwnPeersUp;
     private final Set<List<String>> declaredStreams;
+    private final Set<List<String>> absentStreams;
 
     /**
      * Classifies the peers of the meta group.
@@ -51,14 +54,22 @@ public final class ConnectedClusters {
                 .filter(server -> snapshot.server(server).isEmpty())
                 .sorted()
                 .toList();
+        int accountedFor = Math.max(
+                snapshot.meta().members().size(),
+                topology.backbone().voters().size() + membership.partners().size());
+        hasUnlistedPeers = sharesMetaGroup && accountedFor < snapshot.meta().size();
         areOwnPeersUp = snapshot.hasAllStreamReports()
                 && snapshot.metaMembersWithJetStreamDisabled().isEmpty()
                 && topology.backbone().voters().stream()
                         .filter(ServerModel::isDeclared)
                         .allMatch(server -> membership.server(server.name()).isPresent()
                                 && snapshot.meta().hasMember(server.name()));
-        declaredStreams = topology.source().streamEntries().stream()
+        declaredStreams = topology.source().streams().stream()
                 .map(stream -> List.of(stream.account().text(), stream.name().text()))
+                .collect(Collectors.toSet());
+        absentStreams = topology.source().streamEntries().stream()
+                .map(stream -> List.of(stream.account().text(), stream.name().text()))
+                .filter(id -> !declaredStreams.contains(id))
                 .collect(Collectors.toSet());
     }
 
@@ -70,6 +81,11 @@ public final class ConnectedClusters {
     /** Returns the peers outside the topology that have not reported their streams, and were not declared lost. */
     public List<Member> unobservedPeers() {
         return unobservedPeers;
+    }
+
+    /** Returns whether there are {@link #unobservedPeers}, or peers of which only the number is known. */
+    public boolean hasUnobservedPeers() {
+        return !unobservedPeers.isEmpty() || hasUnlistedPeers;
     }
 
     /** Returns the servers outside the topology that the operator has declared lost or unavailable. */
@@ -87,16 +103,24 @@ public final class ConnectedClusters {
         return isOnlyListed(stream) && !unobservedPeers.isEmpty();
     }
 
+    /** Returns whether servers were declared lost or unavailable, and none of them is in the topology. */
+    public boolean isOnlyOtherClusterInScope() {
+        return areOwnPeersUp && !peersInFailureScope.isEmpty();
+    }
+
     /**
      * Returns whether a stream may belong to another cluster. Once all its possible holders are declared lost, the
-     * topology can take it over by declaring it.
+     * topology can delete it. A declared stream is its own if some of those holders are.
      */
     public boolean mayBelongToOtherCluster(StreamState stream) {
-        boolean mayBeLostElsewhere = sharesMetaGroup && (areOwnPeersUp || !peersInFailureScope.isEmpty());
-        return mayBeIntact(stream)
-                || (isOnlyListed(stream)
-                        && mayBeLostElsewhere
-                        && !declaredStreams.contains(List.of(stream.account(), stream.name())));
+        if (!sharesMetaGroup || !isOnlyListed(stream)) {
+            return false;
+        }
+        List<String> id = List.of(stream.account(), stream.name());
+        if (mayBeIntact(stream) || absentStreams.contains(id)) {
+            return mayBeIntact(stream);
+        }
+        return areOwnPeersUp || (!peersInFailureScope.isEmpty() && !declaredStreams.contains(id));
     }
 
     private static boolean isOnlyListed(StreamState stream) {

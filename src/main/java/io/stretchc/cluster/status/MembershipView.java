@@ -67,7 +67,9 @@ public final class MembershipView {
 
     /** Returns whether servers of other clusters may vote in the meta group. Its leader then has no preferred site. */
     public boolean sharesMetaGroup() {
-        return !partners.isEmpty() || cluster.gateway() != null;
+        return !partners.isEmpty()
+                || cluster.gateway() != null
+                || respondingByPeer.values().stream().anyMatch(ServerState::hasGatewayListener);
     }
 
     /** Returns whether a member is a server of a connected cluster. */

@@ -1,5 +1,6 @@
 package io.stretchc.cluster.status;
 
+import java.util.Set;
 import static io.stretchc.cluster.status.FindingCollector.text;
 import static io.stretchc.cluster.status.Invariant.IV105;
 import static io.stretchc.cluster.status.Invariant.IV201;
@@ -61,6 +62,9 @@ final class StreamChecks {
     /** Checks that every declared stream is in the snapshot. */
     static void checkDeclaredStreamsExist(CheckContext context, FindingCollector findings) {
         int unreachable = context.membership().unreachable().size();
+        Set<StreamSpec> mayBeIntact = new ConnectedClusters(context.topology(), context.snapshot()).hasUnobservedPeers()
+                ? Set.copyOf(context.declaredStreams().findPossiblyLost(context.snapshot()))
+                : Set.of();
         for (StreamSpec spec : context.declaredStreams().all()) {
             String account = spec.account().text();
             String name = spec.name().text();
@@ -87,6 +91,10 @@ final class StreamChecks {
                         name,
                         context.membership().partiallyObserved(),
                         context.uncertaintyPrefix() + "the stream may exist.");
+            } else if (mayBeIntact.contains(spec)) {
+                findings.addStreamProblem(IV201, PARTIALLY_OBSERVED, account, name, List.of(), text("""
+                        The stream is declared, but no reachable server has a replica. It may be intact in a connected
+                        cluster that is unreachable."""));
             } else if (unreachable > 0) {
                 findings.addStreamProblem(
                         IV201, NO_REACHABLE_REPLICA, account, name, List.of(), text("""

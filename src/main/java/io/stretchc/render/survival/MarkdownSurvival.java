@@ -24,7 +24,7 @@ public final class MarkdownSurvival {
         text.addLine("%s Fault tolerance of cluster %s", heading, Markdown.escapeName(table.cluster()))
                 .add("\n");
         text.addLine("%s.", Markdown.escapeName(SurvivalDescriptions.describeInput(table)));
-        SurvivalDescriptions.findGatewayCaveat(table)
+        SurvivalDescriptions.findCaveat(table)
                 .ifPresent(caveat -> text.add("\n" + Markdown.escapeSentence(caveat) + "\n"));
         List<List<String>> losses = SurvivalDescriptions.lossRows(table).stream()
                 .map(MarkdownSurvival::escapeLossRow)

@@ -41,8 +41,13 @@ final class SurvivalDescriptions {
         return size + origin + version;
     }
 
-    /** Returns the caveat for a meta group that spans gateways, or empty if the table covers all meta peers. */
-    static Optional<String> findGatewayCaveat(SurvivalTable table) {
+    /** Says which peers the table leaves out or counts as down; empty if it covers all, and all are up. */
+    static Optional<String> findCaveat(SurvivalTable table) {
+        if (!table.unreachablePeers().isEmpty()) {
+            return Optional.of(Messages.format("""
+                    %s [is|are] unreachable, and [counts|count] as down in every result, but not as lost. Streams without
+                    a reachable replica are not covered.""", table.unreachablePeers()));
+        }
         if (table.metaGroupSharedWith().isEmpty()) {
             return Optional.empty();
         }
@@ -211,10 +216,14 @@ final class SurvivalDescriptions {
     }
 
     private static String listStoppingLosses(SurvivalAnalysis.BreakingPoint breaking) {
+        if (breaking.servers() == 0) {
+            return "no quorum now";
+        }
         var losses = new ArrayList<>(breaking.losses().stream()
                 .map(SurvivalDescriptions::describeLoss)
                 .toList());
-        losses.add(breaking.servers() == 1 ? "any 1 peer" : "any " + breaking.servers() + " peers");
+        String more = breaking.group().peersUp() < breaking.group().size() ? "more " : "";
+        losses.add("any " + breaking.servers() + " " + more + (breaking.servers() == 1 ? "peer" : "peers"));
         return String.join(" or ", losses);
     }
 

@@ -34,7 +34,7 @@ public final class TextSurvival {
         var text = new TextLines();
         text.addLine("Cluster %s: %s.", Messages.sanitize(table.cluster()), SurvivalDescriptions.describeInput(table))
                 .add("\n");
-        SurvivalDescriptions.findGatewayCaveat(table)
+        SurvivalDescriptions.findCaveat(table)
                 .ifPresent(caveat -> text.add(screen.wrapParagraph("", "", caveat) + "\n"));
         text.add(renderTable(SurvivalDescriptions.lossHeader(table), SurvivalDescriptions.lossRows(table), screen));
         SurvivalDescriptions.describeObstacles(table)

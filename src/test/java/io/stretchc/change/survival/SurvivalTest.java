@@ -38,7 +38,7 @@ class SurvivalTest {
         "5, 2, false, NO_QUORUM"
     })
     void theOutcomeOfAGroupDependsOnItsQuorum(int size, int left, boolean direct, GroupOutcome outcome) {
-        assertThat(GroupOutcome.of(size, left, direct)).isEqualTo(outcome);
+        assertThat(GroupOutcome.of(size, size - left, left, direct)).isEqualTo(outcome);
     }
 
     @Test

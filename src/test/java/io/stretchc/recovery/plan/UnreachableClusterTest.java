@@ -1,5 +1,10 @@
 package io.stretchc.recovery.plan;
 
+import io.stretchc.change.survival.GroupOutcome;
+import io.stretchc.change.survival.RaftGroups;
+import io.stretchc.change.survival.ServerFailures;
+import io.stretchc.recovery.steps.Step;
+import io.stretchc.change.survival.SurvivalTable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.Topologies;
@@ -411,5 +416,170 @@ final class UnreachableClusterTest {
 
         assertThat(running.remedy()).contains("nats stream edit -f --cluster=west");
         assertThat(down.reason()).isEqualTo(Reason.UNSUPPORTED_CHANGE);
+    }
+
+    /** The meta leader does not list the account, or there is no meta leader. */
+    private static ClusterSnapshot notListingOrders(ClusterFixture world) {
+        return withMirror(world).gap("account APP", "timed out").snapshot();
+    }
+
+    private static void assertOrdersIsLeftAlone(Plan plan) {
+        assertThat(plan.steps()).noneMatch(step -> ORDERS.equals(step.action().stream()));
+        assertThat(plan.warnings()).noneMatch(text -> text.contains("ORDERS`") && text.contains("EMPTY"));
+        assertThat(plan.losses())
+                .filteredOn(loss -> loss.id().equals(ORDERS))
+                .singleElement()
+                .satisfies(loss -> assertThat(loss.reason()).doesNotContain("EMPTY"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2.10.27", "2.12.15", "2.15.4"})
+    void declaredStreamThatNobodyListsMayBeIntactInAnotherCluster(String version) {
+        ClusterSnapshot snapshot = notListingOrders(eastDown(version).killed("w3"));
+        Plan plan = LostSite.planned(lose(withBackupOfOrders(input(west(version, DECLARED_ORDERS), snapshot)), "w3"));
+        assertOrdersIsLeftAlone(plan);
+        assertThat(plan.losses())
+                .filteredOn(loss -> loss.id().equals(ORDERS))
+                .allSatisfy(loss -> assertThat(loss.possibleHolders()).containsExactly(EAST));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2.10.27", "2.12.15", "2.15.4"})
+    void declaredStreamOfALostClusterIsNotPredictedToComeBack(String version) {
+        for (ClusterSnapshot snapshot : List.of(listingOrders(eastDown(version)), notListingOrders(eastDown(version)))) {
+            assertOrdersIsLeftAlone(LostSite.planned(lose(input(west(version, DECLARED_ORDERS), snapshot), "e1,e2,e3")));
+        }
+    }
+
+    @Test
+    void rescueRestoresADeclaredStreamOfALostClusterOnlyFromItsBackup() {
+        ClusterSnapshot snapshot = clusters(VERSION, "east").killed(EAST).leaderless().snapshot();
+        PlanInput input = input(west(VERSION, DECLARED_ORDERS), snapshot);
+        assertOrdersIsLeftAlone(LostSite.planned(lose(input, "e1,e2,e3")));
+        assertThat(LostSite.planned(lose(withBackupOfOrders(input), "e1,e2,e3")).steps())
+                .anyMatch(step -> step.action().backup() != null);
+    }
+
+    @Test
+    void declaredStreamOfARemovedClusterMustBeDeletedBeforeItIsCreated() {
+        Refusal refusal = onlyRefusal(converge(DECLARED_ORDERS, listingOrders(clusters(VERSION, "south"))));
+        assertThat(refusal.remedy()).contains("nats stream rm -f --context=APP ORDERS");
+    }
+
+    @Test
+    void statusDoesNotCallAStreamMissingWhileNobodyCanListIt() {
+        ClusterFixture world = clusters(VERSION, "east").killed(EAST).leaderless();
+        ClusterSnapshot namingPeers = world.snapshot();
+        ClusterSnapshot countingPeers = world.withMetaMembers(6).snapshot();
+        for (ClusterSnapshot snapshot : List.of(namingPeers, countingPeers)) {
+            var context = new CheckContext(west(VERSION, DECLARED_ORDERS), snapshot, null, null, ConfigComparison.UNKNOWN);
+            assertThat(HealthChecks.findProblems(context))
+                    .extracting(Problem::kind)
+                    .contains(ProblemKind.PARTIALLY_OBSERVED)
+                    .doesNotContain(ProblemKind.STREAM_MISSING, ProblemKind.NO_REACHABLE_REPLICA);
+        }
+    }
+
+    @Test
+    void gatewayThatOnlyTheServersReportMakesTheOtherPeersUnreachableAndNotStale() {
+        ResolvedTopology withoutGateway = Topologies.resolve("""
+                format: 1
+                cluster: { name: west, domain: hub, server_version: 2.15.4 }
+                sites:
+                  - name: west
+                    dc: 1
+                    servers: [{ name: w1, host: w1 }, { name: w2, host: w2 }, { name: w3, host: w3 }]
+                accounts: [{ name: SYS, system: true }, { name: APP }]
+                """);
+        ClusterFixture world = clusters(VERSION).partner("e1", "east").killed("e1");
+        world.server("w1").settings = "{\"gateway\":{\"name\":\"west\"}}";
+        assertThat(plan(input(withoutGateway, listingOrders(world)), new Scenario.Purge()))
+                .isInstanceOf(PlanResult.NothingToDo.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2.10.27", "2.12.15", "2.15.4"})
+    void noOperationTouchesTheStreamsOrPeersOfAnUnreachableCluster(String version) {
+        List<ServerName> w1 = List.of(new ServerName("w1"));
+        List<Scenario> operations = List.of(
+                new Scenario.Evacuate(w1),
+                new Scenario.Purge(),
+                new Scenario.Home(),
+                new Scenario.Rebalance(),
+                new Scenario.Refill(),
+                new Scenario.Fallback(List.of(), /* undo= */ false),
+                new Scenario.Replace(new ServerName("w3"), null),
+                new Scenario.Recover(new SiteName("w3")),
+                new Scenario.Bridge(new SiteName("w3")),
+                new Scenario.Return(new SiteName("w3")),
+                LostSite.change(List.of(), w1));
+        List<ClusterSnapshot> states = List.of(
+                listingOrders(withMirror(eastDown(version))),
+                listingOrders(withMirror(eastDown(version).killed("w3"))),
+                listingOrders(withMirror(clusters(version, "east", "south").killed("e1"))),
+                notListingOrders(eastDown(version)),
+                notListingOrders(eastDown(version).killed("w3")),
+                notListingOrders(eastDown(version).killed("w3", "s1").leaderless()));
+        var plans = new ArrayList<Plan>();
+        for (ClusterSnapshot snapshot : states) {
+            for (Scenario operation : operations) {
+                PlanResult result = plan(withBackupOfOrders(input(west(version, ""), snapshot)), operation);
+                if (result instanceof PlanResult.Planned planned) {
+                    plans.add(planned.plan());
+                }
+            }
+        }
+        assertThat(plans).hasSizeGreaterThan(states.size());
+        assertThat(plans).flatExtracting(Plan::steps).extracting(Step::action).allSatisfy(action -> {
+            assertThat(action.stream()).isNotEqualTo(ORDERS);
+            assertThat(Stream.ofNullable(action.removedMetaPeer()))
+                    .allMatch(peer -> peer.id().equals(new ServerName("w3").peerId()));
+        });
+    }
+
+    private static SurvivalTable simulate(String version, ClusterSnapshot snapshot) {
+        ResolvedTopology topology = west(version, "");
+        return SurvivalTable.of(
+                topology,
+                RaftGroups.observed(snapshot, topology),
+                /* observed= */ true,
+                List.of(),
+                2,
+                new RecoveryForecast(topology, LostSite.SOURCE, snapshot)::summarizeRecoveryFrom);
+    }
+
+    @Test
+    void simulationCountsUnreachablePeersAsDown() {
+        SurvivalTable table = simulate(VERSION, eastDown(VERSION).snapshot());
+        assertThat(table.losses()).extracting(row -> row.effect().votersLeft()).containsExactly(3, 5, 5, 5);
+        assertThat(table.failures()).extracting(ServerFailures::metaStops).containsExactly(0L, 3L);
+        assertThat(table.breakingPoints().get(0).servers()).isEqualTo(2);
+    }
+
+    @Test
+    void simulationCountsPeersThatNobodyNamesAsDown() {
+        ClusterSnapshot snapshot =
+                clusters(VERSION, "east").killed(EAST).leaderless().withMetaMembers(6).snapshot();
+        SurvivalTable table = simulate(VERSION, snapshot);
+        assertThat(table.losses()).extracting(row -> row.effect().meta()).containsOnly(GroupOutcome.NO_QUORUM);
+        assertThat(table.breakingPoints().get(0).servers()).isZero();
+    }
+
+    @Test
+    void simulationTakesNoUnreachableReplicaForLost() {
+        ClusterSnapshot snapshot = withMirror(clusters(VERSION, "east")).killed("w3").snapshot();
+        SurvivalTable table = simulate(VERSION, snapshot);
+        assertThat(table.failures()).extracting(ServerFailures::streamsStop).containsExactly(2L, 3L);
+        assertThat(table.failures()).extracting(ServerFailures::streamsLost).containsOnly(0L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2.10.27", "2.12.15", "2.15.4"})
+    void simulatedLossWithoutAMetaQuorumIsNotTakenForARename(String version) {
+        ResolvedTopology topology = west(version, "");
+        PlanResult result = new RecoveryForecast(topology, LostSite.SOURCE, clusters(version, "east").snapshot())
+                .plan(LossCase.ofSites(topology).get(0))
+                .orElseThrow();
+        assertThat(onlyRefusal(result).reason()).isEqualTo(Reason.NEEDS_OTHER_TOPOLOGY);
     }
 }

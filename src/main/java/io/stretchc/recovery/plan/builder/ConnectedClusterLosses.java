@@ -98,7 +98,7 @@ public final class ConnectedClusterLosses {
             streams.forEach(stream -> findings.addLoss(
                     LossEntry.withUnknownLocation(stream, unobservedPeers, Messages.format("""
                     Do not delete or restore the stream: it may be intact on %s, which [is|are] only unreachable. If
-                    only the lost servers had it, all messages are lost, and it may come back EMPTY.""", unobservedPeers))));
+                    only the lost servers had it, all messages are lost.""", unobservedPeers))));
         } else if (!peersInScope.isEmpty()) {
             streams.forEach(stream -> findings.addLoss(LossEntry.withoutSurvivor(stream, 0, """
                     All messages are lost unless a mirror or a backup has them: no replica survives. This plan restores \
@@ -120,6 +120,9 @@ public final class ConnectedClusterLosses {
         context.snapshot().connectedStreams().stream()
                 .filter(stream -> !stream.hasReachableReplica())
                 .forEach(stream -> streams.add(idOf(stream)));
+        if (mayAffectUnlistedStreams()) {
+            context.declaredStreams().findPossiblyLost(context.snapshot()).forEach(spec -> streams.add(StreamId.of(spec)));
+        }
         if (!context.hasMetaLeader() && !peersInScope.isEmpty()) {
             Stream.concat(
                             context.snapshot().streams().stream().flatMap(ConnectedClusterLosses::originsOf),
@@ -129,6 +132,11 @@ public final class ConnectedClusterLosses {
         }
         plan.losses().forEach(loss -> streams.remove(loss.id()));
         return streams;
+    }
+
+    /** A change of the topology creates such a stream, which the meta leader rejects if it exists. */
+    private boolean mayAffectUnlistedStreams() {
+        return !(plan.scenario() instanceof Scenario.Converge);
     }
 
     private static Stream<StreamId> originsOf(StreamState stream) {

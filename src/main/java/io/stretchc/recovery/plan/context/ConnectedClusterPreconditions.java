@@ -45,8 +45,8 @@ final class ConnectedClusterPreconditions {
         return List.of(new Refusal(
                 Reason.REMOVED_CLUSTER_RUNNING,
                 Messages.format("""
-                Cluster `%s` cannot serve streams: it is running, but none of its servers is a peer of the meta group.
-                Removed servers delete their replicas.""", context.cluster().name()),
+                Cluster `%s` is running, but none of its servers is a peer of the meta group.
+                Removed servers may acknowledge writes, and then delete their replicas.""", context.cluster().name()),
                 ifNew + "Stop " + Messages.quoteAll(running) + " now. "
                         + ConnectedClusterAdvice.describeRejoin(context.version())));
     }
@@ -93,7 +93,8 @@ final class ConnectedClusterPreconditions {
                 every unreachable peer, and %s [is|are] not in this topology. Streams that have a quorum keep working.
 
                 Start [it|them] with the configuration from that cluster's topology, on new machines if necessary.
-                Keep the stores that still exist: without them, their streams come back EMPTY. If these servers were in
-                this topology, use its previous revision instead.""", context.version(), peersInScope));
+                Back up the stores that still exist, and start those servers first, then the others one at a time. A
+                stream keeps its messages only if one of its stores does. If these servers were in this topology, use
+                its previous revision instead.""", context.version(), peersInScope));
     }
 }

@@ -670,14 +670,23 @@ public final class PlanningContext {
                 .toList();
     }
 
-    /** Returns the {@link #missingStreams} that may exist on unreachable servers. The others do not exist. */
+    /**
+     * Returns the {@link #missingStreams} that may exist on unreachable servers of this cluster. A stream that only
+     * another cluster can have lost counts if the plan can restore it. One that may be intact there never does.
+     */
     public List<StreamSpec> possiblyLostStreams() {
-        return declaredStreams.findPossiblyLost(snapshot);
+        if (connectedClusters.hasUnobservedPeers()) {
+            return List.of();
+        }
+        return declaredStreams.findPossiblyLost(snapshot).stream()
+                .filter(spec -> !connectedClusters.isOnlyOtherClusterInScope()
+                        || input.backups().containsKey(StreamId.of(spec)))
+                .toList();
     }
 
     /** Returns the {@link #missingStreams} that are known not to exist, origins before their mirrors. */
     public List<StreamSpec> newStreams() {
-        return Lists.without(missingStreams(), Set.copyOf(possiblyLostStreams())).stream()
+        return Lists.without(missingStreams(), Set.copyOf(declaredStreams.findPossiblyLost(snapshot))).stream()
                 .sorted(Comparator.comparing(spec -> !spec.config().origins().isEmpty()))
                 .toList();
     }

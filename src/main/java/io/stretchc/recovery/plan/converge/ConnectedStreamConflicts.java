@@ -34,6 +34,10 @@ final class ConnectedStreamConflicts {
         if (existing == null || (!existing.hasReachableReplica() && !clusters.areOwnPeersUp())) {
             return Optional.empty();
         }
+        if (!existing.hasReachableReplica() && clusters.unobservedPeers().isEmpty()) {
+            return Optional.of(refuseUntilDeleted(
+                    Messages.format("Stream `%s` cannot be created: a stream of that name exists", id), id));
+        }
         if (!existing.hasReachableReplica()) {
             return Optional.of(Refusal.of(
                     Reason.UNSUPPORTED_CHANGE, """
@@ -84,6 +88,10 @@ final class ConnectedStreamConflicts {
 
                     %s""", problem, ConnectedClusterAdvice.describeUnreachablePeers(clusters));
         }
+        return refuseUntilDeleted(problem, id);
+    }
+
+    private Refusal refuseUntilDeleted(String problem, StreamId id) {
         return Refusal.ofLiteral(
                 Reason.UNSUPPORTED_CHANGE, """
                 %s. That stream is offline, because its servers were removed from the meta group.
