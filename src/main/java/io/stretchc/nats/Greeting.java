@@ -32,7 +32,8 @@ public record Greeting(
         String url,
         @Nullable ServerInfo info,
         boolean requiresClientCertificate,
-        @Nullable Failure failure, List<String> gatewayAddresses) {
+        @Nullable Failure failure,
+        List<String> gatewayAddresses) {
     /** The timeout for accepting the connection, and again for sending the greeting. */
     static final Duration TIMEOUT = Duration.ofSeconds(2);
 
@@ -100,7 +101,11 @@ public record Greeting(
         try {
             // The library's ServerInfo exposes neither tls_verify nor gateway_urls.
             JsonNode fields = JsonText.parseOrMissing(line.substring(INFO.length()));
-            return new Greeting(url, new ServerInfo(line), fields.path("tls_verify").asBoolean(), null,
+            return new Greeting(
+                    url,
+                    new ServerInfo(line),
+                    fields.path("tls_verify").asBoolean(),
+                    null,
                     JsonText.texts(fields.path("gateway_urls")));
         } catch (IllegalArgumentException e) {
             return failed(url, Failure.NOT_NATS);

@@ -1,25 +1,26 @@
 package io.stretchc.real;
 
-import java.util.ArrayList;
-import java.time.Duration;
-import java.nio.file.Files;
-import java.util.HashMap;
-import java.io.IOException;
-import java.util.stream.IntStream;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import java.util.Map;
-import java.util.regex.Matcher;
-import io.nats.client.Message;
-import java.util.Objects;
-import io.nats.client.Options;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
-import io.stretchc.driver.process.Processes;
-import java.nio.charset.StandardCharsets;
-import java.util.TreeMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.nats.client.Message;
+import io.nats.client.Options;
+import io.stretchc.driver.process.Processes;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** Clusters of three servers on loopback that are connected by gateways, with a topology for each. */
 final class SuperCluster implements AutoCloseable {
@@ -93,7 +94,8 @@ final class SuperCluster implements AutoCloseable {
     }
 
     private void compile(String cluster, String directory) {
-        CommandRun run = run("compile", cluster, "--out", home.resolve(directory).toString());
+        CommandRun run =
+                run("compile", cluster, "--out", home.resolve(directory).toString());
         assertThat(run.code()).as("%s", run).isZero();
     }
 
@@ -139,11 +141,14 @@ final class SuperCluster implements AutoCloseable {
 
     /** Waits until the meta leader reports every server of every cluster as current. */
     void awaitAllPeers() throws InterruptedException {
-        List<String> peers = clusters.stream().flatMap(cluster -> serversOf(cluster).stream()).toList();
+        List<String> peers = clusters.stream()
+                .flatMap(cluster -> serversOf(cluster).stream())
+                .toList();
         try (var view = SystemView.connect(clientOptions("w1", "sys"))) {
             await().untilAsserted(() -> assertThat(view.metaLeaders())
                     .singleElement()
-                    .satisfies(leader -> assertThat(SystemView.currentPeers(leader)).hasSameElementsAs(peers)));
+                    .satisfies(leader ->
+                            assertThat(SystemView.currentPeers(leader)).hasSameElementsAs(peers)));
         }
     }
 
@@ -156,7 +161,8 @@ final class SuperCluster implements AutoCloseable {
     CommandRun apply(String cluster, CommandRun plan, String... options) {
         assertThat(plan.code()).as("%s", plan).isZero();
         Matcher id = PLAN_ID.matcher(plan.unwrappedOut());
-        var arguments = new ArrayList<>(List.of("apply", planFile(cluster), "--out", home.resolve("out").toString()));
+        var arguments = new ArrayList<>(
+                List.of("apply", planFile(cluster), "--out", home.resolve("out").toString()));
         arguments.addAll(id.find() ? List.of("--approve", id.group(1)) : List.of("--yes"));
         arguments.addAll(List.of(options));
         return stretchc(arguments);
@@ -206,7 +212,11 @@ final class SuperCluster implements AutoCloseable {
     }
 
     private int port(String server) {
-        return FIRST_PORT + clusters.stream().flatMap(cluster -> serversOf(cluster).stream()).toList().indexOf(server);
+        return FIRST_PORT
+                + clusters.stream()
+                        .flatMap(cluster -> serversOf(cluster).stream())
+                        .toList()
+                        .indexOf(server);
     }
 
     private String topologyFile(String cluster) {

@@ -1,26 +1,17 @@
 package io.stretchc.real;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.nats.client.Message;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Takes clusters with a topology each through the loss of one, and follows the way out of every refusal. */
 @ExtendWith(FixedPorts.class)
@@ -74,7 +65,8 @@ final class SuperClusterIT {
             clusters.awaitMessages("e1", "KEPT", 0);
             assertAcknowledged(clusters.request("e1", "kept", "second"), "KEPT", 1);
             clusters.declare("east", KEPT);
-            await().untilAsserted(() -> assertThat(clusters.run("verify", "east").code()).isZero());
+            await().untilAsserted(() ->
+                    assertThat(clusters.run("verify", "east").code()).isZero());
         }
     }
 
@@ -123,9 +115,10 @@ final class SuperClusterIT {
         assertThat(simulated.at("/losses/0/meta/fate").asText()).isEqualTo("no_quorum");
 
         clusters.servers("west").kill("w3");
-        await().untilAsserted(() -> assertThat(clusters.plan("west", "--lost", "w3").unwrappedOut())
-                .contains("APP/ORDERS unknown unknown may be in another cluster")
-                .doesNotContain("EMPTY", "stream rm"));
+        await().untilAsserted(
+                        () -> assertThat(clusters.plan("west", "--lost", "w3").unwrappedOut())
+                                .contains("APP/ORDERS unknown unknown may be in another cluster")
+                                .doesNotContain("EMPTY", "stream rm"));
         clusters.servers("west").start("servers/w3.conf");
         clusters.declare("west", MIRROR);
     }
@@ -139,8 +132,8 @@ final class SuperClusterIT {
 
         // The topologies have only the address of e1. West still knows that of e3, which was killed last.
         clusters.startPartitioned("east").kill("e1");
-        await().untilAsserted(
-                () -> assertRefused(clusters.plan("west", "--lost", EAST), "`e2` at gateway", "`e3` at gateway"));
+        await().untilAsserted(() ->
+                assertRefused(clusters.plan("west", "--lost", EAST), "`e2` at gateway", "`e3` at gateway"));
         assertRefused(clusters.apply("west", failover, ATTESTATION), "`e3` at gateway");
         clusters.kill("east");
 
@@ -171,7 +164,9 @@ final class SuperClusterIT {
     }
 
     private static void assertAcknowledged(JsonNode acknowledgement, String stream, int sequence) {
-        assertThat(acknowledgement.path("stream").asText()).as("%s", acknowledgement).isEqualTo(stream);
+        assertThat(acknowledgement.path("stream").asText())
+                .as("%s", acknowledgement)
+                .isEqualTo(stream);
         assertThat(acknowledgement.path("seq").asInt()).isEqualTo(sequence);
     }
 

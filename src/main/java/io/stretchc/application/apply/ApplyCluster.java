@@ -1,6 +1,5 @@
 package io.stretchc.application.apply;
 
-import io.stretchc.recovery.plan.LossEntry;
 import static io.stretchc.recovery.steps.Trait.CONFIGURES_SERVER;
 
 import io.stretchc.application.session.Connection;
@@ -28,6 +27,7 @@ import io.stretchc.nats.CredentialsException;
 import io.stretchc.nats.JnatsQuery;
 import io.stretchc.nats.JnatsTransfer;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.flow.StreamContents;
 import io.stretchc.recovery.run.ApplyFailure;
@@ -83,10 +83,15 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
                             || s.after().stream().anyMatch(Condition::needsConfigurations));
             // Only the configurations show the gateways, and the addresses that servers have discovered.
             boolean concernsConnectedCluster = plan.losses().stream()
-                    .anyMatch(loss -> loss.id().equals(LossEntry.UNLISTED_STREAMS) || !loss.possibleHolders().isEmpty());
+                    .anyMatch(loss -> loss.id().equals(LossEntry.UNLISTED_STREAMS)
+                            || !loss.possibleHolders().isEmpty());
             boolean health =
                     plan.steps().stream().anyMatch(step -> step.action().restartedServer() != null);
-            return new Needs(configurations || concernsConnectedCluster, health, plan.needsRunningCluster(), plan.changesOnlyHosts());
+            return new Needs(
+                    configurations || concernsConnectedCluster,
+                    health,
+                    plan.needsRunningCluster(),
+                    plan.changesOnlyHosts());
         }
     }
 

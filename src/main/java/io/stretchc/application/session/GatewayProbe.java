@@ -1,22 +1,21 @@
 package io.stretchc.application.session;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import java.util.HashMap;
-import java.util.Map;
-import io.stretchc.cluster.snapshot.ServerState;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.language.topology.GatewaySpec;
 import io.stretchc.nats.Greeting;
 import io.stretchc.nats.Greetings;
 import io.stretchc.nats.Tunnels;
 import io.stretchc.platform.text.Messages;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The greetings at the gateway addresses of connected clusters, which are the only addresses of their servers that a
@@ -80,7 +79,8 @@ final class GatewayProbe {
 
     /** Describes the addresses that accept connections but send nothing, in clusters of which no server is reachable. */
     List<String> findHanging() {
-        Set<String> reachable = snapshot.servers().stream().map(ServerState::cluster).collect(Collectors.toSet());
+        Set<String> reachable =
+                snapshot.servers().stream().map(ServerState::cluster).collect(Collectors.toSet());
         return greetings.stream()
                 .filter(greeting -> greeting.isHanging() && !reachable.contains(clusterByAddress.get(greeting.url())))
                 .map(greeting -> Messages.format(

@@ -1,22 +1,22 @@
 package io.stretchc.change.survival;
 
-import java.util.stream.Collectors;
-import io.stretchc.recovery.plan.context.Lists;
-import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.change.survival.RaftGroup.Kind;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.ParsedStreamConfig;
+import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.recovery.plan.context.Lists;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Lists the Raft groups of a cluster. The meta group always comes first. */
 public final class RaftGroups {
@@ -42,23 +42,27 @@ public final class RaftGroups {
 
     /** Returns the observed groups on their actual peers, whether those are up or not. Only durable consumers count. */
     public static List<RaftGroup> observed(ClusterSnapshot observed, ResolvedTopology topology) {
-        ClusterSnapshot snapshot = observed.withMemberNames(topology.backbone().all().map(ServerModel::name).toList());
+        ClusterSnapshot snapshot = observed.withMemberNames(
+                topology.backbone().all().map(ServerModel::name).toList());
         Set<ServerName> reachable = findReachable(snapshot);
         var groups = new ArrayList<RaftGroup>();
-        groups.add(metaGroup(findVoters(snapshot, topology)).withPeersUp(snapshot.meta().size(), reachable));
+        groups.add(metaGroup(findVoters(snapshot, topology))
+                .withPeersUp(snapshot.meta().size(), reachable));
         for (StreamState stream : snapshot.streams()) {
             ParsedStreamConfig config = stream.config().parsed();
             boolean directReads = config.allowsDirect() || (config.mirror().isPresent() && config.isMirrorDirect());
             List<ServerName> members = namesOf(stream.members());
             if (!members.isEmpty()) {
-                groups.add(RaftGroup.onServers(Kind.STREAM, stream.account(), stream.name(), members, directReads).withPeersUp(members.size(), reachable));
+                groups.add(RaftGroup.onServers(Kind.STREAM, stream.account(), stream.name(), members, directReads)
+                        .withPeersUp(members.size(), reachable));
             }
             for (ConsumerState consumer : stream.consumers()) {
                 List<ServerName> consumerPeers = namesOf(consumer.members());
                 if (consumer.durable() && !consumerPeers.isEmpty()) {
                     String name = stream.name() + RaftGroup.CONSUMER_SEPARATOR + consumer.name();
                     groups.add(RaftGroup.onServers(
-                            Kind.CONSUMER, stream.account(), name, consumerPeers, /* directReads= */ false).withPeersUp(consumerPeers.size(), reachable));
+                                    Kind.CONSUMER, stream.account(), name, consumerPeers, /* directReads= */ false)
+                            .withPeersUp(consumerPeers.size(), reachable));
                 }
             }
         }
@@ -81,7 +85,9 @@ public final class RaftGroups {
         }
         return Lists.concat(
                 ServerModel.names(topology.backbone().voters()),
-                snapshot.connectedClusterVoters().stream().map(ServerState::name).toList());
+                snapshot.connectedClusterVoters().stream()
+                        .map(ServerState::name)
+                        .toList());
     }
 
     private static RaftGroup metaGroup(List<ServerName> voters) {

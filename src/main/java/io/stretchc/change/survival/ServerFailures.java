@@ -109,7 +109,7 @@ public record ServerFailures(
 
         GroupOutcome outcomeOf(int[] lost) {
             int hits = 0;
- int stopped = 0;
+            int stopped = 0;
             for (int i = 0; i < lost.length; i++) {
                 int place = slotByServer[lost[i]];
                 boolean hit = place >= 0;
@@ -117,7 +117,7 @@ public record ServerFailures(
                     hit &= slotByServer[lost[j]] != place;
                 }
                 hits += hit ? 1 : 0;
- stopped += hit && !isSlotDown[place] ? 1 : 0;
+                stopped += hit && !isSlotDown[place] ? 1 : 0;
             }
             return first.outcome(hits, Math.max(0, peersUp - stopped));
         }

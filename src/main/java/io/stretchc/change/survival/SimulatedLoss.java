@@ -1,7 +1,5 @@
 package io.stretchc.change.survival;
 
-import java.util.stream.Collectors;
-import java.util.HashSet;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Member;
@@ -22,8 +20,10 @@ import io.stretchc.release.ServerFact;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -87,15 +87,17 @@ public final class SimulatedLoss {
         return down;
     }
 
-    private static MetaGroup metaGroupAfterLoss(ClusterSnapshot snapshot, List<ServerState> survivors, Set<ServerName> lost) {
+    private static MetaGroup metaGroupAfterLoss(
+            ClusterSnapshot snapshot, List<ServerState> survivors, Set<ServerName> lost) {
         MetaGroup before = snapshot.meta();
         ServerName leader =
                 leaderAfterLoss(before.members(), before.size(), before.live().leader(), lost);
         // The topology can supply the peers of its own cluster only.
         boolean isShared = !snapshot.connectedClusterVoters().isEmpty()
                 || snapshot.ownClusterServers().stream().anyMatch(ServerState::hasGatewayListener);
-        boolean listsPeers =
-                leader != null || isShared || survivors.stream().anyMatch(s -> ServerFact.META_RESCUE.isTrueFor(s.version()));
+        boolean listsPeers = leader != null
+                || isShared
+                || survivors.stream().anyMatch(s -> ServerFact.META_RESCUE.isTrueFor(s.version()));
         return new MetaGroup(before.size(), listsPeers ? before.members() : List.of(), ledBy(leader));
     }
 

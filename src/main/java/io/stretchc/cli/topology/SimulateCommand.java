@@ -24,8 +24,6 @@ import io.stretchc.cli.common.VersionConverter;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.Census;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.snapshot.Member;
-import io.stretchc.cluster.status.ConnectedClusters;
 import io.stretchc.cluster.status.ReachabilityText;
 import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.resolve.ClusterModel;

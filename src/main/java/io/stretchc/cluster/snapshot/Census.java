@@ -142,7 +142,8 @@ public record Census(
     /** The servers of a renamed cluster respond under their expected names. Those of a connected cluster do not. */
     private static Presence findPresence(ClusterSnapshot snapshot, ExpectedServers expected) {
         boolean isPeer = expected.servers().stream().anyMatch(snapshot.meta()::hasMember);
-        boolean isConnected = isPeer || snapshot.servers().stream().map(ServerState::cluster).anyMatch(expected.gateways()::contains);
+        boolean isConnected =
+                isPeer || snapshot.servers().stream().map(ServerState::cluster).anyMatch(expected.gateways()::contains);
         if (!isConnected
                 || snapshot.servers().isEmpty()
                 || expected.servers().stream()

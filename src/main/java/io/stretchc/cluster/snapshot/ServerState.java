@@ -369,7 +369,8 @@ public record ServerState(
         JsonNode settings = JsonText.parseOrMissing(live.settings() == null ? "{}" : live.settings());
         for (JsonNode remote : settings.path("gateway").path("gateways")) {
             for (String url : JsonText.texts(remote.path("urls"))) {
-                clusterByAddress.put(url.replaceFirst("^.*://", ""), remote.path("name").asText());
+                clusterByAddress.put(
+                        url.replaceFirst("^.*://", ""), remote.path("name").asText());
             }
         }
         return clusterByAddress;

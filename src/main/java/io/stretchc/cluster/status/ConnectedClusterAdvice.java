@@ -45,7 +45,7 @@ public final class ConnectedClusterAdvice {
                 Rename each store directory and keep it: it may have messages that exist nowhere else. The other
                 servers reject removed names until they restart, so run `stretchc plan --restart` with the topology of
                 each other cluster and apply those plans%s. Then start the servers with empty stores, and create a plan
-                with this topology. Streams that were not deleted have lost their messages, and their mirrors skip new
-                ones up to the old sequence.""", wait);
+                with this topology. Streams that were not deleted come back EMPTY, and their mirrors skip new messages
+                up to the old sequence.""", wait);
     }
 }

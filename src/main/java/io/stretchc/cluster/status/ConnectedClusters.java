@@ -1,6 +1,5 @@
 package io.stretchc.cluster.status;
 
-import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConnectedStream;
 import io.stretchc.cluster.snapshot.Member;

@@ -1,6 +1,5 @@
 package io.stretchc.cluster.status;
 
-import java.util.Set;
 import static io.stretchc.cluster.status.FindingCollector.text;
 import static io.stretchc.cluster.status.Invariant.IV105;
 import static io.stretchc.cluster.status.Invariant.IV201;
@@ -46,6 +45,7 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.release.ApiLevel;
 import io.stretchc.release.Quorum;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 

@@ -1,15 +1,14 @@
 package io.stretchc.recovery.plan;
 
-import io.stretchc.change.survival.GroupOutcome;
-import io.stretchc.change.survival.RaftGroups;
-import io.stretchc.change.survival.ServerFailures;
-import io.stretchc.recovery.steps.Step;
-import io.stretchc.change.survival.SurvivalTable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.Topologies;
+import io.stretchc.change.survival.GroupOutcome;
 import io.stretchc.change.survival.LossCase;
+import io.stretchc.change.survival.RaftGroups;
 import io.stretchc.change.survival.RecoveryForecast;
+import io.stretchc.change.survival.ServerFailures;
+import io.stretchc.change.survival.SurvivalTable;
 import io.stretchc.cluster.codec.SnapshotCodec;
 import io.stretchc.cluster.snapshot.Census;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
@@ -34,6 +33,7 @@ import io.stretchc.recovery.plan.warning.ObservationWarning;
 import io.stretchc.recovery.simulate.PlanVerifier;
 import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.ClusterAction;
+import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -43,6 +43,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,21 +59,32 @@ final class UnreachableClusterTest {
     private static final String[] EAST = {"e1", "e2", "e3"};
 
     private static ResolvedTopology west(String version, String streams) {
+        return west(version, streams, 3);
+    }
+
+    private static ResolvedTopology west(String version, String streams, int size) {
+        List<String> servers = IntStream.rangeClosed(1, size)
+                .mapToObj(number -> "{ name: w%1$d, host: w%1$d }".formatted(number))
+                .toList();
         return Topologies.resolve("""
                 format: 1
                 cluster: { name: west, domain: hub, server_version: %s }
                 sites:
                   - name: west
                     dc: 1
-                    servers: [{ name: w1, host: w1 }, { name: w2, host: w2 }, { name: w3, host: w3 }]
+                    servers: %s
                 gateway: { clusters: [{ name: east, hosts: ["e1:7222"] }, { name: south, hosts: ["s1:7222"] }] }
                 accounts: [{ name: SYS, system: true }, { name: APP }]
                 streams: [%s]
-                """.formatted(version, streams));
+                """.formatted(version, servers, streams));
     }
 
     private static ClusterFixture clusters(String version, String... others) {
-        ClusterFixture world = ClusterFixture.of(west(version, ""));
+        return connect(west(version, ""), version, others);
+    }
+
+    private static ClusterFixture connect(ResolvedTopology topology, String version, String... others) {
+        ClusterFixture world = ClusterFixture.of(topology);
         for (String cluster : others) {
             for (int i = 1; i <= 3; i++) {
                 String server = cluster.substring(0, 1) + i;
@@ -281,6 +293,32 @@ final class UnreachableClusterTest {
         assertThat(refusal.remedy()).contains("--lost e1,e2", "`east`");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"2.10.27", "2.12.15"})
+    void unreachableReplicaInAnotherClusterIsNotOutvoted(String version) {
+        PlanInput input = input(
+                west(version, ""),
+                listingOrders(eastDown(version).partner("e4", "east").partner("e5", "east")));
+        Refusal refusal = onlyRefusal(lose(input, "e1,e2"));
+        assertThat(refusal.reason()).isEqualTo(Reason.LAST_REPLICA_AT_RISK);
+        assertThat(refusal.remedy()).contains("--lost e1,e2,e3");
+        assertThat(lose(input, "e1,e2,e3")).isInstanceOf(PlanResult.Planned.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2.10.27", "2.12.15"})
+    void unreachableOwnReplicaIsNotOutvotedWhileAnotherServerIsDown(String version) {
+        ResolvedTopology topology = west(version, "", 5);
+        ClusterFixture world = connect(topology, version, "east", "south")
+                .killed("w1", "w2", "w3", "e1")
+                .claimedBy("w4");
+        PlanInput input = input(topology, listingOrders(world));
+        Refusal refusal = onlyRefusal(lose(input, "w1,w2"));
+        assertThat(refusal.reason()).isEqualTo(Reason.LAST_REPLICA_AT_RISK);
+        assertThat(refusal.remedy()).contains("--lost w1,w2,w3 ");
+        assertThat(lose(input, "w1,w2,w3")).isInstanceOf(PlanResult.Planned.class);
+    }
+
     @Test
     void standInsAreNotDemandedForAnotherCluster() {
         ClusterSnapshot snapshot =
@@ -446,14 +484,17 @@ final class UnreachableClusterTest {
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.12.15", "2.15.4"})
     void declaredStreamOfALostClusterIsNotPredictedToComeBack(String version) {
-        for (ClusterSnapshot snapshot : List.of(listingOrders(eastDown(version)), notListingOrders(eastDown(version)))) {
-            assertOrdersIsLeftAlone(LostSite.planned(lose(input(west(version, DECLARED_ORDERS), snapshot), "e1,e2,e3")));
+        for (ClusterSnapshot snapshot :
+                List.of(listingOrders(eastDown(version)), notListingOrders(eastDown(version)))) {
+            assertOrdersIsLeftAlone(
+                    LostSite.planned(lose(input(west(version, DECLARED_ORDERS), snapshot), "e1,e2,e3")));
         }
     }
 
     @Test
     void rescueRestoresADeclaredStreamOfALostClusterOnlyFromItsBackup() {
-        ClusterSnapshot snapshot = clusters(VERSION, "east").killed(EAST).leaderless().snapshot();
+        ClusterSnapshot snapshot =
+                clusters(VERSION, "east").killed(EAST).leaderless().snapshot();
         PlanInput input = input(west(VERSION, DECLARED_ORDERS), snapshot);
         assertOrdersIsLeftAlone(LostSite.planned(lose(input, "e1,e2,e3")));
         assertThat(LostSite.planned(lose(withBackupOfOrders(input), "e1,e2,e3")).steps())
@@ -472,7 +513,8 @@ final class UnreachableClusterTest {
         ClusterSnapshot namingPeers = world.snapshot();
         ClusterSnapshot countingPeers = world.withMetaMembers(6).snapshot();
         for (ClusterSnapshot snapshot : List.of(namingPeers, countingPeers)) {
-            var context = new CheckContext(west(VERSION, DECLARED_ORDERS), snapshot, null, null, ConfigComparison.UNKNOWN);
+            var context =
+                    new CheckContext(west(VERSION, DECLARED_ORDERS), snapshot, null, null, ConfigComparison.UNKNOWN);
             assertThat(HealthChecks.findProblems(context))
                     .extracting(Problem::kind)
                     .contains(ProblemKind.PARTIALLY_OBSERVED)
@@ -558,8 +600,11 @@ final class UnreachableClusterTest {
 
     @Test
     void simulationCountsPeersThatNobodyNamesAsDown() {
-        ClusterSnapshot snapshot =
-                clusters(VERSION, "east").killed(EAST).leaderless().withMetaMembers(6).snapshot();
+        ClusterSnapshot snapshot = clusters(VERSION, "east")
+                .killed(EAST)
+                .leaderless()
+                .withMetaMembers(6)
+                .snapshot();
         SurvivalTable table = simulate(VERSION, snapshot);
         assertThat(table.losses()).extracting(row -> row.effect().meta()).containsOnly(GroupOutcome.NO_QUORUM);
         assertThat(table.breakingPoints().get(0).servers()).isZero();
@@ -567,7 +612,8 @@ final class UnreachableClusterTest {
 
     @Test
     void simulationTakesNoUnreachableReplicaForLost() {
-        ClusterSnapshot snapshot = withMirror(clusters(VERSION, "east")).killed("w3").snapshot();
+        ClusterSnapshot snapshot =
+                withMirror(clusters(VERSION, "east")).killed("w3").snapshot();
         SurvivalTable table = simulate(VERSION, snapshot);
         assertThat(table.failures()).extracting(ServerFailures::streamsStop).containsExactly(2L, 3L);
         assertThat(table.failures()).extracting(ServerFailures::streamsLost).containsOnly(0L);
@@ -577,7 +623,8 @@ final class UnreachableClusterTest {
     @ValueSource(strings = {"2.10.27", "2.12.15", "2.15.4"})
     void simulatedLossWithoutAMetaQuorumIsNotTakenForARename(String version) {
         ResolvedTopology topology = west(version, "");
-        PlanResult result = new RecoveryForecast(topology, LostSite.SOURCE, clusters(version, "east").snapshot())
+        PlanResult result = new RecoveryForecast(
+                        topology, LostSite.SOURCE, clusters(version, "east").snapshot())
                 .plan(LossCase.ofSites(topology).get(0))
                 .orElseThrow();
         assertThat(onlyRefusal(result).reason()).isEqualTo(Reason.NEEDS_OTHER_TOPOLOGY);

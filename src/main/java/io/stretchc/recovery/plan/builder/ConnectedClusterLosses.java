@@ -121,7 +121,9 @@ public final class ConnectedClusterLosses {
                 .filter(stream -> !stream.hasReachableReplica())
                 .forEach(stream -> streams.add(idOf(stream)));
         if (mayAffectUnlistedStreams()) {
-            context.declaredStreams().findPossiblyLost(context.snapshot()).forEach(spec -> streams.add(StreamId.of(spec)));
+            context.declaredStreams()
+                    .findPossiblyLost(context.snapshot())
+                    .forEach(spec -> streams.add(StreamId.of(spec)));
         }
         if (!context.hasMetaLeader() && !peersInScope.isEmpty()) {
             Stream.concat(

@@ -9,15 +9,20 @@ import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.Quorum;
+import io.stretchc.release.ServerFact;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Checks for what the topology of one cluster cannot do safely in a super-cluster. Each method returns no refusal if its
  * check passes. {@link PlanPreconditions} decides which checks apply.
  */
 final class ConnectedClusterPreconditions {
+
+    private static final int SMALLEST_QUORUM = 2;
 
     private final PlanningContext context;
     private final List<ServerName> peersInScope;
@@ -81,6 +86,53 @@ final class ConnectedClusterPreconditions {
                 and only the topology of that cluster can recover [it|them].
 
                 Run %s with the topology of cluster `%s`, and apply that plan first.""", streams, cluster, SuggestedCommands.declareLost(servers), cluster));
+    }
+
+    /**
+     * Up to 2.14, the empty successors of two removed peers can outvote the third. The planner protects the streams of
+     * its own cluster against that, but not those whose cluster is unknown.
+     */
+    List<Refusal> checkNoUnseenReplicaIsOutvoted() {
+        List<StreamId> streams = Stream.concat(
+                        context.snapshot().connectedStreams().stream()
+                                .filter(stream -> !stream.hasReachableReplica())
+                                .map(stream -> new StreamId(stream.account(), stream.name())),
+                        context.declaredStreams().findPossiblyLost(context.snapshot()).stream()
+                                .map(StreamId::of))
+                .toList();
+        List<ServerName> holders =
+                Lists.concat(findOutvotedPeers(this::isInTopology), findOutvotedPeers(server -> !isInTopology(server)));
+        if (ServerFact.UPDATES_NEED_QUORUM.isTrueFor(context.version())
+                || !context.connectedClusters().hasUnobservedPeers()
+                || streams.isEmpty()
+                || holders.isEmpty()) {
+            return List.of();
+        }
+        return List.of(Refusal.of(
+                Reason.LAST_REPLICA_AT_RISK,
+                """
+                This failover could discard the last replica of %s, which may be on %s. [It is|They are] unreachable,
+                and the empty successors of the lost peers could elect a leader without [it|them].
+
+                Start %s, then run this command again. To give up those messages instead, run %s.""",
+                streams,
+                holders,
+                holders,
+                SuggestedCommands.declareLostToo(context, holders)));
+    }
+
+    /** Returns the selected peers that are only unreachable, if the selected lost ones can be a quorum of a stream. */
+    private List<ServerName> findOutvotedPeers(Predicate<ServerName> selection) {
+        long lost = context.lostMembers().stream().filter(selection).count();
+        return lost < SMALLEST_QUORUM
+                ? List.of()
+                : context.unreachableMembersOutsideSite().stream()
+                        .filter(selection)
+                        .toList();
+    }
+
+    private boolean isInTopology(ServerName server) {
+        return context.model(server).isPresent() && !peersInScope.contains(server);
     }
 
     /** Stand-ins cannot be declared for servers of another topology, and would recreate their streams empty. */

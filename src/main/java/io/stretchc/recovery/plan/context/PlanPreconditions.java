@@ -220,6 +220,7 @@ public final class PlanPreconditions {
         List<Check> rightTopology = List.of(
                 onlyFor(connected::checkNoConnectedStreamNeedsRecovery, RECOVER),
                 onlyFor(connected::checkQuorumNeedsNoStandIns, RECOVER, BRIDGE));
+        List<Check> unseenReplicasAreSafe = List.of(onlyFor(connected::checkNoUnseenReplicaIsOutvoted, RECOVER));
         List<Check> techniqueExists = List.of(
                 onlyFor(rejoin::checkFollowerCanRestart, READMIT),
                 onlyFor(metaGroup::checkQuorumCanBeRestored, RECOVER, BRIDGE));
@@ -233,6 +234,7 @@ public final class PlanPreconditions {
                 stateFitsScenario,
                 streamsAreSettled,
                 rightTopology,
+                unseenReplicasAreSafe,
                 techniqueExists);
     }
 

@@ -206,11 +206,13 @@ final class RejoinPreconditions {
             return List.of(Refusal.of(Reason.CONFIGURATION_UNKNOWN, """
                     No configuration is known for %s. [It is a peer|They are peers] of the meta group outside this
                     topology, and may belong to a connected cluster.
+
                     Start [it|them] with the existing store and configuration. This cluster needs no plan for that.""", undeclared));
         }
         return List.of(Refusal.of(Reason.CONFIGURATION_UNKNOWN, """
                 No configuration is known for %s. [It is a peer|They are peers] of the meta group, but no longer
                 in the topology.
+
                 Start [it|them] manually with the previous store and configuration, then run this command again.""", undeclared));
     }
 
