@@ -23,6 +23,8 @@ final class SuperClusterIT {
     private static final String KEPT = "{ name: KEPT, account: APP, subjects: [kept], replicas: 3 }";
     private static final String MIRROR = "{ name: ORDERS_DR, account: APP, mirror: { name: ORDERS }, replicas: 3 }";
     private static final String PROMOTED = "{ name: ORDERS_DR, account: APP, subjects: [orders], replicas: 3 }";
+    private static final String SUCCESSOR =
+            "{ name: ORDERS_2, account: APP, subjects: [orders], sources: [{ name: ORDERS_DR }], replicas: 3 }";
 
     @TempDir
     private Path home = Path.of("");
@@ -58,8 +60,9 @@ final class SuperClusterIT {
             assertEastIsOnlyUnreachable(clusters);
 
             failOverFromEast(clusters);
-            takeOverSubjects(clusters, ORDERS);
-            assertAcknowledged(clusters.request("w1", "orders", "second"), "ORDERS", 1);
+            takeOverSubjects(clusters, MIRROR + ", " + SUCCESSOR);
+            clusters.awaitMessages("w1", "ORDERS_2", 1);
+            assertAcknowledged(clusters.request("w1", "orders", "second"), "ORDERS_2", 2);
 
             rejoinEast(clusters);
             clusters.awaitMessages("e1", "KEPT", 0);

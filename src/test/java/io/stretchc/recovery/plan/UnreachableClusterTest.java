@@ -10,6 +10,7 @@ import io.stretchc.change.survival.RecoveryForecast;
 import io.stretchc.change.survival.ServerFailures;
 import io.stretchc.change.survival.SurvivalTable;
 import io.stretchc.cluster.codec.SnapshotCodec;
+import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.cluster.snapshot.Census;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConnectedStream;
@@ -30,6 +31,7 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.diagnosis.ScenarioSelector;
 import io.stretchc.recovery.plan.warning.ObservationWarning;
+import io.stretchc.recovery.plan.warning.ServerWarning;
 import io.stretchc.recovery.simulate.PlanVerifier;
 import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.ClusterAction;
@@ -315,7 +317,7 @@ final class UnreachableClusterTest {
         PlanInput input = input(topology, listingOrders(world));
         Refusal refusal = onlyRefusal(lose(input, "w1,w2"));
         assertThat(refusal.reason()).isEqualTo(Reason.LAST_REPLICA_AT_RISK);
-        assertThat(refusal.remedy()).contains("--lost w1,w2,w3 ");
+        assertThat(refusal.remedy()).contains("--lost w1,w2,w3");
         assertThat(lose(input, "w1,w2,w3")).isInstanceOf(PlanResult.Planned.class);
     }
 
@@ -628,5 +630,16 @@ final class UnreachableClusterTest {
                 .plan(LossCase.ofSites(topology).get(0))
                 .orElseThrow();
         assertThat(onlyRefusal(result).reason()).isEqualTo(Reason.NEEDS_OTHER_TOPOLOGY);
+    }
+
+    @Test
+    void startOfAStoppedClusterWarnsThatTheOthersMayHaveRemovedIt() {
+        ResolvedTopology topology = west(VERSION, "");
+        List<ServerLocation> servers =
+                topology.backbone().servers().stream().map(ServerLocation::of).toList();
+        PlanResult result = Planner.plan(
+                input(topology, ClusterSnapshot.ofStoppedCluster(topology.backbone())),
+                new Scenario.Start(servers, /* isFirstDeployment= */ false, null));
+        assertThat(Warnings.kinds(result)).contains(ServerWarning.MayHaveBeenRemovedByConnectedCluster.class);
     }
 }

@@ -12,6 +12,7 @@ import io.stretchc.recovery.plan.builder.ServerSteps.Readiness;
 import io.stretchc.recovery.plan.builder.ServerSteps.Store;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.warning.FollowUpWarning;
+import io.stretchc.recovery.plan.warning.ServerWarning;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
@@ -50,6 +51,12 @@ public final class StartPlanner extends AbstractScenarioPlanner {
 
     @Override
     protected PlanResult buildSteps() {
+        if (context.sharesMetaGroup()
+                && !scenario.isFirstDeployment()
+                && context.reachableServers().isEmpty()) {
+            findings.warn(new ServerWarning.MayHaveBeenRemovedByConnectedCluster(
+                    context.cluster().name()));
+        }
         if (context.hasSite()) {
             return startWithoutSite();
         }

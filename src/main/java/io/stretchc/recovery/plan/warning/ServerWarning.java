@@ -14,6 +14,16 @@ public sealed interface ServerWarning extends PlanWarning {
     /** What a precondition assumes about servers that did not respond to the request that would show it. */
     record UnverifiedPrecondition(String text) implements ServerWarning {}
 
+    record MayHaveBeenRemovedByConnectedCluster(String cluster) implements ServerWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                A connected cluster may have declared cluster `%s` lost, which this topology cannot see. Its servers
+                would then acknowledge writes and could delete their replicas. Before you apply this plan, run
+                `stretchc status` with the topology of another cluster: it must name them as unreachable peers.""", cluster);
+        }
+    }
+
     record DerivedStandbys(List<ServerModel> standbys) implements ServerWarning {
         @Override
         public String text() {
