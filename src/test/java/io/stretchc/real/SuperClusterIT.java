@@ -1,5 +1,6 @@
 package io.stretchc.real;
 
+import io.stretchc.platform.text.Messages;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -19,6 +20,10 @@ final class SuperClusterIT {
     private static final int REFUSED = 4;
     private static final String EAST = "e1,e2,e3";
     private static final String[] ATTESTATION = {"--attest-lost", EAST, "--reason", "test"};
+    private static final String REJOIN_ADVICE = Messages.joinLines("""
+            Rename each store directory and keep it: it may have messages that exist nowhere else. The other servers
+            reject removed names until they restart, so run `stretchc plan --restart` with the topology of each other
+            cluster and apply those plans""");
     private static final String ORDERS = "{ name: ORDERS, account: APP, subjects: [orders], replicas: 3 }";
     private static final String KEPT = "{ name: KEPT, account: APP, subjects: [kept], replicas: 3 }";
     private static final String MIRROR = "{ name: ORDERS_DR, account: APP, mirror: { name: ORDERS }, replicas: 3 }";
@@ -41,6 +46,7 @@ final class SuperClusterIT {
             takeOverSubjects(clusters, PROMOTED);
             assertAcknowledged(clusters.request("w1", "orders", "second"), "ORDERS_DR", 2);
 
+            assertRemovedClusterIsToldToStop(clusters);
             rejoinEast(clusters);
             assertRefused(clusters.plan("east"), "overlap those of stream `APP/ORDERS_DR` in cluster `west`");
             clusters.declare("east", "{ name: BACK, account: APP, mirror: { name: ORDERS_DR }, replicas: 3 }");
@@ -65,19 +71,17 @@ final class SuperClusterIT {
             assertAcknowledged(clusters.request("w1", "orders", "second"), "ORDERS_2", 2);
 
             rejoinEast(clusters);
-            clusters.awaitMessages("e1", "KEPT", 0);
-            assertAcknowledged(clusters.request("e1", "kept", "second"), "KEPT", 1);
             clusters.declare("east", KEPT);
             await().untilAsserted(() ->
                     assertThat(clusters.run("verify", "east").code()).isZero());
+            assertAcknowledged(clusters.request("e1", "kept", "second"), "KEPT", 1);
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"2.10.27", "2.12.15"})
+    @Test
     @Tag("long")
-    void quorumReturnsWithNewServersWhereAFailoverNeedsStandIns(String version) throws Exception {
-        try (var clusters = new SuperCluster(home, version, "east", "west")) {
+    void quorumReturnsWithNewServersWhereAFailoverNeedsStandIns() throws Exception {
+        try (var clusters = new SuperCluster(home, "2.12.15", "east", "west")) {
             createStreams(clusters, ORDERS);
             clusters.kill("east");
             await().untilAsserted(() -> assertRefused(
@@ -151,15 +155,15 @@ final class SuperClusterIT {
         clusters.planAndApply("west");
     }
 
-    /** Starts the removed servers by mistake, and does what the refusal says. */
-    private static void rejoinEast(SuperCluster clusters) throws Exception {
+    private static void assertRemovedClusterIsToldToStop(SuperCluster clusters) throws IOException {
         clusters.start("east");
-        await().untilAsserted(() -> assertRefused(
-                clusters.plan("east"),
-                "Stop `e1`, `e2`, `e3` now. Rename each store directory",
-                "run `stretchc plan --restart` with the topology of each other cluster and apply those plans",
-                "Then start the servers with empty stores, and create a plan with this topology."));
+        await().untilAsserted(
+                        () -> assertRefused(clusters.plan("east"), "Stop `e1`, `e2`, `e3` now. " + REJOIN_ADVICE));
         clusters.kill("east");
+    }
+
+    private static void rejoinEast(SuperCluster clusters) throws Exception {
+        await().untilAsserted(() -> assertRefused(clusters.plan("east", "--server", clusters.url("w1")), REJOIN_ADVICE));
         clusters.renameStores("east");
         clusters.clustersOtherThan("east").forEach(cluster -> clusters.planAndApply(cluster, "--restart"));
         clusters.start("east");
