@@ -52,7 +52,9 @@ public final class ShellPlan {
         var text = new StringBuilder("#!/bin/sh\n");
         text.append("# " + Messages.escapeControls(plan.title()) + "\n# plan " + Messages.escapeControls(id) + "\n");
         if (plan.needsApprovalById()) {
-            PlanSummary.dataAtRisk(plan, Screen.FILE).lines().forEach(line -> text.append(("# " + line).strip() + "\n"));
+            PlanSummary.dataAtRisk(plan, Screen.FILE)
+                    .lines()
+                    .forEach(line -> text.append(("# " + line).strip() + "\n"));
         }
         plan.warnings().forEach(warning -> text.append("# Warning: " + Messages.escapeControls(warning) + "\n"));
         ApprovalLimits limits = plan.limits();

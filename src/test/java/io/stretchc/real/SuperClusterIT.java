@@ -1,10 +1,10 @@
 package io.stretchc.real;
 
-import io.stretchc.platform.text.Messages;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.stretchc.platform.text.Messages;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -163,7 +163,8 @@ final class SuperClusterIT {
     }
 
     private static void rejoinEast(SuperCluster clusters) throws Exception {
-        await().untilAsserted(() -> assertRefused(clusters.plan("east", "--server", clusters.url("w1")), REJOIN_ADVICE));
+        await().untilAsserted(
+                        () -> assertRefused(clusters.plan("east", "--server", clusters.url("w1")), REJOIN_ADVICE));
         clusters.renameStores("east");
         clusters.clustersOtherThan("east").forEach(cluster -> clusters.planAndApply(cluster, "--restart"));
         clusters.start("east");
