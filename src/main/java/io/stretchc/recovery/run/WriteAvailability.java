@@ -8,6 +8,7 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Progress;
+import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.MetaCondition.MetaLeaderElected;
@@ -78,7 +79,7 @@ final class WriteAvailability {
         this.hadMetaLeader = new MetaLeaderElected().holds(first);
         // A stream that lost all replicas is usually missing from the snapshot.
         plan.losses().stream()
-                .filter(loss -> loss.impact().hasNoSurvivor())
+                .filter(loss -> loss.impact().hasNoSurvivor() && !loss.id().equals(LossEntry.UNLISTED_STREAMS))
                 .forEach(loss -> unavailableAtStart.add(loss.id()));
         first.streams().forEach(stream -> unavailableAtStart.add(StreamId.of(stream)));
         unavailableAtStart.removeAll(findStreams(first, (stream, group) -> group.hasLeaderAndQuorum()));
