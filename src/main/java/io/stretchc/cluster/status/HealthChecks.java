@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  *       Invariant#canBeTransient} and {@link Expectation}.
  *   <li>Unknown is never yes. {@link Coverage} lets an invariant pass only with the replies that its checks read. If
  *       a check reads another one, report its absence with {@link FindingCollector#addUnknown}, and what it can never
- *       cover with {@link FindingCollector#addNotChecked}. {@code WithheldRepliesIT} withholds each reply in turn.
+ *       cover with {@link FindingCollector#addNotChecked}. The tests with {@code ReplyWithholding} withhold each reply.
  *   <li>Add a case to {@code HealthChecksTest}, and for a new invariant to {@code StatusAgreesWithVerifyTest}.
  *   <li>Run {@code ScriptTest} with {@code -Dgolden=write}, and review the new output of {@code verify}, {@code status}
  *       and {@code explain}. A new kind is also a label of the metrics; if it needs an alert, add a rule to {@code

@@ -7,7 +7,6 @@ import io.stretchc.cluster.snapshot.ReplicaReadings;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.Plan;
-import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ReplicaEffect;
@@ -38,11 +37,18 @@ record ReplicaGuard(Plan plan) {
 
     /** A leader can store a message a moment after its followers, so the step waits for it instead of failing. */
     private boolean mayLoseLastMessages(Action action, StreamState stream) {
-        return !(plan.scenario() instanceof Scenario.Refill)
-                && ReplicaEffect.of(action, stream) == ReplicaEffect.DISCARDS
+        return ReplicaEffect.of(action, stream) == ReplicaEffect.DISCARDS
                 && ReplicaDamage.ofLeaderBehind(stream)
-                        .filter(damage -> !isApproved(action, damage))
+                        .filter(damage -> !isApproved(action, damage) && !isRefilled(damage))
                         .isPresent();
+    }
+
+    private boolean isRefilled(ReplicaDamage damage) {
+        return plan.steps().stream()
+                .map(Step::action)
+                .filter(Action::needsEmptyStore)
+                .flatMap(action -> Stream.ofNullable(action.startedServer()))
+                .anyMatch(damage.damaged()::contains);
     }
 
     /** Stops the run if the step could spread or complete a loss that the plan does not list. */

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan.maintenance;
 
+import io.stretchc.recovery.manual.CliCommands;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.ReplicaDamage;
 import io.stretchc.cluster.snapshot.StreamState;
@@ -295,13 +296,15 @@ public final class RefillPlanner extends AbstractScenarioPlanner {
                 : Lists.without(target.stream().peers(), laggingServers);
     }
 
-    private static LossEntry describeLoss(StreamAssessment stream) {
+    private LossEntry describeLoss(StreamAssessment stream) {
         Replica leader = stream.state().replicaOn(stream.leader()).orElseThrow();
         String discarded = "No message is lost: the current leader is empty.";
         if (leader.messages() != 0) {
+            // `stretchc backup` leaves out a stream whose leader lacks messages.
+            String command = new CliCommands(context.cluster()).backUpStream(stream.id(), "DIR");
             discarded = Messages.format("""
                 Messages acknowledged by the current leader `%s` are discarded (it has %s messages, up to
-                sequence %s). Save them first with `stretchc backup`.""", leader.server(), leader.messages(), leader.lastSequence());
+                sequence %s). Save them first with `%s`.""", leader.server(), leader.messages(), leader.lastSequence(), command);
         }
         List<ServerName> withMessages = stream.holders().stream()
                 .filter(holder -> lastSequenceOn(holder, stream) > 0)
