@@ -40,6 +40,12 @@ public record ExpectedCluster(
                 .toList();
     }
 
+    /** A standalone server with leaf node remotes reports its own name as its cluster, although it has none. */
+    String normalizeCluster(ServerName server, String reported) {
+        boolean isExpectedStandalone = cluster == null && sites.containsKey(server);
+        return isExpectedStandalone && reported.equals(server.text()) ? "" : reported;
+    }
+
     /** Returns the expected cluster if one of the servers is in it, otherwise the cluster of the connected server. */
     String selectCluster(Collection<ServerState> servers, Predicate<ServerState> isConnected) {
         boolean isExpectedPresent = servers.stream().anyMatch(s -> s.cluster().equals(cluster));

@@ -46,7 +46,7 @@ final class ServerReplyParser {
                 name,
                 name.peerId(),
                 parsedVersion.orElse(ServerVersion.UNREADABLE),
-                server.path("cluster").asText(""),
+                expected.normalizeCluster(name, server.path("cluster").asText("")),
                 server.path("domain").textValue(),
                 expected.sites().get(name),
                 JsonText.texts(server.path("tags")),
