@@ -98,14 +98,19 @@ public record JetStreamClient(Connection connection, String apiPrefix) {
     /** Returns the response to a request, or the acknowledgement of a message, unless it is an error. */
     @CanIgnoreReturnValue
     static JsonNode awaitSuccess(Future<Message> response, Duration timeout, String description) throws IOException {
+        String reply = awaitReply(response, timeout, description);
+        Optional<JetStreamApiError> error = JetStreamApiError.parse(reply);
+        if (error.isPresent()) {
+            throw new IOException(description + " was rejected: " + error.get().text());
+        }
+        return JsonText.parseOrMissing(reply);
+    }
+
+    /** Returns the response to a request, which may be an error. */
+    @CanIgnoreReturnValue
+    static String awaitReply(Future<Message> response, Duration timeout, String description) throws IOException {
         try {
-            String reply = payloadText(response.get(timeout.toMillis(), TimeUnit.MILLISECONDS));
-            Optional<JetStreamApiError> error = JetStreamApiError.parse(reply);
-            if (error.isPresent()) {
-                throw new IOException(
-                        description + " was rejected: " + error.get().text());
-            }
-            return JsonText.parseOrMissing(reply);
+            return payloadText(response.get(timeout.toMillis(), TimeUnit.MILLISECONDS));
         } catch (ExecutionException | TimeoutException | CancellationException e) {
             throw new IOException(description + " was not acknowledged", e);
         } catch (InterruptedException e) {

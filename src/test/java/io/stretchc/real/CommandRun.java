@@ -17,7 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /** The exit code and output of a stretchc command that ran in this JVM. */
-record CommandRun(int code, String out, String err) {
+public record CommandRun(int code, String out, String err) {
     static CommandRun run(Map<String, String> environment, String... arguments) {
         var out = new StringWriter();
         var err = new StringWriter();

@@ -137,6 +137,11 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
                 needs.health() ? withNeededConfigurations(observer).withHealth() : withNeededConfigurations(observer));
     }
 
+    /** Takes a snapshot for which the replicas of busy streams are read until they can be compared. */
+    public ClusterSnapshot lookWithComparedReplicas() throws QueryFault {
+        return look(observer -> withNeededConfigurations(observer).withReplicaComparison());
+    }
+
     private Observer withNeededConfigurations(Observer observer) {
         return needs.configurations() ? observer : observer.withoutConfigurations();
     }

@@ -1,5 +1,9 @@
 package io.stretchc.application.mirroring;
 
+import io.stretchc.language.topology.StreamName;
+import io.stretchc.nats.UnreferencedChunks;
+import io.stretchc.nats.MessageRemoval;
+import io.stretchc.cluster.observe.SequenceSet;
 import io.stretchc.application.session.Connection;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LiveTopology;
@@ -186,6 +190,21 @@ final class LiveSites implements Sites {
         if (refusal.isPresent()) {
             throw ApplyFailure.refused(ApplyFailure.Reason.LOST_SERVER_RESPONDS, "%s", refusal.get());
         }
+    }
+
+    @Override
+    public void removeMessages(SiteName site, StreamId mirror, SequenceSet unwanted, SequenceSet stored) throws QueryFault {
+        new MessageRemoval(connections.accounts(site).client(mirror.account()), history.reader(site, mirror))
+                .remove(unwanted, stored);
+    }
+
+    @Override
+    public void purgeUnreferencedChunks(SiteName site, StreamId store) throws QueryFault {
+        new UnreferencedChunks(
+                        connections.accounts(site).client(store.account()),
+                        history.reader(site, store),
+                        new StreamName(store.name()).bucketName())
+                .purge();
     }
 
     @Override

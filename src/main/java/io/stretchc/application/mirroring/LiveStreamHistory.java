@@ -1,5 +1,10 @@
 package io.stretchc.application.mirroring;
 
+import io.stretchc.language.jetstream.ApiValues;
+import io.stretchc.nats.JetStreamClient;
+import org.jspecify.annotations.Nullable;
+import io.stretchc.nats.SequenceListing;
+import io.stretchc.cluster.observe.StoredSequences;
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.MessageReader;
 import io.stretchc.cluster.observe.QueryFault;
@@ -22,13 +27,35 @@ record LiveStreamHistory(AccountConnections connections) implements StreamHistor
     static final int MAX_CONCURRENT_QUERIES = 128;
     private static final String ALL_SUBJECTS = ">";
 
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+
+    /** A mirror that has not advanced in so many polls has lost its origin. */
+    private static final int MAX_IDLE_POLLS = 100;
+
     /** Provides the connection to an account in a site. */
     interface AccountConnections {
         ClusterQuery find(SiteName site, String account) throws QueryFault;
+
+        /** Returns a client that can create consumers; null for a command that changes nothing. */
+        default @Nullable JetStreamClient findClient(SiteName site, String account) throws QueryFault {
+            return null;
+        }
     }
 
     LiveStreamHistory(SiteConnections sites) {
-        this((site, account) -> sites.accounts(site).query(account));
+        this(new SiteAccounts(sites));
+    }
+
+    private record SiteAccounts(SiteConnections sites) implements AccountConnections {
+        @Override
+        public ClusterQuery find(SiteName site, String account) throws QueryFault {
+            return sites.accounts(site).query(account);
+        }
+
+        @Override
+        public JetStreamClient findClient(SiteName site, String account) throws QueryFault {
+            return sites.accounts(site).client(account);
+        }
     }
 
     MessageReader reader(SiteName site, StreamId stream) throws QueryFault {
@@ -54,6 +81,29 @@ record LiveStreamHistory(AccountConnections connections) implements StreamHistor
     @Override
     public long readLastSequence(SiteName site, StreamId stream) throws QueryFault {
         return reader(site, stream).readInfo().path("state").path("last_seq").asLong();
+    }
+
+    @Override
+    public StoredSequences readSequences(SiteName site, StreamId stream) throws QueryFault {
+        return new SequenceListing(reader(site, stream), connections.findClient(site, stream.account())).read();
+    }
+
+    @Override
+    public Instant readCreationTime(SiteName site, StreamId stream) throws QueryFault {
+        return ApiValues.parseTime(reader(site, stream).readInfo().path("created").asText()).orElseThrow();
+    }
+
+    @Override
+    public boolean awaitSequence(SiteName site, StreamId mirror, long sequence) throws QueryFault {
+        long reached = readLastSequence(site, mirror);
+        int idlePolls = 0;
+        while (reached < sequence && idlePolls < MAX_IDLE_POLLS) {
+            connections.find(site, mirror.account()).pause(POLL_INTERVAL);
+            long later = readLastSequence(site, mirror);
+            idlePolls = later > reached ? 0 : idlePolls + 1;
+            reached = later;
+        }
+        return reached >= sequence;
     }
 
     @Override

@@ -143,7 +143,7 @@ public final class SiteConnections implements AutoCloseable {
         try {
             cluster.connectAccounts(
                     topology.streamAccounts().stream().map(AccountName::text).toList());
-            snapshot = cluster.look();
+            snapshot = cluster.lookWithComparedReplicas();
             if (snapshot.ownClusterServers().size() < snapshot.meta().size()) {
                 snapshot =
                         cluster.lookWithListings(); // Only the meta leader knows a stream without a reachable replica.

@@ -37,6 +37,11 @@ public record MessageReader(ClusterQuery account, String apiPrefix, String strea
         return requireSuccess(ask("INFO", JsonNodeFactory.instance.objectNode()));
     }
 
+    /** Returns the response to STREAM.INFO with every deleted sequence between the first and the last. */
+    public JsonNode readInfoWithDeleted() throws QueryFault {
+        return requireSuccess(ask("INFO", JsonNodeFactory.instance.objectNode().put("deleted_details", true)));
+    }
+
     /** Returns the number of messages on each subject that matches; empty if they do not fit into one response. */
     public Optional<Map<String, Long>> countBySubject(String filter) throws QueryFault {
         JsonNode info =
@@ -129,7 +134,8 @@ public record MessageReader(ClusterQuery account, String apiPrefix, String strea
                 message.path("seq").asLong(),
                 message.path("subject").asText(),
                 time,
-                StoredMessage.Provenance.parse(headersOf(message)).orElse(null)));
+                StoredMessage.Provenance.parse(headersOf(message)).orElse(null),
+ StoredMessage.parseTtl(headersOf(message))));
     }
 
     private static String headersOf(JsonNode message) {

@@ -1,5 +1,9 @@
 package io.stretchc.cluster.snapshot;
 
+import io.stretchc.language.topology.Age;
+import java.util.Comparator;
+import java.time.Duration;
+import java.util.stream.Stream;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -11,12 +15,41 @@ import org.jspecify.annotations.Nullable;
  * A message of a stream, without its payload.
  *
  * @param provenance null unless a source has copied the message
+ * @param ttl the value of its header {@code Nats-TTL}; empty if it has none
  */
 public record StoredMessage(
         long sequence,
         String subject,
         Instant time,
-        @Nullable Provenance provenance) {
+        @Nullable Provenance provenance, String ttl) {
+    private static final Pattern TTL_HEADER = Pattern.compile("\r\nNats-TTL: ?([^\r]*)");
+
+    /** Creates a message without a TTL of its own. */
+    public StoredMessage(long sequence, String subject, Instant time, @Nullable Provenance provenance) {
+        this(sequence, subject, time, provenance, "");
+    }
+
+    /** Finds the TTL in the header block of a message. */
+    public static String parseTtl(String headers) {
+        Matcher header = TTL_HEADER.matcher(headers);
+        return header.find() ? header.group(1) : "";
+    }
+
+    /** Returns when a stream removes this message for its age; empty if it never does. */
+    public Optional<Instant> expiryIn(ParsedStreamConfig stream) {
+        if (ttl.equalsIgnoreCase("never")) {
+            return Optional.empty();
+        }
+        // A TTL without a unit is in seconds.
+        Optional<Duration> own = Age.parseServerSyntax(ttl)
+                .or(() -> Age.parseServerSyntax(ttl + "s"))
+                .map(age -> Duration.ofNanos(age.nanoseconds().longValue()));
+        return Stream.concat(own.stream(), Stream.of(stream.maxAge()))
+                .filter(age -> !age.isZero())
+                .min(Comparator.naturalOrder())
+                .map(time::plus);
+    }
+
     /** The source that copied a message, and the sequence of the message in the origin. */
     public record Provenance(SourceIdentity source, long sequence) {
         private static final Pattern HEADER =

@@ -439,7 +439,9 @@ final class StreamChecks {
                     findings);
         }
         StreamState.Replica replica = stream.replicaOn(stream.live().leader()).orElse(null);
-        if (replica != null && config.discardsNew()) {
+        // A replicated mirror stores what its origin has accepted, whatever its own limits are (2.14.11, 2.15.4).
+        boolean ignoresLimits = config.mirror().isPresent() && config.replicas() > 1;
+        if (replica != null && config.discardsNew() && !ignoresLimits) {
             String refusesMessages =
                     "At the limit, it rejects writes (`discard: new`). Raise the limit, or purge messages.";
             checkLimit(stream, "max_msgs", replica.messages(), config.maxMessages(), refusesMessages, findings);

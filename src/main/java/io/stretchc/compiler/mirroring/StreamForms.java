@@ -1,5 +1,7 @@
 package io.stretchc.compiler.mirroring;
 
+import io.stretchc.language.jetstream.DeclaredSettings;
+import io.stretchc.recovery.plan.context.Lists;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
@@ -18,27 +20,32 @@ public final class StreamForms {
     private static final String ROLLUPS = "allow_rollup_hdrs";
     private static final String DENY_PURGE = "deny_purge";
 
-    /** The settings that parking changes. */
-    public static final List<String> INPUT_SETTINGS = List.of(SUBJECTS, "republish", "subject_transform");
+    private static final String MAX_MESSAGES = "max_msgs";
+    private static final String MAX_BYTES = "max_bytes";
+    private static final String MAX_PER_SUBJECT = "max_msgs_per_subject";
+    private static final String DISCARD = "discard";
+    private static final String DISCARD_PER_SUBJECT = "discard_new_per_subject";
+
+    /** The settings that parking changes. With expiry markers, a stream stores messages without any client. */
+    public static final List<String> INPUT_SETTINGS =
+            List.of(SUBJECTS, "republish", "subject_transform", "subject_delete_marker_ttl");
 
     /**
      * The settings that a mirror does not get. nats-server refuses most of them there, and a cluster discards the
-     * duplicate window. A promotion must be able to purge, and no update removes {@code deny_purge}.
+     * duplicate window. A checkpoint must be able to purge, and no update removes {@code deny_purge}.
      */
-    public static final List<String> ORIGIN_SETTINGS = Stream.concat(
-                    INPUT_SETTINGS.stream(),
-                    Stream.of(
-                            "duplicate_window",
-                            "subject_delete_marker_ttl",
-                            "allow_atomic",
-                            "allow_batched",
-                            DENY_PURGE))
-            .toList();
+    public static final List<String> ORIGIN_SETTINGS = Lists.concat(
+            INPUT_SETTINGS, List.of("duplicate_window", "allow_atomic", "allow_batched", DENY_PURGE));
+
+    /** The settings that a mirror gets only where they cannot evict or reject a message that its origin has. */
+    public static final List<String> LIMIT_SETTINGS =
+            List.of(MAX_MESSAGES, MAX_BYTES, MAX_PER_SUBJECT, DISCARD, DISCARD_PER_SUBJECT);
 
     /** All settings in which the forms differ. */
-    public static final List<String> ROLE_SETTINGS = Stream.concat(
-                    ORIGIN_SETTINGS.stream(), Stream.of("mirror", "mirror_direct", ROLLUPS))
-            .toList();
+    public static final List<String> ROLE_SETTINGS =
+            Stream.of(ORIGIN_SETTINGS, LIMIT_SETTINGS, List.of("mirror", "mirror_direct", ROLLUPS))
+                    .flatMap(List::stream)
+                    .toList();
 
     private StreamForms() {}
 
@@ -61,19 +68,52 @@ public final class StreamForms {
                         .add(parkedSubject(declared.name().text())));
     }
 
-    /** Returns the parked form of a mirror that no longer follows its origin, and whose message IDs can be registered. */
+    /**
+     * Returns the parked form of a mirror that no longer follows its origin, and whose message IDs can be registered. Of
+     * the limits, it has only that for each subject, which must apply first: the others would count what it removes.
+     */
     public static StreamSpec promoted(StreamSpec declared) {
-        return edit(parked(declared), settings -> settings.put(ROLLUPS, true).remove(DENY_PURGE));
+        return edit(
+                parked(declared),
+                settings -> settings.put(ROLLUPS, true)
+                        .remove(List.of(DENY_PURGE, MAX_MESSAGES, MAX_BYTES, DISCARD, DISCARD_PER_SUBJECT)));
     }
 
     /** Returns the mirror of the stream in another site. Its consumers are copied from the live origin. */
     public static StreamSpec mirror(StreamSpec declared, SiteName originSite) {
-        return edit(
-                declared.withoutConsumers(),
-                settings -> settings.remove(ORIGIN_SETTINGS)
-                        .putObject("mirror")
-                        .put("name", declared.name().text())
-                        .put("domain", originSite.text()));
+        return edit(declared.withoutConsumers(), settings -> {
+            relaxLimits(settings, declared);
+            settings.remove(ORIGIN_SETTINGS)
+                    .putObject("mirror")
+                    .put("name", declared.name().text())
+                    .put("domain", originSite.text());
+        });
+    }
+
+    /**
+     * Until the next checkpoint, a mirror has the messages that its origin has deleted. A limit that counts them would
+     * evict others, which the origin still has.
+     */
+    private static void relaxLimits(ObjectNode mirror, StreamSpec declared) {
+        DeclaredSettings settings = declared.config().settings();
+        // A purge removes the oldest messages of a subject, as its limit does.
+        boolean removesOldestOfSubject = settings.isSet("deny_delete") && !settings.isSet("allow_msg_ttl");
+        if (removesOldestOfSubject && settings.isSet(DENY_PURGE)) {
+            return;
+        }
+        if (!removesOldestOfSubject && settings.number(MAX_PER_SUBJECT) > 1) {
+            mirror.remove(MAX_PER_SUBJECT);
+        }
+        if (settings.isSet(DISCARD_PER_SUBJECT)) {
+            mirror.put(DISCARD_PER_SUBJECT, false);
+        }
+        mirror.remove(MAX_MESSAGES);
+        if (declared.config().maxBytes() > 0 && declared.replicas() > 1) {
+            // Such a mirror reserves the storage, but neither evicts nor rejects a message (2.14.11, 2.15.4).
+            mirror.put(DISCARD, "new");
+        } else {
+            mirror.remove(MAX_BYTES);
+        }
     }
 
     /** Returns the stream with further metadata. */

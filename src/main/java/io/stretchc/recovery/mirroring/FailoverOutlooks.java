@@ -1,5 +1,7 @@
 package io.stretchc.recovery.mirroring;
 
+import java.util.function.BiPredicate;
+import java.util.function.Function;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.language.topology.AccountName;
@@ -34,6 +36,7 @@ record FailoverOutlooks(StageContext context, StreamHistory history, PlanDraft d
         draft.addOutlooks(findUndeclaredMirrors());
         if (context.streamsHere().anyMatch(SiteStream::isMirror)) {
             warnOfPromotion(checkpoints);
+            warnOfContents();
         }
         warnOfUnfinishedTails();
         draft.warn(new MirroringWarning.NoStandbyUntilFailback(context.otherSite()));
@@ -51,6 +54,27 @@ record FailoverOutlooks(StageContext context, StreamHistory history, PlanDraft d
                         time -> draft.warn(new MirroringWarning.ConsumersResumeAtCheckpoint(time)),
                         () -> draft.warn(new MirroringWarning.CheckpointTimeUnknown()));
         draft.warn(new MirroringWarning.PromotedStreamsDiffer(context.otherSite()));
+    }
+
+    private void warnOfContents() {
+        warnOfMirrors(SurplusAtOpening.DISCARDS_OLDEST::isCausedBy, MirroringWarning.LimitsDiscardAtOpening::new);
+        warnOfMirrors(SurplusAtOpening.REJECTS_WRITES::isCausedBy, MirroringWarning.LimitsRejectAtOpening::new);
+        warnOfMirrors(SurplusAtOpening.FILLS_OBJECT_STORE::isCausedBy, MirroringWarning.UnreferencedChunksPurged::new);
+        warnOfMirrors(
+                (declared, mirror) -> mirror.stored().replicas() != ReplicaAgreement.COMPLETE,
+                MirroringWarning.PromotedReplicasDiffer::new);
+    }
+
+    private void warnOfMirrors(BiPredicate<StreamSpec, SiteStream> isAffected, Function<List<StreamId>, MirroringWarning> warning) {
+        List<StreamId> affected = context.declaredStreams().stream()
+                .filter(declared -> context.here(declared)
+                        .filter(mirror -> mirror.isMirror() && mirror.hasLeader() && isAffected.test(declared, mirror))
+                        .isPresent())
+                .map(StreamId::of)
+                .toList();
+        if (!affected.isEmpty()) {
+            draft.warn(warning.apply(affected));
+        }
     }
 
     /** A failback that was interrupted may have left a tail that still follows its stream. */

@@ -30,20 +30,10 @@ public record FormerOrigin(SiteStream stream, OptionalLong firstUnmirrored, bool
         boolean isPrefix = firstUnmirrored.isEmpty()
                 && stream.stored().lastSequence() <= fork.openedAfter()
                 && successor != null
-                && !wouldSkipMessages(site, stream, roles.primary(), history);
+                && successor.hasLeader()
+                && stream.stored().replicas() == ReplicaAgreement.COMPLETE
+                && new MissingMessages(roles.primary(), successor, site, stream, history).findFirst().isEmpty();
         return new FormerOrigin(stream, firstUnmirrored, isPrefix);
-    }
-
-    /** A mirror continues after its last sequence, so it never fetches what the primary has under deleted ones before that. */
-    private static boolean wouldSkipMessages(SiteName site, SiteStream stream, SiteName primary, StreamHistory history)
-            throws QueryFault {
-        long end = stream.stored().lastSequence();
-        long lastStored =
-                history.findLast(site, stream.id()).map(StoredMessage::sequence).orElse(0L);
-        return lastStored < end
-                && history.findNext(primary, stream.id(), lastStored + 1)
-                        .filter(message -> message.sequence() <= end)
-                        .isPresent();
     }
 
     /** Returns whether its messages become those of the mirror. nats-server takes no snapshot of a stream in memory. */

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.mirroring;
 
+import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.StreamEnds;
 import io.stretchc.compiler.mirroring.SiteRoles;
@@ -176,6 +177,14 @@ record MirrorComparison(
         if (lag.hasDiverged()) {
             return diverged(id, "was recreated or has lost messages", problems);
         }
+        Optional<StoredMessage> evicted =
+                new MissingMessages(roles.primary(), origin, standby, mirror, history).findEvicted(state.time());
+        if (evicted.isPresent()) {
+            problems.add(MirroringProblem.ofStream(Kind.DIVERGED, id, Messages.format(
+                    "A failover would lose messages: the mirror in site `%s` lacks message %s, and will not fetch it again.",
+                    standby, evicted.get().sequence())));
+            return MirrorStatus.withoutLag(id, State.DIVERGED);
+        }
         long deleted = mirror.countDeletedOnlyIn(origin) - countExpiring(origin, mirror);
         if (deleted > 0) {
             problems.add(new MirroringProblem(
@@ -183,7 +192,7 @@ record MirrorComparison(
                     id,
                     deleted,
                     Messages.format(
-                            "The mirror still has at least %s deleted or purged [message|messages], which a failover or switchover brings back.",
+                            "The mirror still has at least %s [message|messages] that its origin has removed. A failover before the next checkpoint can bring [it|them] back.",
                             deleted)));
         }
         Instant oldest = lag.oldestMissing();

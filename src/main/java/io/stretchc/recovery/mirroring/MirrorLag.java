@@ -39,7 +39,7 @@ public record MirrorLag(long missing, @Nullable Instant oldestMissing, boolean h
     }
 
     /** A mirror keeps the time of each message, so that identifies it. */
-    private static boolean hasDiverged(
+    static boolean hasDiverged(
             SiteName originSite, SiteStream origin, SiteName mirrorSite, SiteStream mirror, StreamHistory history)
             throws QueryFault {
         long copied = mirror.stored().lastSequence();

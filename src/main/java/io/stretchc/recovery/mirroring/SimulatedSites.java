@@ -1,5 +1,7 @@
 package io.stretchc.recovery.mirroring;
 
+import io.stretchc.cluster.observe.SequenceSet;
+import io.stretchc.cluster.observe.StoredSequences;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.cluster.snapshot.StreamSource;
@@ -189,6 +191,15 @@ abstract class SimulatedSites implements Sites, StreamHistory, Clock {
         }
     }
 
+    @Override
+    public void removeMessages(SiteName site, StreamId mirror, SequenceSet unwanted, SequenceSet stored) {
+        get(site, mirror).messages.keySet().removeIf(unwanted::contains);
+    }
+
+    /** A simulated message has no subject. */
+    @Override
+    public void purgeUnreferencedChunks(SiteName site, StreamId store) {}
+
     /** A simulated stream has no followers. */
     @Override
     public void replicateFirstSequence(SiteName site, SiteStream stream) {}
@@ -246,6 +257,30 @@ abstract class SimulatedSites implements Sites, StreamHistory, Clock {
     @Override
     public long readLastSequence(SiteName site, StreamId stream) {
         return get(site, stream).lastSequence;
+    }
+
+    @Override
+    public StoredSequences readSequences(SiteName site, StreamId id) {
+        SimulatedStream stream = get(site, id);
+        return new StoredSequences(
+                SequenceSet.of(stream.messages.keySet().stream().mapToLong(Long::longValue)), SequenceSet.EMPTY, stream.lastSequence, now);
+    }
+
+    /** A simulated stream is older than all its messages. */
+    @Override
+    public Instant readCreationTime(SiteName site, StreamId stream) {
+        return Instant.EPOCH;
+    }
+
+    @Override
+    public boolean awaitSequence(SiteName site, StreamId id, long sequence) {
+        SimulatedStream mirror = get(site, id);
+        long earlier = -1;
+        while (mirror.lastSequence < sequence && mirror.lastSequence > earlier) {
+            earlier = mirror.lastSequence;
+            catchUp(site, mirror);
+        }
+        return mirror.lastSequence >= sequence;
     }
 
     @Override

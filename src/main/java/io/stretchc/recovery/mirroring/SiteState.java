@@ -27,7 +27,7 @@ public record SiteState(
 
     public static SiteState of(SiteName site, ClusterSnapshot snapshot) {
         var streams = new TreeMap<StreamId, SiteStream>();
-        snapshot.streams().forEach(stream -> streams.put(StreamId.of(stream), SiteStream.of(stream)));
+        snapshot.streams().forEach(stream -> streams.put(StreamId.of(stream), SiteStream.of(snapshot, stream)));
         boolean hasMetaLeader = snapshot.meta().live().leader() != null || snapshot.hasNoMetaGroup();
         Set<String> accounts = streams.keySet().stream().map(StreamId::account).collect(Collectors.toSet());
         var replies = new Evidence(snapshot);

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.mirroring;
 
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.ParsedStreamConfig;
@@ -57,14 +58,24 @@ public record SiteStream(
      *
      * @param lowestLastSequence the last sequence of the reachable replica that is furthest behind
      */
-    public record Contents(long firstSequence, long lastSequence, long messages, long bytes, long lowestLastSequence) {
+    public record Contents(long firstSequence, long lastSequence, long messages, long bytes, long lowestLastSequence, ReplicaAgreement replicas) {
         /** Creates contents that all replicas have. */
         public Contents(long firstSequence, long lastSequence, long messages, long bytes) {
-            this(firstSequence, lastSequence, messages, bytes, lastSequence);
+            this(firstSequence, lastSequence, messages, bytes, lastSequence, ReplicaAgreement.COMPLETE);
+        }
+
+        /** Returns the first sequence, or that of the next message if there is none. */
+        long startSequence() {
+            return messages == 0 ? lastSequence + 1 : firstSequence;
+        }
+
+        /** Returns how many sequences between the first and the last have no message. */
+        long countGaps() {
+            return lastSequence - startSequence() + 1 - messages;
         }
     }
 
-    static SiteStream of(StreamState stream) {
+    static SiteStream of(ClusterSnapshot snapshot, StreamState stream) {
         long lowestLastSequence = stream.live().replicas().stream()
                 .mapToLong(StreamState.Replica::lastSequence)
                 .min()
@@ -77,8 +88,7 @@ public record SiteStream(
                                 leader.firstSequence(),
                                 leader.lastSequence(),
                                 leader.messages(),
-                                leader.bytes(),
-                                lowestLastSequence))
+                                leader.bytes(), lowestLastSequence, ReplicaAgreement.of(snapshot, stream)))
                         .orElse(null),
                 stream.live().origins().stream().anyMatch(origin -> !origin.missesHeartbeats()),
                 stream.consumers().stream()

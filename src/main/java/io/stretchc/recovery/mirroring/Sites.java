@@ -1,5 +1,6 @@
 package io.stretchc.recovery.mirroring;
 
+import io.stretchc.cluster.observe.SequenceSet;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.run.ApplyFailure;
@@ -26,6 +27,16 @@ public interface Sites {
 
     /** Refuses if a server of the site accepts connections. */
     void checkStopped(SiteName site) throws ApplyFailure, QueryFault;
+
+    /**
+     * Removes messages from a mirror, as far as its settings allow.
+     *
+     * @param stored all messages that it has
+     */
+    void removeMessages(SiteName site, StreamId mirror, SequenceSet unwanted, SequenceSet stored) throws QueryFault;
+
+    /** Purges the chunks that belong to no object from an object store to which no client writes. */
+    void purgeUnreferencedChunks(SiteName site, StreamId store) throws QueryFault;
 
     /** Purges the sequences before the first one of a stream. That removes no message, and brings all replicas to it. */
     void replicateFirstSequence(SiteName site, SiteStream stream) throws QueryFault;

@@ -43,7 +43,7 @@ public record Stage(
         @JsonProperty("await_mirrors")
         AWAIT_MIRRORS("Wait until the mirrors in site %s have caught up"),
         @JsonProperty("copy_consumers")
-        COPY_CONSUMERS("Copy the consumers and their positions to site %s"),
+        COPY_CONSUMERS("Copy the consumer positions and the deletions to site %s"),
         @JsonProperty("record_roles")
         RECORD_ROLES("Record the roles in site %s"),
         @JsonProperty("promote")

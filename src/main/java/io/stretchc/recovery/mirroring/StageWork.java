@@ -87,7 +87,9 @@ final class StageWork {
         replicateSkips(
                 context,
                 context.mirrors().stream().map(StageContext.Pair::mirror).toList());
-        new ConsumerPositions(sites, context, warnings).save(run);
+        boolean isBeforeSwitchover = context.isStandby()
+                && setup.plan().finalRoles().filter(last -> last.primary().equals(context.site())).isPresent();
+        new CheckpointWork(sites, context, isBeforeSwitchover, warnings).save(run);
         return List.of();
     }
 
@@ -110,6 +112,7 @@ final class StageWork {
         }
         List<SiteStream> promoted = roleChanges.findAwaitingOpening();
         replicateSkips(context, promoted);
+        new FullObjectStores(sites, context).purgeUnreferencedChunks(promoted).forEach(warnings);
         observations.discard();
         List<Optional<String>> problems = sites.history().queryEach(promoted, stream -> {
             // With the last sequence of the parked origin, that stream can become the mirror of this one.

@@ -27,8 +27,21 @@ record StandbyChecks(StageContext standby, StreamHistory history) {
                 .map(SiteStream::id)
                 .toList();
         List<StreamId> diverged = MirrorBarrier.findDiverged(standby, history);
-        return Lists.concat(
+        List<Refusal> refusals = Lists.concat(
                 refuse(orphans, "no longer exists"), refuse(diverged, "has other messages under the same sequences"));
+        boolean isSwitchoverWanted = standby.topology().mirroring().primary().equals(standby.site());
+        return refusals.isEmpty() && isSwitchoverWanted ? findInexactMirrors() : refusals;
+    }
+
+    /** The plan of a site repairs a damaged replica, and the switchover compares the replicas again after it. */
+    private List<Refusal> findInexactMirrors() throws QueryFault {
+        return new PromotionReadiness(standby, history).findObstacles().stream()
+                .filter(obstacle -> !obstacle.isTemporary() && obstacle.kind() != MirrorObstacle.Kind.REPLICA_DAMAGED)
+                .map(obstacle -> Refusal.ofLiteral(Refusal.Reason.PRECONDITION_UNMET, """
+                        A switchover could lose or bring back messages: %s.
+
+                        %s""", obstacle.describe(), obstacle.describeRemedy(standby)))
+                .toList();
     }
 
     private List<Refusal> refuse(List<StreamId> streams, String cause) {

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.mirroring;
 
+import io.stretchc.cluster.observe.StoredSequences;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.language.topology.SiteName;
@@ -21,6 +22,15 @@ public interface StreamHistory {
 
     /** Returns the last sequence that a stream has now. */
     long readLastSequence(SiteName site, StreamId stream) throws QueryFault;
+
+    /** Returns the sequences of all messages. It takes longer the more gaps the stream has. */
+    StoredSequences readSequences(SiteName site, StreamId stream) throws QueryFault;
+
+    /** Returns when a stream was created, by the clock of its site. */
+    Instant readCreationTime(SiteName site, StreamId stream) throws QueryFault;
+
+    /** Waits for as long as a mirror advances, and returns whether it has reached a sequence. */
+    boolean awaitSequence(SiteName site, StreamId mirror, long sequence) throws QueryFault;
 
     /** Returns the last checkpoint of an account in a site. */
     Optional<Checkpoint> findCheckpoint(SiteName site, String account) throws QueryFault;

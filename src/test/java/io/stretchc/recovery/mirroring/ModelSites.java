@@ -1,5 +1,6 @@
 package io.stretchc.recovery.mirroring;
 
+import java.util.stream.LongStream;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.mirroring.SiteView;
@@ -39,6 +40,12 @@ public class ModelSites extends SimulatedSites {
     final Set<SiteName> managed = new TreeSet<>();
 
     final Set<StreamId> leaderless = new HashSet<>();
+    /** The result of comparing the replicas of ORDERS, for each site in which they do not match. */
+    final Map<SiteName, ReplicaAgreement> replicas = new TreeMap<>();
+
+    /** When ORDERS was created, for each site in which that matters. */
+    final Map<SiteName, Instant> creationTimes = new TreeMap<>();
+
     Ledger ledger = new Ledger();
     SiteName clients = EAST;
     boolean isLinkCut;
@@ -135,6 +142,10 @@ public class ModelSites extends SimulatedSites {
         }
     }
 
+    void deleteMessages(SiteName site, long... sequences) {
+        LongStream.of(sequences).forEach(sequence -> ledger.delete(Objects.requireNonNull(get(site, ORDERS).messages.remove(sequence))));
+    }
+
     void deleteLastMessage(SiteName site, StreamId id) {
         Optional.ofNullable(get(site, id).messages.pollLastEntry()).ifPresent(last -> ledger.delete(last.getValue()));
     }
@@ -208,6 +219,8 @@ public class ModelSites extends SimulatedSites {
             }
         }
         for (SiteState site : state.sites().values()) {
+            Optional.ofNullable(replicas.get(site.site()))
+                    .ifPresent(result -> site.streams().computeIfPresent(ORDERS, (id, stream) -> withReplicas(stream, result)));
             leaderless.forEach(id -> site.streams()
                     .computeIfPresent(
                             id,
@@ -215,6 +228,18 @@ public class ModelSites extends SimulatedSites {
                                     new SiteStream(id, stream.form(), null, /* hasOriginContact= */ false, List.of())));
         }
         return state;
+    }
+
+    private static SiteStream withReplicas(SiteStream stream, ReplicaAgreement result) {
+        SiteStream.Contents stored = stream.stored();
+        var contents = new SiteStream.Contents(
+                stored.firstSequence(), stored.lastSequence(), stored.messages(), stored.bytes(), stored.lastSequence(), result);
+        return new SiteStream(stream.id(), stream.form(), contents, stream.hasOriginContact(), stream.consumers());
+    }
+
+    @Override
+    public Instant readCreationTime(SiteName site, StreamId stream) {
+        return creationTimes.getOrDefault(site, Instant.EPOCH);
     }
 
     @Override

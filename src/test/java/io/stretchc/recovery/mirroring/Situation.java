@@ -52,7 +52,7 @@ public enum Situation {
             case DEPLOYMENT -> {}
             case CHANGE ->
                 operator.entries = List.of(
-                        ModelOperator.ORDERS_ENTRY.replace("consumers:", "max_msgs: 1000, consumers:"),
+                        ModelOperator.ORDERS_ENTRY.replace("consumers:", "max_age: 24h, consumers:"),
                         ModelOperator.SETTINGS_ENTRY,
                         ModelOperator.JOBS_ENTRY,
                         "{ name: AUDIT, account: APP, subjects: [audit] }");

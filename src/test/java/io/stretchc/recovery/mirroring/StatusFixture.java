@@ -1,5 +1,7 @@
 package io.stretchc.recovery.mirroring;
 
+import io.stretchc.cluster.observe.SequenceSet;
+import io.stretchc.cluster.observe.StoredSequences;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -287,6 +289,22 @@ public final class StatusFixture implements StreamHistory {
     @Override
     public long readLastSequence(SiteName site, StreamId stream) throws QueryFault {
         return findLast(site, stream).map(StoredMessage::sequence).orElse(0L);
+    }
+
+    @Override
+    public StoredSequences readSequences(SiteName site, StreamId stream) throws QueryFault {
+        return new StoredSequences(
+                SequenceSet.of(read(site, stream).mapToLong(StoredMessage::sequence)), SequenceSet.EMPTY, readLastSequence(site, stream), NOW);
+    }
+
+    @Override
+    public Instant readCreationTime(SiteName site, StreamId stream) {
+        return Instant.EPOCH;
+    }
+
+    @Override
+    public boolean awaitSequence(SiteName site, StreamId mirror, long sequence) throws QueryFault {
+        return readLastSequence(site, mirror) >= sequence;
     }
 
     @Override

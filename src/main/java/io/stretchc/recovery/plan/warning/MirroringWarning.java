@@ -149,8 +149,43 @@ public sealed interface MirroringWarning extends PlanWarning {
         @Override
         public String text() {
             return Messages.format("""
-                Streams that the topology does not declare were not mirrored. Messages that were deleted or purged
-                in site `%s` reappear. New messages reuse the sequences of the lost ones.""", lost);
+                Streams that the topology does not declare were not mirrored. Messages that were deleted or purged in site `%s`
+                since the last checkpoint reappear. New messages reuse the sequences of the lost ones.""", lost);
+        }
+    }
+
+    record LimitsDiscardAtOpening(List<StreamId> streams) implements MirroringWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                    The mirrors of %s exceed `max_msgs` or `max_bytes`, so the oldest messages are discarded when they open. The
+                    primary still had some of these if applications have deleted newer ones since the last checkpoint.""", streams);
+        }
+    }
+
+    record LimitsRejectAtOpening(List<StreamId> streams) implements MirroringWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                    The mirrors of %s exceed `max_msgs` or `max_bytes` with messages that were deleted since the last checkpoint.
+                    They reject writes until those are deleted again.""", streams);
+        }
+    }
+
+    record UnreferencedChunksPurged(List<StreamId> streams) implements MirroringWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                    The mirrors of %s are nearly full, so the chunks that belong to no object are purged before they open.""", streams);
+        }
+    }
+
+    record PromotedReplicasDiffer(List<StreamId> streams) implements MirroringWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                    A replica of the mirrors of %s lacks messages, or could not be compared. Clients may miss these until it is
+                    repaired: run `plan` again after the failover.""", streams);
         }
     }
 

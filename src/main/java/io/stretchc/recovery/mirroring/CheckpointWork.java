@@ -1,5 +1,6 @@
 package io.stretchc.recovery.mirroring;
 
+import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.platform.text.Messages;
@@ -15,9 +16,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/** Saves the consumer positions of the origins in their mirrors, and records in a {@link Checkpoint} how old they are. */
-record ConsumerPositions(Sites sites, StageContext context, Consumer<String> warnings) {
-
+/**
+ * Saves the consumer positions and the deletions of the origins in their mirrors, and records in a {@link Checkpoint} how
+ * old they are.
+ *
+ * @param isBeforeSwitchover whether a later stage of the run parks the origins
+ */
+record CheckpointWork(Sites sites, StageContext context, boolean isBeforeSwitchover, Consumer<String> warnings) {
     void save(StageRun run) throws ApplyFailure, QueryFault, RecorderFault {
         Set<StreamId> diverged = findDivergedMirrors();
         if (!diverged.isEmpty()) {
@@ -27,8 +32,10 @@ record ConsumerPositions(Sites sites, StageContext context, Consumer<String> war
         }
         SiteView comparable = context.viewWithout(declared -> diverged.contains(StreamId.of(declared)));
         run.apply(new ConsumerCopies(contextOf(comparable)).findChanges());
+        Set<StreamId> skipped = new TreeSet<>(diverged);
+        skipped.addAll(copyDeletions(contextOf(comparable)));
         if (context.isStandby()) {
-            saveCheckpoints(diverged);
+            saveCheckpoints(skipped);
             warnOfLeaderless();
         }
     }
@@ -47,6 +54,34 @@ record ConsumerPositions(Sites sites, StageContext context, Consumer<String> war
         return new TreeSet<>(MirrorBarrier.findDiverged(contextOf(withConsumers), sites.history()));
     }
 
+    /** Returns the streams whose deletions were not copied. A switchover goes on only if there is none. */
+    private List<StreamId> copyDeletions(StageContext mirrors) throws ApplyFailure, QueryFault {
+        List<MirrorObstacle> obstacles = new Deletions(sites, mirrors).copy();
+        var readiness = new PromotionReadiness(mirrors, sites.history());
+        if (context.isUndecided()) {
+            requireNone(Lists.concat(obstacles, readiness.findNewObstacles()));
+        } else if (isBeforeSwitchover) {
+            requireNone(Lists.concat(obstacles, readiness.findObstacles()));
+        }
+        obstacles.forEach(obstacle -> warnings.accept(Messages.format(
+                "A failover could bring deleted messages back: %s. %s", obstacle.describe(), obstacle.describeRemedy(context))));
+        return obstacles.stream().map(MirrorObstacle::stream).toList();
+    }
+
+    private void requireNone(List<MirrorObstacle> obstacles) throws ApplyFailure, QueryFault {
+        for (MirrorObstacle obstacle : obstacles) {
+            if (!obstacle.isTemporary()) {
+                throw ApplyFailure.refused(ApplyFailure.Reason.UNMIRRORED_MESSAGES, """
+                        a switchover could lose or bring back messages: %s
+
+                        %s""", obstacle.describe(), obstacle.describeRemedy(context));
+            }
+        }
+        if (!obstacles.isEmpty()) {
+            throw QueryFault.lost(obstacles.get(0).describe());
+        }
+    }
+
     private StageContext contextOf(SiteView view) {
         return new StageContext(context.topology(), view, context.state());
     }
@@ -62,9 +97,9 @@ record ConsumerPositions(Sites sites, StageContext context, Consumer<String> war
         }
     }
 
-    private void saveCheckpoints(Set<StreamId> diverged) throws QueryFault {
+    private void saveCheckpoints(Set<StreamId> skipped) throws QueryFault {
         for (var account : findEndsByAccount().entrySet()) {
-            Optional<Instant> time = findOldestPositions(account.getKey(), diverged);
+            Optional<Instant> time = findOldestPositions(account.getKey(), skipped);
             if (time.isPresent()) {
                 var checkpoint = new Checkpoint(context.roles().epoch(), time.get(), account.getValue());
                 sites.saveCheckpoint(context.site(), account.getKey(), checkpoint);
@@ -73,10 +108,10 @@ record ConsumerPositions(Sites sites, StageContext context, Consumer<String> war
     }
 
     /** Returns when the oldest positions of an account were saved; empty if some were never saved in this epoch. */
-    private Optional<Instant> findOldestPositions(String account, Set<StreamId> diverged) throws QueryFault {
+    private Optional<Instant> findOldestPositions(String account, Set<StreamId> skipped) throws QueryFault {
         boolean hasSkippedPositions = context.mirrors().stream()
                 .filter(pair -> pair.origin().id().account().equals(account))
-                .anyMatch(pair -> diverged.contains(pair.origin().id())
+                .anyMatch(pair -> skipped.contains(pair.origin().id())
                         || !ConsumerCopies.findLeaderless(pair).isEmpty());
         if (!hasSkippedPositions) {
             return Optional.of(context.state().time());

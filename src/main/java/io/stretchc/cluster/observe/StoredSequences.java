@@ -1,0 +1,12 @@
+package io.stretchc.cluster.observe;
+
+import java.time.Instant;
+
+/**
+ * The sequences under which a stream has messages.
+ *
+ * @param lost those that the leader has found corrupt in its store; nobody has deleted these
+ * @param lastSequence up to this, every sequence that is not in {@code stored} has been removed
+ * @param time when the stream was read, by the clock of its leader
+ */
+public record StoredSequences(SequenceSet stored, SequenceSet lost, long lastSequence, Instant time) {}

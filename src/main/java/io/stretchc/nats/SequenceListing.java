@@ -1,0 +1,101 @@
+package io.stretchc.nats;
+
+import io.stretchc.language.jetstream.ApiValues;
+import java.io.IOException;
+import io.nats.client.JetStreamApiException;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.nats.client.Message;
+import io.stretchc.cluster.observe.MessageReader;
+import io.stretchc.platform.text.Messages;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import io.stretchc.cluster.snapshot.ParsedStreamConfig;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.observe.SequenceSet;
+import io.stretchc.cluster.snapshot.StoredMessage;
+import io.stretchc.cluster.observe.StoredSequences;
+
+/**
+ * Finds out under which sequences a stream has messages. Its leader lists the deleted sequences in one response. A bucket
+ * whose keys are overwritten can have too many for that, so the headers of its messages are read instead.
+ *
+ * @param account null if no consumer can be created, so that each message takes a request
+ */
+public record SequenceListing(MessageReader reader, @Nullable JetStreamClient account) {
+    /** So many make a response of less than 1 MiB. */
+    private static final long FEW_DELETED = 50_000;
+
+    /** Routes close when more than {@code max_pending} is under way, which is 64 MiB by default. */
+    private static final long MAX_DELETED = 1_200_000;
+
+    /** Reading the headers of a message takes about as long as listing this many deleted sequences. */
+    private static final long DELETED_PER_MESSAGE = 20;
+
+    /** Large listings run one at a time, which bounds the bytes that are under way. */
+    private static final Object LARGE_LISTING = new Object();
+
+    public StoredSequences read() throws QueryFault {
+        JsonNode info = reader.readInfo();
+        long deleted = info.at("/state/num_deleted").asLong();
+        if (deleted <= FEW_DELETED) {
+            return fromDeleted(reader.readInfoWithDeleted());
+        }
+        boolean isListCheaper = deleted <= info.at("/state/messages").asLong() * DELETED_PER_MESSAGE;
+        synchronized (LARGE_LISTING) {
+            return deleted <= MAX_DELETED && isListCheaper
+                    ? fromDeleted(reader.readInfoWithDeleted())
+                    : fromMessages(info);
+        }
+    }
+
+    private StoredSequences fromDeleted(JsonNode info) throws QueryFault {
+        JsonNode state = info.path("state");
+        long messages = state.path("messages").asLong();
+        SequenceSet deleted = toSet(state.path("deleted"));
+        SequenceSet stored = messages == 0
+                ? SequenceSet.EMPTY
+                : SequenceSet.between(state.path("first_seq").asLong(), state.path("last_seq").asLong()).minus(deleted);
+        if (stored.size() != messages) {
+            throw QueryFault.lost(Messages.format(
+                    "stream `%s` reports %s [message|messages], but lists %s", reader.stream(), messages, stored.size()));
+        }
+        return describe(info, stored);
+    }
+
+    private StoredSequences fromMessages(JsonNode info) throws QueryFault {
+        long end = info.at("/state/last_seq").asLong();
+        long first = info.at("/state/first_seq").asLong();
+        long last = Math.min(end, reader.findLastStored().map(StoredMessage::sequence).orElse(0L));
+        if (account == null || !hasRoomForConsumer(info)) {
+            return describe(info, SequenceSet.of(reader.readAll(">", first, last).stream().mapToLong(StoredMessage::sequence)));
+        }
+        var stored = new SequenceSet.Builder();
+        try (var scan = new MessageScan(account, reader.stream(), first, last, MessageScan.Content.HEADERS, 1)) {
+            for (Optional<Message> message = scan.next(); message.isPresent(); message = scan.next()) {
+                stored.add(message.get().metaData().streamSequence());
+            }
+        } catch (IOException | JetStreamApiException | IllegalStateException e) {
+            throw QueryFault.lost(Messages.format(
+                    "cannot list the messages of stream `%s`: %s",
+                    reader.stream(), Messages.sanitizeSentence(String.valueOf(e.getMessage()))));
+        }
+        return describe(info, stored.build().upTo(end));
+    }
+
+    private static boolean hasRoomForConsumer(JsonNode info) {
+        long limit = ParsedStreamConfig.from(info.path("config")).maxConsumers();
+        return limit == 0 || info.at("/state/consumer_count").asLong() < limit;
+    }
+
+    private static StoredSequences describe(JsonNode info, SequenceSet stored) {
+        return new StoredSequences(
+                stored,
+                toSet(info.at("/state/lost/msgs")),
+                info.at("/state/last_seq").asLong(),
+                ApiValues.parseTime(info.path("ts").asText()).orElseThrow());
+    }
+
+    private static SequenceSet toSet(JsonNode sequences) {
+        return SequenceSet.of(sequences.valueStream().mapToLong(JsonNode::asLong).sorted().distinct());
+    }
+}

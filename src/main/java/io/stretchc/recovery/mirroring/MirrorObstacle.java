@@ -1,0 +1,80 @@
+package io.stretchc.recovery.mirroring;
+
+import io.stretchc.recovery.manual.CliCommands;
+import io.stretchc.platform.text.Messages;
+import java.util.Optional;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.compiler.mirroring.SiteView;
+import io.stretchc.recovery.steps.StreamId;
+
+/**
+ * Why a mirror is not known to have exactly the messages of its origin.
+ *
+ * @param detail a sequence, a site or a failure, as the kind needs it
+ */
+record MirrorObstacle(StreamId stream, Kind kind, String detail) {
+    enum Kind {
+        NO_LEADER,
+        REQUEST_FAILED,
+        BEHIND,
+        REPLICAS_NOT_COMPARED,
+        REPLICA_DAMAGED,
+        RECREATED,
+        NOT_REMOVED,
+        LACKS_MESSAGE
+    }
+
+    static MirrorObstacle of(StreamId stream, Kind kind) {
+        return new MirrorObstacle(stream, kind, "");
+    }
+
+    /** What a leader reports is evidence only if its followers agree. Both streams need a leader. */
+    static Optional<MirrorObstacle> ofReplicas(StageContext context, StageContext.Pair pair) {
+        return ofReplicas(context.otherSite(), pair.origin()).or(() -> ofReplicas(context.site(), pair.mirror()));
+    }
+
+    static Optional<MirrorObstacle> ofReplicas(SiteName site, SiteStream stream) {
+        ReplicaAgreement replicas = stream.stored().replicas();
+        Kind kind = replicas.isDamaged() ? Kind.REPLICA_DAMAGED : Kind.REPLICAS_NOT_COMPARED;
+        return replicas == ReplicaAgreement.COMPLETE
+                ? Optional.empty()
+                : Optional.of(new MirrorObstacle(stream.id(), kind, site.text()));
+    }
+
+    /** Returns whether another attempt may succeed without a repair. */
+    boolean isTemporary() {
+        return switch (kind) {
+            case NO_LEADER, REQUEST_FAILED, BEHIND, REPLICAS_NOT_COMPARED, NOT_REMOVED -> true;
+            case REPLICA_DAMAGED, RECREATED, LACKS_MESSAGE -> false;
+        };
+    }
+
+    /** Returns the cause, as a clause. */
+    String describe() {
+        return switch (kind) {
+            case NO_LEADER -> Messages.format("stream `%s` has no leader in one of the sites", stream);
+            case REQUEST_FAILED -> Messages.format("a request for stream `%s` failed (%s)", stream, detail);
+            case BEHIND -> Messages.format("the mirror of `%s` is behind its origin, and does not advance", stream);
+            case REPLICAS_NOT_COMPARED ->
+                Messages.format("the replicas of `%s` in site `%s` could not be compared", stream, detail);
+            case REPLICA_DAMAGED -> Messages.format("a replica of `%s` in site `%s` lacks messages", stream, detail);
+            case RECREATED ->
+                Messages.format("the mirror of `%s` has messages that its origin never had, as after the origin was recreated", stream);
+            case NOT_REMOVED -> Messages.format("the mirror of `%s` has not removed message %s", stream, detail);
+            case LACKS_MESSAGE ->
+                Messages.format("the mirror of `%s` lacks message %s, and will not fetch it again", stream, detail);
+        };
+    }
+
+    /** Returns what the operator can do, as sentences. */
+    String describeRemedy(StageContext mirrors) {
+        var commands = new CliCommands(mirrors.topology().resolve(SiteView.ofServers(mirrors.site())).backbone());
+        return switch (kind) {
+            case NO_LEADER, REQUEST_FAILED, BEHIND, REPLICAS_NOT_COMPARED -> "`stretchc status` shows the state of the sites.";
+            case REPLICA_DAMAGED -> "Run `plan`, which repairs the replica.";
+            case RECREATED, NOT_REMOVED, LACKS_MESSAGE -> Messages.format(
+                    "Back up what you need of the mirror, and delete it with `%s`. Then run `plan`, which copies the stream again.",
+                    commands.forStream(stream, "rm"));
+        };
+    }
+}

@@ -1,0 +1,66 @@
+package io.stretchc.recovery.mirroring;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import io.stretchc.cluster.snapshot.ParsedStreamConfig;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.observe.SequenceSet;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.cluster.snapshot.StoredMessage;
+import io.stretchc.cluster.observe.StoredSequences;
+
+/**
+ * Finds the messages of a stream that its copy in the other site has passed without keeping them. A mirror never fetches
+ * these again. Both streams need a leader.
+ */
+record MissingMessages(SiteName originSite, SiteStream origin, SiteName copySite, SiteStream copy, StreamHistory history) {
+    /** Each server expires messages by its own clock and timer. */
+    private static final Duration EXPIRY_TOLERANCE = Duration.ofSeconds(30);
+
+    /** Compares the sequences of both streams, unless their counts prove that nothing is missing. */
+    Optional<StoredMessage> findFirst() throws QueryFault {
+        SiteStream.Contents copied = copy.stored();
+        if (copied.countGaps() == 0 && copied.startSequence() <= origin.stored().startSequence()) {
+            return Optional.empty();
+        }
+        // In this order, a message that is removed in both streams meanwhile does not look missing.
+        StoredSequences ofCopy = history.readSequences(copySite, copy.id());
+        StoredSequences ofOrigin = history.readSequences(originSite, origin.id());
+        SequenceSet candidates = ofOrigin.stored().upTo(ofCopy.lastSequence()).minus(ofCopy.stored());
+        return findLasting(candidates, ofOrigin.time());
+    }
+
+    /** Looks only before the first message of the copy, which is where a limit evicts. That takes no listing. */
+    Optional<StoredMessage> findEvicted(Instant now) throws QueryFault {
+        return findLasting(SequenceSet.between(origin.stored().startSequence(), copy.stored().startSequence() - 1), now);
+    }
+
+    /** Returns the first of these messages that the origin still has, and that is not about to expire. */
+    private Optional<StoredMessage> findLasting(SequenceSet candidates, Instant now) throws QueryFault {
+        Instant expiringUntil = now.plus(EXPIRY_TOLERANCE);
+        ParsedStreamConfig config = origin.parsedConfig();
+        SequenceSet rest = candidates;
+        while (!rest.isEmpty()) {
+            StoredMessage next = history.findNext(originSite, origin.id(), rest.first()).orElse(null);
+            if (next == null) {
+                break;
+            }
+            if (rest.contains(next.sequence()) && next.expiryIn(config).filter(expiringUntil::isAfter).isEmpty()) {
+                return Optional.of(next);
+            }
+            rest = rest.from(Math.max(next.sequence() + 1, skipExpiring(config, expiringUntil)));
+        }
+        return Optional.empty();
+    }
+
+    /** With one age for all messages, one request passes all that are about to expire. */
+    private long skipExpiring(ParsedStreamConfig config, Instant until) throws QueryFault {
+        if (config.maxAge().isZero() || config.allowsMessageTtl()) {
+            return 0;
+        }
+        return history.findAfter(originSite, origin.id(), until.minus(config.maxAge()))
+                .map(StoredMessage::sequence)
+                .orElse(Long.MAX_VALUE - 1);
+    }
+}

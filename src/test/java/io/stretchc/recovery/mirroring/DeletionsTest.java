@@ -1,0 +1,156 @@
+package io.stretchc.recovery.mirroring;
+
+import io.stretchc.recovery.run.ApplyFailure;
+import org.junit.jupiter.api.BeforeEach;
+import java.time.Duration;
+import org.junit.jupiter.params.provider.EnumSource;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.language.diag.StretchcException;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static io.stretchc.recovery.mirroring.ModelSites.EAST;
+import static io.stretchc.recovery.mirroring.ModelSites.ORDERS;
+import static io.stretchc.recovery.mirroring.ModelSites.WEST;
+
+class DeletionsTest {
+    private final ModelOperator operator = new ModelOperator();
+    private final ModelSites sites = operator.sites;
+
+    @BeforeEach
+    void mirrorFiveMessages() throws StretchcException {
+        operator.settle();
+        sites.publish(EAST, ORDERS, 5);
+        operator.saveCheckpoint();
+    }
+
+    @Test
+    void checkpointRemovesWhatTheOriginHasRemoved() throws StretchcException {
+        sites.deleteMessages(EAST, 1, 3, 5);
+
+        operator.saveCheckpoint();
+
+        assertThat(sequencesIn(WEST)).containsExactly(2L, 4L);
+        assertThat(operator.warnings).isEmpty();
+    }
+
+    @Test
+    void overwrittenValueStaysUntilTheMirrorHasItsSuccessor() throws StretchcException {
+        sites.isLinkCut = true;
+        sites.publish(EAST, ORDERS);
+        sites.deleteMessages(EAST, 3);
+
+        assertCheckpointRemovesNothing("is behind its origin");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = "COMPLETE", mode = EnumSource.Mode.EXCLUDE)
+    void leaderIsNoEvidenceUnlessItsFollowersAgree(ReplicaAgreement result) throws StretchcException {
+        sites.deleteMessages(EAST, 3);
+        sites.replicas.put(EAST, result);
+
+        assertCheckpointRemovesNothing("in site `east`");
+    }
+
+    @Test
+    void recreatedOriginDeletesNothingEvenAfterItHasPassedItsMirror() throws StretchcException {
+        recreateOrigin();
+        sites.deleteMessages(EAST, 1, 2, 3, 4, 5);
+
+        assertCheckpointRemovesNothing("recreated");
+        operator.changePrimary();
+        assertThat(operator.tryPlan()).isInstanceOf(MirroredPlanResult.Refused.class);
+    }
+
+    @Test
+    void recreatedOriginIsNoticedByAnEarlierMessage() throws StretchcException {
+        recreateOrigin();
+        sites.creationTimes.clear();
+        sites.deleteMessages(EAST, 1, 2);
+
+        assertCheckpointRemovesNothing("recreated");
+    }
+
+    @Test
+    void switchoverCopiesADeletionThatWasMadeJustBeforeTheParking() throws StretchcException {
+        operator.changePrimary();
+        ModelOperator.Saved plan = operator.plan();
+        sites.hook = step -> {
+            if (!sites.acceptsWrites(EAST, ORDERS)) {
+                sites.deleteMessages(EAST, 2);
+                sites.hook = later -> {};
+            }
+        };
+
+        operator.apply(plan);
+
+        assertThat(sequencesIn(WEST)).containsExactly(1L, 3L, 4L, 5L);
+    }
+
+    @Test
+    void switchoverIsRefusedIfTheMirrorLacksAMessageAlthoughTheCountsAgree() throws StretchcException {
+        operator.changePrimary();
+        ModelOperator.Saved earlier = operator.plan();
+        sites.deleteMessages(EAST, 3);
+        sites.get(WEST, ORDERS).messages.remove(2L);
+
+        assertThat(operator.tryPlan().toString()).contains("lacks message 2", "stream rm");
+        assertStopsBeforeParking(earlier, "lacks message 2");
+    }
+
+    @Test
+    void switchoverStopsIfAReplicaOfTheMirrorIsDamaged() throws StretchcException {
+        operator.changePrimary();
+        ModelOperator.Saved plan = operator.plan();
+        sites.replicas.put(WEST, ReplicaAgreement.FOLLOWER_INCOMPLETE);
+
+        assertStopsBeforeParking(plan, "a replica of `APP/ORDERS` in site `west` lacks messages");
+    }
+
+    @Test
+    void failbackCopiesAStreamAgainIfTheFailoverHasBroughtAMessageBack() throws StretchcException {
+        sites.deleteMessages(EAST, 3);
+        sites.lose(EAST);
+        operator.apply(operator.planWithout(EAST));
+        sites.bringBack(EAST);
+        operator.primary = WEST;
+
+        operator.settle();
+
+        assertThat(sequencesIn(EAST)).isEqualTo(sequencesIn(WEST)).contains(3L);
+    }
+
+    /** The mirror never notices, and fetches the messages after its own. */
+    private void recreateOrigin() throws QueryFault {
+        sites.rollBack(EAST, ORDERS, 5);
+        sites.pause(Duration.ofSeconds(1));
+        sites.creationTimes.put(EAST, sites.now());
+        sites.publish(EAST, ORDERS, 7);
+        sites.letMirrorsCopy();
+    }
+
+    private void assertCheckpointRemovesNothing(String cause) throws StretchcException {
+        Optional<Instant> earlier = sites.findCheckpoint(WEST, "APP").map(Checkpoint::time);
+
+        operator.saveCheckpoint();
+
+        assertThat(sequencesIn(WEST)).startsWith(1L, 2L, 3L, 4L, 5L);
+        assertThat(operator.warnings).singleElement().asString().contains(cause);
+        assertThat(sites.findCheckpoint(WEST, "APP").map(Checkpoint::time)).isEqualTo(earlier);
+    }
+
+    private void assertStopsBeforeParking(ModelOperator.Saved plan, String cause) {
+        sites.hook = step -> assertThat(sites.acceptsWrites(EAST, ORDERS)).isTrue();
+
+        assertThatThrownBy(() -> operator.apply(plan)).isInstanceOf(ApplyFailure.class).hasMessageContaining(cause);
+    }
+
+    private List<Long> sequencesIn(SiteName site) {
+        return List.copyOf(sites.get(site, ORDERS).messages.keySet());
+    }
+}
