@@ -1,5 +1,6 @@
 package io.stretchc.change.diff;
 
+import io.stretchc.cluster.snapshot.SiteLink;
 import io.stretchc.change.diff.StreamChange.Kind;
 import io.stretchc.change.diff.StreamChange.Move;
 import io.stretchc.change.diff.StreamChange.Replicas;
@@ -164,7 +165,7 @@ final class StreamComparison {
         Set<StreamId> declared =
                 topology.source().streamEntries().stream().map(StreamId::of).collect(Collectors.toSet());
         return snapshot.streams().stream()
-                .filter(stream -> !declared.contains(StreamId.of(stream)))
+                .filter(stream -> !declared.contains(StreamId.of(stream)) && !SiteLink.isGuard(snapshot, stream))
                 .map(stream -> StreamPath.of(snapshot.accountName(stream.account()), stream.name()))
                 .sorted()
                 .toList();

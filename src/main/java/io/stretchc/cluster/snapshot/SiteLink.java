@@ -1,5 +1,6 @@
 package io.stretchc.cluster.snapshot;
 
+import io.stretchc.compiler.mirroring.GuardStream;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.compiler.mirroring.ControlBucket;
 import io.stretchc.language.jetstream.JetStreamDomain;
@@ -45,5 +46,11 @@ public final class SiteLink {
                         : stream)
                 .toList();
         return snapshot.with(snapshot.servers(), snapshot.meta(), streams);
+    }
+
+    /** Returns whether a stream is the {@link GuardStream} of the snapshot's site. */
+    public static boolean isGuard(ClusterSnapshot snapshot, StreamState stream) {
+        String domain = snapshot.domain();
+        return domain != null && stream.name().equals(GuardStream.name(new SiteName(domain)));
     }
 }

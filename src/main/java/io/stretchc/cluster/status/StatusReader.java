@@ -1,5 +1,6 @@
 package io.stretchc.cluster.status;
 
+import io.stretchc.cluster.snapshot.SiteLink;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.DisplayedGaps;
 import io.stretchc.cluster.snapshot.Gap;
@@ -64,7 +65,7 @@ public final class StatusReader {
         ClusterState state = assessment.state();
         Overview overview = overviewOf(inputs, assessment.health(), guidance);
         long undeclared = context.snapshot().streams().stream()
-                .filter(s -> context.declaredStreams().find(s).isEmpty())
+                .filter(s -> context.declaredStreams().find(s).isEmpty() && !SiteLink.isGuard(context.snapshot(), s))
                 .count();
         return new ClusterStatus(
                 context.declaredCluster().name(),

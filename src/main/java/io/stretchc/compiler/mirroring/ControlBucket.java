@@ -13,10 +13,11 @@ import java.util.Map;
 
 /**
  * The key-value bucket that stretchc keeps in each site, in every account with declared streams. It is not mirrored. Its
- * metadata has the {@link SiteRoles}, and its one key says when the consumer positions were last saved in this site.
+ * metadata has the {@link SiteRoles}, and its keys are records: when the consumer positions were last saved in this site,
+ * where each stream was promoted, and which settings of the primary's streams the topology does not declare.
  */
 public final class ControlBucket {
-    private static final long MAX_BYTES = 4L << 20;
+    public static final long MAX_BYTES = 4L << 20;
     private static final int REPLICAS = 3;
 
     private ControlBucket() {}
@@ -28,7 +29,12 @@ public final class ControlBucket {
 
     /** Returns the subject of the key that describes the last checkpoint. */
     public static String checkpointSubject(SiteName site) {
-        return "$KV." + bucketName(site) + ".checkpoint";
+        return subjectOf(site, "checkpoint");
+    }
+
+    /** Returns the subject of a key, which may have wildcards. */
+    public static String subjectOf(SiteName site, String key) {
+        return "$KV." + bucketName(site) + "." + key;
     }
 
     private static String bucketName(SiteName site) {
@@ -46,10 +52,15 @@ public final class ControlBucket {
                 name,
                 account,
                 Presence.PRESENT,
-                voters < REPLICAS ? 1 : REPLICAS,
+                countReplicas(voters),
                 null,
                 new StreamSpec.Config(new DeclaredSettings(settings, Map.of())),
                 List.of(),
                 /* isMirrored= */ false);
+    }
+
+    /** Returns the number of replicas of stretchc's own streams in a cluster with so many voters. */
+    static int countReplicas(int voters) {
+        return voters < REPLICAS ? 1 : REPLICAS;
     }
 }

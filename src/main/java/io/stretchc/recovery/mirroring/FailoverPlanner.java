@@ -94,6 +94,9 @@ final class FailoverPlanner {
                 && !input.topology().mirroring().moveClients().isEmpty()) {
             draft.add(Stage.Kind.MOVE_CLIENTS, primary.view());
         }
+        if (primary.roles().isStandbyLost()) {
+            Handover.addMoveOfRecords(draft, primary);
+        }
         return planChangesOnly(primary.viewOfOpenStreams());
     }
 

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.mirroring;
 
+import io.stretchc.platform.text.Messages;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.compiler.mirroring.SiteRoles;
@@ -15,7 +16,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * Where a promoted stream stopped following its origin. It is recorded in the stream's metadata before the stream accepts
+ * Where a promoted stream stopped following its origin. It is part of its {@link Promotion}, and is recorded before the stream accepts
  * writes, so that the former origin can be compared with it later.
  *
  * @param sequence that of the last message that the mirror had; 0 if it had none
@@ -41,6 +42,9 @@ record Fork(long sequence, Instant time, long openedAfter) {
                 .isPresent()) {
             return UNKNOWN; // A placeholder was left behind, and says nothing about the origin.
         }
+        if (last.filter(message -> message.sequence() > promoted.stored().lastSequence()).isPresent()) {
+            throw QueryFault.lost(Messages.format("stream `%s` has changed since it was observed", promoted.id()));
+        }
         return new Fork(
                 last.map(StoredMessage::sequence).orElse(0L),
                 last.map(StoredMessage::time).orElse(Instant.EPOCH),
@@ -48,9 +52,10 @@ record Fork(long sequence, Instant time, long openedAfter) {
     }
 
     /** Returns the fork that a stream of the primary has recorded in this epoch, if it still holds, or else {@link #UNKNOWN}. */
-    static Fork recordedIn(SiteRoles roles, SiteStream stream, StreamHistory history) throws QueryFault {
-        Fork fork = fromMetadata(stream.metadata())
-                .filter(recorded -> stream.wasPromotedIn(roles.epoch()))
+    static Fork recordedIn(SiteRoles roles, SiteStream stream, MirroredState state, StreamHistory history)
+            throws QueryFault {
+        Fork fork = new Promotions(state, roles.primary(), history)
+                .findFork(roles.epoch(), stream)
                 .orElse(null);
         return fork == null || fork.wasRolledBack(roles.primary(), stream, history) ? UNKNOWN : fork;
     }

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.mirroring;
 
+import io.stretchc.recovery.plan.warning.MirroringWarning;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.mirroring.SiteRoles;
@@ -137,6 +138,28 @@ final class Handover {
         if (topology.source().streams().stream().anyMatch(StreamSpec::isMirrored)) {
             Stream.of(Stage.Kind.CREATE_MIRRORS, Stage.Kind.AWAIT_MIRRORS, Stage.Kind.COPY_CONSUMERS)
                     .forEach(kind -> draft.add(kind, site));
+        }
+    }
+
+    /** Adds the stages that a plan without a switchover needs for stretchc's own streams and records. */
+    void addUpkeep() {
+        boolean addsMirroring = !draft.isEmpty()
+                && topology.source().streams().stream().anyMatch(StreamSpec::isMirrored);
+        if (!addsMirroring && !new StandbyGuards(standby).findOutdated().isEmpty()) {
+            draft.add(Stage.Kind.CREATE_MIRRORS, standby.view());
+            draft.warn(new MirroringWarning.GuardsChange(standby.site()));
+        }
+        addMoveOfRecords(draft, primary);
+    }
+
+    /** Adds the stage that moves the records in the metadata of open streams into the control buckets. */
+    static void addMoveOfRecords(PlanDraft draft, StageContext primary) {
+        StageContext withRecords = primary.narrowedTo(declared -> primary.here(declared)
+                .filter(stream -> stream.acceptsWrites() && stream.hasLeader() && RoleChanges.hasRecords(stream))
+                .isPresent());
+        if (!withRecords.declaredStreams().isEmpty()) {
+            draft.add(Stage.Kind.OPEN, withRecords.view());
+            draft.warn(new MirroringWarning.RecordsMove(primary.site()));
         }
     }
 }

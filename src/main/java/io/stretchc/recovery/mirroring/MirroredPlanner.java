@@ -190,6 +190,7 @@ public final class MirroredPlanner {
             return refuseUnfinished(roles);
         }
         draft.addSitePlan(primary.viewOfOpenStreams());
+        Handover.addMoveOfRecords(draft, primary);
         draft.warn(new MirroringWarning.FailbackDeferred(primary.otherSite(), roles.primary()));
         return draft.finish(MirroredPlan.Operation.CHANGE, null);
     }

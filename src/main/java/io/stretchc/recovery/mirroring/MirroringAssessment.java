@@ -1,5 +1,6 @@
 package io.stretchc.recovery.mirroring;
 
+import io.stretchc.compiler.mirroring.ControlBucket;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.StreamEnds;
 import io.stretchc.compiler.compile.ConsumerEdit;
@@ -242,7 +243,7 @@ public final class MirroringAssessment {
         }
     }
 
-    private void checkOtherStreams() {
+    private void checkOtherStreams() throws QueryFault {
         Set<StreamId> declared = declaredStreams.stream().map(StreamId::of).collect(Collectors.toSet());
         for (SiteState site : state.sites().values()) {
             site.streams().values().stream()
@@ -255,17 +256,7 @@ public final class MirroringAssessment {
                                     "The stream in site `%s` has no mirror, because the topology does not declare it.",
                                     site.site()))));
         }
-        // A promotion shows that the two streams were one. Others may be meant to exist in each site.
-        state.site(roles.primary()).stream()
-                .flatMap(site -> site.streams().values().stream())
-                .filter(stream -> !declared.contains(stream.id()) && state.acceptsWritesInBoth(stream.id()))
-                .filter(stream -> Fork.fromMetadata(stream.metadata()).isPresent())
-                .forEach(
-                        stream -> problems.add(
-                                MirroringProblem.ofStream(
-                                        Kind.WRITABLE_IN_BOTH,
-                                        stream.id(),
-                                        "The stream accepts writes in both sites, and no plan parks it: the topology does not declare it.")));
+        checkUndeclaredInBoth(declared);
         for (SavedTail tail : SavedTail.findAll(state)) {
             problems.add(new MirroringProblem(
                     Kind.SAVED_TAIL,
@@ -274,6 +265,37 @@ public final class MirroringAssessment {
                     Messages.format(
                             "This stream in site `%s` keeps %s [message|messages] of `%s` that a failover left behind.",
                             tail.site(), tail.messages(), tail.stream().name())));
+        }
+    }
+
+    /** A promotion shows that the two streams were one. Others may be meant to exist in each site. */
+    private void checkUndeclaredInBoth(Set<StreamId> declared) throws QueryFault {
+        List<SiteStream> inBoth = state.site(roles.primary()).stream()
+                .flatMap(site -> site.streams().values().stream())
+                .filter(stream -> !declared.contains(stream.id()) && state.acceptsWritesInBoth(stream.id()))
+                .toList();
+        history.queryEach(inBoth, this::checkPromoted).forEach(problem -> problem.ifPresent(problems::add));
+    }
+
+    private Optional<MirroringProblem> checkPromoted(SiteStream stream) {
+        StreamId id = stream.id();
+        if (state.find(roles.primary(), new StreamId(id.account(), ControlBucket.streamName(roles.primary())))
+                .isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            return new Promotions(state, roles.primary(), history).wasEverPromoted(stream)
+                    ? Optional.of(MirroringProblem.ofStream(
+                            Kind.WRITABLE_IN_BOTH,
+                            id,
+                            "The stream accepts writes in both sites, and no plan parks it: the topology does not declare it."))
+                    : Optional.empty();
+        } catch (QueryFault e) {
+            return Optional.of(MirroringProblem.ofStream(
+                    Kind.NOT_COMPARED,
+                    id,
+                    "The stream accepts writes in both sites, and it is unknown whether it was mirrored: "
+                            + Messages.toOneLine(e.getMessage())));
         }
     }
 

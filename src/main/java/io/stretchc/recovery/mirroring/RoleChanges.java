@@ -19,13 +19,12 @@ import java.util.stream.Stream;
 
 /** Finds the changes that are left to give the streams of a site the form of a stage. It finds none once they have it. */
 record RoleChanges(StageContext context) {
-    private static final List<String> FORK_SETTINGS = asSettings(Fork.METADATA_KEYS);
-    private static final List<String> EPOCH_SETTINGS = asSettings(List.of(SiteRoles.EPOCH_KEY));
+    /** The records that a stream can have in its metadata; see {@link Promotions}. */
+    static final List<String> RECORD_SETTINGS =
+            asSettings(Lists.concat(Fork.METADATA_KEYS, List.of(SiteRoles.EPOCH_KEY)));
 
     /** The settings that a promotion and a demotion change or remove. */
-    static final List<String> PROMOTION_SETTINGS = Stream.of(StreamForms.ROLE_SETTINGS, FORK_SETTINGS, EPOCH_SETTINGS)
-            .flatMap(List::stream)
-            .toList();
+    static final List<String> PROMOTION_SETTINGS = Lists.concat(StreamForms.ROLE_SETTINGS, RECORD_SETTINGS);
 
     private static List<String> asSettings(Collection<String> metadataKeys) {
         return metadataKeys.stream().map(key -> "metadata." + key).toList();
@@ -76,21 +75,25 @@ record RoleChanges(StageContext context) {
     }
 
     /** The promoted stream is parked, because its end is only final once it no longer follows its origin. */
-    StreamChanges promote() {
+    StreamChanges promote(Map<StreamId, SettingOverrides> overrides) {
         StreamChanges.Builder changes = context.newChanges();
-        Map<String, String> epoch =
-                Map.of(SiteRoles.EPOCH_KEY, Long.toString(context.roles().epoch()));
         for (StreamSpec declared : context.declaredStreams()) {
+            StreamSpec live = overrides.getOrDefault(StreamId.of(declared), SettingOverrides.NONE).applyTo(declared);
             context.here(declared)
                     .filter(SiteStream::isMirror)
                     .filter(mirror ->
                             changes.requireLeader(context.site(), mirror) && requireSoleWriter(declared, changes))
                     .ifPresent(mirror -> changes.edit(
                             mirror,
-                            StreamForms.withMetadata(StreamForms.promoted(declared), epoch),
+                            withEpoch(StreamForms.promoted(live)),
                             PROMOTION_SETTINGS));
         }
         return changes.build();
+    }
+
+    private StreamSpec withEpoch(StreamSpec stream) {
+        return StreamForms.withMetadata(
+                stream, Map.of(SiteRoles.EPOCH_KEY, Long.toString(context.roles().epoch())));
     }
 
     private boolean requireSoleWriter(StreamSpec declared, StreamChanges.Builder changes) {
@@ -120,39 +123,63 @@ record RoleChanges(StageContext context) {
         return changes.build().waitingFor();
     }
 
-    /** Opens promoted and parked streams, creates those that the site lacks, and resumes the consumers. */
-    StreamChanges open(StreamHistory history) throws QueryFault {
-        List<SiteStream> promoted = findAwaitingOpening();
-        List<Fork> found = history.queryEach(promoted, stream -> Fork.find(context.site(), stream, history));
-        var forks = new HashMap<StreamId, Fork>();
-        IntStream.range(0, promoted.size())
-                .forEach(i -> forks.put(promoted.get(i).id(), found.get(i)));
-
+    /**
+     * Opens promoted and parked streams, creates those that the site lacks, and resumes the consumers. It removes the
+     * records from the metadata of the streams, so the control buckets must have them.
+     *
+     * @param unsaved the forks that the buckets lack
+     */
+    StreamChanges open(Map<StreamId, SettingOverrides> overrides, Map<StreamId, Fork> unsaved) {
         StreamChanges.Builder changes = context.newChanges();
         for (StreamSpec declared : context.declaredStreams()) {
             SiteStream stream = context.here(declared).orElse(null);
             if ((stream != null && stream.isMirror()) || !requireSoleWriter(declared, changes)) {
                 continue;
             }
+            SettingOverrides saved = overrides.getOrDefault(StreamId.of(declared), SettingOverrides.NONE);
             if (stream == null) {
-                changes.create(declared);
+                changes.create(saved.applyTo(declared));
             } else if (changes.requireLeader(context.site(), stream)) {
-                open(stream, declared, Optional.ofNullable(forks.get(stream.id())), changes);
+                if (stream.isParked() || hasRecords(stream)) {
+                    open(stream, declared, saved, Optional.ofNullable(unsaved.get(stream.id())), changes);
+                }
+                resumeConsumers(stream, declared, changes);
             }
         }
         return changes.build();
     }
 
-    private void open(SiteStream stream, StreamSpec declared, Optional<Fork> fork, StreamChanges.Builder changes) {
-        if (fork.isPresent()) {
-            changes.edit(
-                    stream,
-                    StreamForms.withMetadata(
-                            StreamForms.origin(declared), fork.get().toMetadata()),
-                    Lists.concat(StreamForms.ROLE_SETTINGS, FORK_SETTINGS));
-        } else if (stream.isParked()) {
-            changes.edit(stream, StreamForms.origin(declared), StreamForms.INPUT_SETTINGS);
+    /** Returns whether a stream has records in its metadata. */
+    static boolean hasRecords(SiteStream stream) {
+        return stream.metadata().containsKey(SiteRoles.EPOCH_KEY);
+    }
+
+    private void open(
+            SiteStream stream,
+            StreamSpec declared,
+            SettingOverrides overrides,
+            Optional<Fork> unsaved,
+            StreamChanges.Builder changes) {
+        StreamSpec origin = StreamForms.origin(overrides.applyTo(declared));
+        StreamSpec wanted = unsaved.map(fork -> withEpoch(StreamForms.withMetadata(origin, fork.toMetadata())))
+                .orElse(origin);
+        changes.edit(stream, wanted, Lists.concat(findSettingsToOpen(stream, declared, overrides), RECORD_SETTINGS));
+    }
+
+    private static List<String> findSettingsToOpen(SiteStream stream, StreamSpec declared, SettingOverrides overrides) {
+        if (!stream.isParked()) {
+            return List.of();
         }
+        if (hasRecords(stream) && Fork.fromMetadata(stream.metadata()).isEmpty()) {
+            return Lists.concat(StreamForms.ROLE_SETTINGS, overrides.settings());
+        }
+        // A former origin has kept all other settings. A stream without a mirror has been parked for a whole epoch.
+        return declared.isMirrored()
+                ? StreamForms.INPUT_SETTINGS
+                : Lists.concat(StreamForms.INPUT_SETTINGS, overrides.settings());
+    }
+
+    private static void resumeConsumers(SiteStream stream, StreamSpec declared, StreamChanges.Builder changes) {
         for (SiteConsumer consumer : stream.consumers()) {
             if (consumer.isPausedAsStandby() && consumer.ackFloor().isPresent()) {
                 changes.edit(stream.id(), consumer, consumer.configPausedUntil(""));

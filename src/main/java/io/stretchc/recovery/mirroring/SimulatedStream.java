@@ -1,5 +1,7 @@
 package io.stretchc.recovery.mirroring;
 
+import io.stretchc.recovery.steps.AssetIdentity;
+import java.util.concurrent.atomic.AtomicLong;
 import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.compiler.compile.StreamEdit;
 import io.stretchc.compiler.compile.StreamRequest;
@@ -19,9 +21,15 @@ import org.jspecify.annotations.Nullable;
 
 /** A stream in the simulator. Its messages have only a sequence and a time. */
 final class SimulatedStream {
+    private static final AtomicLong CREATED_STREAMS = new AtomicLong();
+
     final StreamId id;
     final NavigableMap<Long, Instant> messages = new TreeMap<>();
     final SortedMap<String, SiteConsumer> consumers = new TreeMap<>();
+    /** The keys and values of a control bucket. */
+    final SortedMap<String, String> records = new TreeMap<>();
+
+    AssetIdentity identity = new AssetIdentity(Instant.ofEpochSecond(CREATED_STREAMS.incrementAndGet()), null);
     long lastSequence;
     private SiteStream.Form form;
 
@@ -45,6 +53,8 @@ final class SimulatedStream {
     SimulatedStream copyWithoutConsumers() {
         var copy = new SimulatedStream(id, form);
         copy.messages.putAll(messages);
+        copy.records.putAll(records);
+        copy.identity = identity;
         copy.lastSequence = lastSequence;
         return copy;
     }

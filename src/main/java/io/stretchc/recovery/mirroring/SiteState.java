@@ -1,5 +1,8 @@
 package io.stretchc.recovery.mirroring;
 
+import io.stretchc.recovery.steps.AssetIdentity;
+import java.util.HashMap;
+import java.util.Map;
 import io.stretchc.cluster.snapshot.CheckResult;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Evidence;
@@ -17,12 +20,13 @@ import java.util.stream.Collectors;
  * The streams of one reachable site.
  *
  * @param evidence yes if these are all its streams and consumers, and otherwise why some may be missing
+ * @param identities of the streams of which a replica is reachable
  */
 public record SiteState(
-        SiteName site, boolean hasMetaLeader, SortedMap<StreamId, SiteStream> streams, CheckResult evidence) {
+        SiteName site, boolean hasMetaLeader, SortedMap<StreamId, SiteStream> streams, CheckResult evidence, Map<StreamId, AssetIdentity> identities) {
     /** Creates the state of a site from which no reply is missing. */
     public SiteState(SiteName site, boolean hasMetaLeader, SortedMap<StreamId, SiteStream> streams) {
-        this(site, hasMetaLeader, streams, CheckResult.YES);
+        this(site, hasMetaLeader, streams, CheckResult.YES, Map.of());
     }
 
     public static SiteState of(SiteName site, ClusterSnapshot snapshot) {
@@ -34,7 +38,15 @@ public record SiteState(
         CheckResult evidence = replies.ofRunningServers()
                 .and(hasMetaLeader ? CheckResult.YES : CheckResult.unknown("no server leads the meta group"))
                 .and(replies.ofListings(accounts::contains));
-        return new SiteState(site, hasMetaLeader, streams, evidence);
+        var identities = new HashMap<StreamId, AssetIdentity>();
+        snapshot.streams()
+                .forEach(stream -> AssetIdentity.of(stream).ifPresent(found -> identities.put(StreamId.of(stream), found)));
+        return new SiteState(site, hasMetaLeader, streams, evidence, identities);
+    }
+
+    /** Returns what tells a stream from an earlier one of its name; empty if that is unknown. */
+    Optional<AssetIdentity> identityOf(StreamId stream) {
+        return Optional.ofNullable(identities.get(stream));
     }
 
     public Optional<SiteStream> find(StreamId stream) {

@@ -1,5 +1,8 @@
 package io.stretchc.recovery.mirroring;
 
+import io.stretchc.language.topology.AccountName;
+import io.stretchc.compiler.mirroring.ControlBucket;
+import io.stretchc.compiler.mirroring.GuardStream;
 import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.compiler.mirroring.SiteView;
@@ -74,7 +77,9 @@ record StageContext(MirroredTopology topology, SiteView view, MirroredState stat
 
     /** Returns whether a stream or consumer of this site has yet to take up the work of the primary. */
     boolean isTakeoverUnfinished() {
-        return declaredStreams().stream()
+        boolean isGuarded = topology.streamAccounts().stream()
+                .anyMatch(account -> guardOf(account).isPresent());
+        return isGuarded || declaredStreams().stream()
                 .anyMatch(declared -> here(declared)
                         .map(StageContext::isInactive)
                         .orElseGet(() -> there(declared)
@@ -114,6 +119,24 @@ record StageContext(MirroredTopology topology, SiteView view, MirroredState stat
                         .filter(isOmitted)
                         .map(StreamSpec::qualifiedName)
                         .toList()));
+    }
+
+    /** Returns the context with only some of its declared streams. */
+    StageContext narrowedTo(Predicate<StreamSpec> isKept) {
+        return new StageContext(topology, viewWithout(isKept.negate()), state);
+    }
+
+    /** Returns the accounts with declared streams that have their {@link ControlBucket} in this site. */
+    List<String> accountsWithBucket() {
+        return topology.streamAccounts().stream()
+                .map(AccountName::text)
+                .filter(account -> state.find(site(), new StreamId(account, ControlBucket.streamName(site())))
+                        .isPresent())
+                .toList();
+    }
+
+    Optional<SiteStream> guardOf(AccountName account) {
+        return state.find(site(), new StreamId(account.text(), GuardStream.name(site())));
     }
 
     Optional<SiteStream> here(StreamSpec stream) {

@@ -17,17 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Compares what the steps of a plan record about their streams and consumers with another plan or with the cluster. */
 public final class RecordedValues {
-    /** After a restart, a server can report when it created the files of a replica, which is slightly later. */
-    private static final Duration CREATION_TIME_TOLERANCE = Duration.ofMillis(250);
-
     private RecordedValues() {}
-
-    /** What tells a stream or consumer from another of the same name. */
-    private record Identity(Instant created, @Nullable String raftGroup) {
-        static Optional<Identity> of(@Nullable Instant created, @Nullable String raftGroup) {
-            return Optional.ofNullable(created).map(time -> new Identity(time, raftGroup));
-        }
-    }
 
     /** Binds an irreversible step to the stream or consumer that it deletes or edits. Returns other steps as they are. */
     public static Step recordTarget(Step step, ClusterSnapshot snapshot) {
@@ -47,31 +37,30 @@ public final class RecordedValues {
                 .flatMap(recorded -> findTarget(step.action(), snapshot)
                         .filter(target -> step.targetGroup() == null
                                 || !step.targetGroup().equals(target.raftGroup()))
-                        .map(Identity::created)
-                        .filter(created -> created.isAfter(recorded.plus(CREATION_TIME_TOLERANCE))));
+                        .map(AssetIdentity::created)
+                        .filter(created -> created.isAfter(recorded.plus(AssetIdentity.CREATION_TIME_TOLERANCE))));
     }
 
     /** Returns whether a step's target is known to have another Raft group than the one that it was planned for. */
     public static boolean hasOtherGroup(Step step, ClusterSnapshot snapshot) {
         return step.targetGroup() != null
                 && findTarget(step.action(), snapshot)
-                        .map(Identity::raftGroup)
+                        .map(AssetIdentity::raftGroup)
                         .filter(group -> !group.equals(step.targetGroup()))
                         .isPresent();
     }
 
     /** A target that already has the new values does not count, because the action may have created it. */
-    private static Optional<Identity> findTarget(Action action, ClusterSnapshot snapshot) {
+    private static Optional<AssetIdentity> findTarget(Action action, ClusterSnapshot snapshot) {
         Optional<StreamState> stream = Optional.ofNullable(action.stream()).flatMap(id -> id.in(snapshot));
         if (action instanceof ConsumerAction change) {
             return stream.flatMap(state -> state.consumer(change.consumer()))
                     .filter(consumer -> change.deletesConsumer() || lacksAny(change.changes(), consumer.json()))
-                    .flatMap(consumer -> Identity.of(consumer.created(), consumer.raftGroup()));
+                    .flatMap(consumer -> AssetIdentity.of(consumer.created(), consumer.raftGroup()));
         }
         return stream.filter(state -> action.is(Trait.DELETES_STREAM)
                         || lacksAny(action.settingChanges(), state.config().json()))
-                .flatMap(state ->
-                        Identity.of(state.live().latestCreation(), state.live().raftGroup()));
+                .flatMap(AssetIdentity::of);
     }
 
     private static boolean lacksAny(List<StreamSettingChange> changes, String config) {

@@ -1,0 +1,93 @@
+package io.stretchc.application.mirroring;
+
+import io.stretchc.cluster.observe.ClusterQuery;
+import io.stretchc.compiler.mirroring.ControlBucket;
+import io.stretchc.recovery.mirroring.ControlStreams;
+import java.time.Duration;
+import io.stretchc.cluster.observe.ErrorCode;
+import io.stretchc.compiler.mirroring.GuardStream;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.stretchc.platform.json.JsonText;
+import java.util.List;
+import io.stretchc.cluster.observe.MessageReader;
+import io.stretchc.platform.text.Messages;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Optional;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.compiler.compile.StreamRequest;
+import io.stretchc.language.topology.StreamSpec;
+
+/** The control buckets and guards of the live clusters. */
+record LiveControlStreams(LiveStreamHistory.AccountConnections connections) implements ControlStreams {
+    private static final Duration TIMEOUT = Duration.ofSeconds(4);
+    private static final String API = MessageReader.LOCAL_API + ".STREAM.";
+
+    Optional<String> findRecord(SiteName site, String account, String key) throws QueryFault {
+        return readerOfBucket(site, account).findLastPayload(ControlBucket.subjectOf(site, key));
+    }
+
+    List<String> listRecords(SiteName site, String account, String keyPattern) throws QueryFault {
+        int keyStart = ControlBucket.subjectOf(site, "").length();
+        return readerOfBucket(site, account)
+                .countBySubject(ControlBucket.subjectOf(site, keyPattern))
+                .orElseThrow(() -> QueryFault.lost(Messages.format(
+                        "cannot list the records of account `%s` in site `%s`: there are too many", account, site)))
+                .keySet()
+                .stream()
+                .map(subject -> subject.substring(keyStart))
+                .toList();
+    }
+
+    private MessageReader readerOfBucket(SiteName site, String account) throws QueryFault {
+        return new MessageReader(
+                connections.find(site, account), MessageReader.LOCAL_API, ControlBucket.streamName(site), TIMEOUT);
+    }
+
+    @Override
+    public void saveRecord(SiteName site, String account, String key, String value) throws QueryFault {
+        var bucket = new StreamId(account, ControlBucket.streamName(site));
+        requireSuccess(
+                connections.find(site, account).ask(ControlBucket.subjectOf(site, key), value, TIMEOUT), site, bucket);
+    }
+
+    @Override
+    public void removeRecords(SiteName site, String account, String keyPattern) throws QueryFault {
+        var bucket = new StreamId(account, ControlBucket.streamName(site));
+        ObjectNode request =
+                JsonNodeFactory.instance.objectNode().put("filter", ControlBucket.subjectOf(site, keyPattern));
+        requireSuccess(ask("PURGE", site, bucket, JsonText.toLine(request)), site, bucket);
+    }
+
+    @Override
+    public void saveGuard(SiteName site, StreamSpec guard) throws QueryFault {
+        var id = StreamId.of(guard);
+        String config = StreamRequest.of(guard, List.of());
+        ClusterQuery.Reply reply = ask("CREATE", site, id, config);
+        requireSuccess(reply.hasError(ErrorCode.STREAM_NAME_IN_USE) ? ask("UPDATE", site, id, config) : reply, site, id);
+    }
+
+    @Override
+    public void removeGuard(SiteName site, String account) throws QueryFault {
+        var id = new StreamId(account, GuardStream.name(site));
+        ClusterQuery.Reply reply = ask("DELETE", site, id, "");
+        if (!reply.hasError(ErrorCode.STREAM_NOT_FOUND)) {
+            requireSuccess(reply, site, id);
+        }
+    }
+
+    private ClusterQuery.Reply ask(String operation, SiteName site, StreamId stream, String request) throws QueryFault {
+        return connections.find(site, stream.account()).ask(API + operation + "." + stream.name(), request, TIMEOUT);
+    }
+
+    private static void requireSuccess(ClusterQuery.Reply reply, SiteName site, StreamId stream) throws QueryFault {
+        if (!reply.tree().isObject() || reply.error().isPresent()) {
+            throw QueryFault.lost(Messages.format(
+                    "cannot change stream `%s` in site `%s`: %s",
+                    stream,
+                    site,
+                    reply.error().map(error -> Messages.sanitize(error.text())).orElse("no response")));
+        }
+    }
+}
