@@ -1,9 +1,5 @@
 package io.stretchc.application.mirroring;
 
-import io.stretchc.language.topology.StreamName;
-import io.stretchc.nats.UnreferencedChunks;
-import io.stretchc.nats.MessageRemoval;
-import io.stretchc.cluster.observe.SequenceSet;
 import io.stretchc.application.session.Connection;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LiveTopology;
@@ -11,6 +7,7 @@ import io.stretchc.application.session.LocalCluster;
 import io.stretchc.application.session.LostServerCheck;
 import io.stretchc.application.session.MirroredFile;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.observe.SequenceSet;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.compiler.mirroring.ControlBucket;
@@ -20,10 +17,13 @@ import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.driver.ManualDriver;
 import io.stretchc.driver.ManualInstructions;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.language.topology.StreamName;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.nats.JetStreamClient;
 import io.stretchc.nats.MessageIdRegistration;
+import io.stretchc.nats.MessageRemoval;
 import io.stretchc.nats.StreamComparer;
+import io.stretchc.nats.UnreferencedChunks;
 import io.stretchc.platform.process.ProcessResult;
 import io.stretchc.platform.process.ProcessRunner;
 import io.stretchc.platform.system.Threads;
@@ -31,6 +31,7 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.mirroring.Checkpoint;
+import io.stretchc.recovery.mirroring.ControlStreams;
 import io.stretchc.recovery.mirroring.MirroredState;
 import io.stretchc.recovery.mirroring.SiteStream;
 import io.stretchc.recovery.mirroring.Sites;
@@ -113,6 +114,11 @@ final class LiveSites implements Sites {
     @Override
     public StreamHistory history() {
         return history;
+    }
+
+    @Override
+    public ControlStreams control() {
+        return new LiveControlStreams(history.connections());
     }
 
     @Override

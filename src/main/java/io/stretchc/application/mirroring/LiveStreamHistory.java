@@ -1,16 +1,15 @@
 package io.stretchc.application.mirroring;
 
-import io.stretchc.language.jetstream.ApiValues;
-import io.stretchc.nats.JetStreamClient;
-import org.jspecify.annotations.Nullable;
-import io.stretchc.nats.SequenceListing;
-import io.stretchc.cluster.observe.StoredSequences;
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.MessageReader;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.observe.StoredSequences;
 import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.compiler.mirroring.ControlBucket;
+import io.stretchc.language.jetstream.ApiValues;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.nats.JetStreamClient;
+import io.stretchc.nats.SequenceListing;
 import io.stretchc.platform.system.Threads;
 import io.stretchc.recovery.mirroring.Checkpoint;
 import io.stretchc.recovery.mirroring.StreamHistory;
@@ -20,6 +19,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 
 /** Reads single messages of the live clusters, with the credentials of their accounts. */
 record LiveStreamHistory(AccountConnections connections) implements StreamHistory {
@@ -111,6 +111,16 @@ record LiveStreamHistory(AccountConnections connections) implements StreamHistor
         return reader(site, new StreamId(account, ControlBucket.streamName(site)))
                 .findLastPayload(ControlBucket.checkpointSubject(site))
                 .flatMap(Checkpoint::parse);
+    }
+
+    @Override
+    public Optional<String> findRecord(SiteName site, String account, String key) throws QueryFault {
+        return new LiveControlStreams(connections).findRecord(site, account, key);
+    }
+
+    @Override
+    public List<String> listRecords(SiteName site, String account, String keyPattern) throws QueryFault {
+        return new LiveControlStreams(connections).listRecords(site, account, keyPattern);
     }
 
     @Override

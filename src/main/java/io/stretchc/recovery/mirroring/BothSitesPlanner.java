@@ -95,6 +95,9 @@ final class BothSitesPlanner {
                 || new ConsumerCopies(standby).lackDeclaredConsumer()) {
             handover.addMirroring(standby.view());
         }
+        if (!isSwitchover) {
+            handover.addUpkeep();
+        }
         if (!isSwitchover || draft.isRefused()) {
             return draft.finish(operation, null);
         }

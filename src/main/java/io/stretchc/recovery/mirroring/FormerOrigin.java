@@ -21,7 +21,7 @@ public record FormerOrigin(SiteStream stream, OptionalLong firstUnmirrored, bool
             SiteName site, SiteStream stream, MirroredState state, SiteRoles roles, StreamHistory history)
             throws QueryFault {
         SiteStream successor = state.find(roles.primary(), stream.id()).orElse(null);
-        Fork fork = successor == null ? Fork.UNKNOWN : Fork.recordedIn(roles, successor, history);
+        Fork fork = successor == null ? Fork.UNKNOWN : Fork.recordedIn(roles, successor, state, history);
         OptionalLong firstUnmirrored = Stream.concat(
                         history.findNext(site, stream.id(), fork.sequence() + 1).stream(),
                         history.findAfter(site, stream.id(), fork.time()).stream())

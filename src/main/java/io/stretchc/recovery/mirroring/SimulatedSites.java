@@ -1,8 +1,9 @@
 package io.stretchc.recovery.mirroring;
 
+import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.SequenceSet;
 import io.stretchc.cluster.observe.StoredSequences;
-import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.snapshot.CheckResult;
 import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.cluster.snapshot.StreamSource;
 import io.stretchc.compiler.compile.StreamEdit;
@@ -13,6 +14,7 @@ import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Clock;
+import io.stretchc.recovery.steps.AssetIdentity;
 import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamAction;
@@ -91,7 +93,9 @@ abstract class SimulatedSites implements Sites, StreamHistory, Clock {
             if (running.containsKey(site)) {
                 var streams = new TreeMap<StreamId, SiteStream>();
                 streamsOf(site).forEach((id, stream) -> streams.put(id, stream.describe(catchUp(site, stream))));
-                observed.put(site, new SiteState(site, /* hasMetaLeader= */ true, streams));
+                var identities = new HashMap<StreamId, AssetIdentity>();
+                streamsOf(site).forEach((id, stream) -> identities.put(id, stream.identity));
+                observed.put(site, new SiteState(site, /* hasMetaLeader= */ true, streams, CheckResult.YES, identities));
             } else {
                 unreachable.put(site, "");
             }
@@ -226,6 +230,11 @@ abstract class SimulatedSites implements Sites, StreamHistory, Clock {
         checkpoints.put(List.of(site.text(), account), checkpoint);
     }
 
+    @Override
+    public ControlStreams control() {
+        return new SimulatedControlStreams(this);
+    }
+
     // The history of the streams
 
     @Override
@@ -286,6 +295,16 @@ abstract class SimulatedSites implements Sites, StreamHistory, Clock {
     @Override
     public Optional<Checkpoint> findCheckpoint(SiteName site, String account) {
         return Optional.ofNullable(checkpoints.get(List.of(site.text(), account)));
+    }
+
+    @Override
+    public Optional<String> findRecord(SiteName site, String account, String key) throws QueryFault {
+        return Optional.ofNullable(new SimulatedControlStreams(this).records(site, account).get(key));
+    }
+
+    @Override
+    public List<String> listRecords(SiteName site, String account, String keyPattern) throws QueryFault {
+        return new SimulatedControlStreams(this).listRecords(site, account, keyPattern);
     }
 
     @Override

@@ -1,13 +1,14 @@
 package io.stretchc.recovery.mirroring;
 
-import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.ParsedStreamConfig;
 import io.stretchc.cluster.snapshot.StreamEnds;
 import io.stretchc.cluster.snapshot.StreamSource;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.mirroring.ControlBucket;
+import io.stretchc.compiler.mirroring.GuardStream;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.compiler.mirroring.StreamForms;
 import io.stretchc.language.topology.SiteName;
@@ -133,7 +134,7 @@ public record SiteStream(
         return !form.subjects().isEmpty() && !isParked();
     }
 
-    /** Returns whether it was a mirror until the switchover or failover of this epoch. */
+    /** Returns whether its metadata has this epoch. That ends when it opens; {@link Promotions} knows it afterwards. */
     boolean wasPromotedIn(long epoch) {
         return Long.toString(epoch).equals(metadata().get(SiteRoles.EPOCH_KEY));
     }
@@ -145,9 +146,10 @@ public record SiteStream(
                 && Fork.fromMetadata(metadata()).isEmpty();
     }
 
-    /** Returns whether it is neither the control bucket of its site nor a saved tail. */
+    /** Returns whether it is not the control bucket or the guard of its site, or a saved tail. */
     public boolean holdsApplicationData(SiteName site) {
         return !id.name().equals(ControlBucket.streamName(site))
+ && !id.name().equals(GuardStream.name(site))
                 && SavedTail.of(site, this).isEmpty();
     }
 

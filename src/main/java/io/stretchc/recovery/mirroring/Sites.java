@@ -1,7 +1,7 @@
 package io.stretchc.recovery.mirroring;
 
-import io.stretchc.cluster.observe.SequenceSet;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.observe.SequenceSet;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
@@ -18,6 +18,8 @@ public interface Sites {
     MirroredState observe(List<SiteName> sites) throws ApplyFailure, QueryFault;
 
     StreamHistory history();
+
+    ControlStreams control();
 
     /** Has the engine apply changes in the site of a stage, and returns when they are made. */
     void apply(Stage stage, StreamChanges changes) throws ApplyFailure, QueryFault, RecorderFault;

@@ -34,23 +34,23 @@ final class StageWork {
             }
             case CHECK_LINK -> run.repeat(this::checkOriginsAreSilent);
             case CHECK_STOPPED -> sites.checkStopped(stage.site());
-            case PARK -> run.converge(context -> new RoleChanges(context).park());
+            case PARK -> new StandbyStages(sites, run, warnings).park();
             case AWAIT_MIRRORS -> {
                 var barrier = new MirrorBarrier(sites.history());
                 run.repeat(context -> findUnmet(barrier, context));
             }
             case COPY_CONSUMERS -> run.repeat(context -> copyConsumers(run, context));
             case RECORD_ROLES -> run.converge(context -> new RoleChanges(context).recordRoles());
-            case PROMOTE -> run.converge(context -> new RoleChanges(context).promote());
+            case PROMOTE -> new Takeover(sites, run, warnings).promote();
             case REGISTER_IDS -> run.repeat(this::registerMessageIds);
             case OPEN -> {
-                run.converge(context -> new RoleChanges(context).open(sites.history()));
+                new Takeover(sites, run, warnings).open();
                 run.repeat(this::warnOfPausedConsumers);
             }
             case MOVE_CLIENTS -> sites.moveClients(stage.site());
             case SAVE_UNMIRRORED -> run.converge(demotion::findChangesToSaveTails);
             case DEMOTE -> run.repeat(context -> demotion.replaceStreams(run, context));
-            case CREATE_MIRRORS -> run.converge(context -> new RoleChanges(context).createMirrors());
+            case CREATE_MIRRORS -> new StandbyStages(sites, run, warnings).createMirrors();
         }
     }
 
@@ -90,6 +90,7 @@ final class StageWork {
         boolean isBeforeSwitchover = context.isStandby()
                 && setup.plan().finalRoles().filter(last -> last.primary().equals(context.site())).isPresent();
         new CheckpointWork(sites, context, isBeforeSwitchover, warnings).save(run);
+        new SavedSettings(sites, context).copyToStandby(run, warnings);
         return List.of();
     }
 

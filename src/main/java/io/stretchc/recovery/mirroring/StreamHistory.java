@@ -1,7 +1,7 @@
 package io.stretchc.recovery.mirroring;
 
-import io.stretchc.cluster.observe.StoredSequences;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.observe.StoredSequences;
 import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.steps.StreamId;
@@ -34,6 +34,12 @@ public interface StreamHistory {
 
     /** Returns the last checkpoint of an account in a site. */
     Optional<Checkpoint> findCheckpoint(SiteName site, String account) throws QueryFault;
+
+    /** Returns a record from the control bucket of an account. */
+    Optional<String> findRecord(SiteName site, String account, String key) throws QueryFault;
+
+    /** Returns the keys in the control bucket of an account that match. */
+    List<String> listRecords(SiteName site, String account, String keyPattern) throws QueryFault;
 
     /** Runs a query for each item, several at a time, and returns the results in the order of the items. */
     <T, R> List<R> queryEach(List<T> items, Query<T, R> query) throws QueryFault;

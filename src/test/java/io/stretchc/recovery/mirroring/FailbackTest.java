@@ -138,7 +138,7 @@ class FailbackTest {
 
         assertThatThrownBy(() -> operator.apply(operator.plan())).hasMessageContaining("does not have all of them");
         assertThat(operator.sites.stored(EAST).values())
-                .hasSize(42)
+                .hasSize(43)
                 .noneMatch(stream -> stream.describe().isMirror());
 
         operator.sites.hook = step -> {};

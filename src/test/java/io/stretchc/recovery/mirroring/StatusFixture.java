@@ -1,7 +1,5 @@
 package io.stretchc.recovery.mirroring;
 
-import io.stretchc.cluster.observe.SequenceSet;
-import io.stretchc.cluster.observe.StoredSequences;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -9,6 +7,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.Topologies;
 import io.stretchc.change.survival.FaultTolerance;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.observe.SequenceSet;
+import io.stretchc.cluster.observe.StoredSequences;
 import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.cluster.snapshot.StreamEnds;
 import io.stretchc.cluster.status.ClusterFixture;
@@ -311,6 +311,18 @@ public final class StatusFixture implements StreamHistory {
     public Optional<Checkpoint> findCheckpoint(SiteName site, String account) throws QueryFault {
         requireAccess(site);
         return checkpoint;
+    }
+
+    @Override
+    public Optional<String> findRecord(SiteName site, String account, String key) throws QueryFault {
+        requireAccess(site);
+        return Optional.empty();
+    }
+
+    @Override
+    public List<String> listRecords(SiteName site, String account, String keyPattern) throws QueryFault {
+        requireAccess(site);
+        return List.of();
     }
 
     @Override

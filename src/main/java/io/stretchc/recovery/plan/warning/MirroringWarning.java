@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan.warning;
 
+import io.stretchc.compiler.mirroring.GuardStream;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.ByteCounts;
 import io.stretchc.platform.text.Messages;
@@ -186,6 +187,24 @@ public sealed interface MirroringWarning extends PlanWarning {
             return Messages.format("""
                     A replica of the mirrors of %s lacks messages, or could not be compared. Clients may miss these until it is
                     repaired: run `plan` again after the failover.""", streams);
+        }
+    }
+
+    record GuardsChange(SiteName standby) implements MirroringWarning {
+        @Override
+        public String text() {
+            return Messages.format(
+                    "This plan updates the streams `%s`, which keep applications from opening streams in the standby.",
+                    GuardStream.name(standby));
+        }
+    }
+
+    record RecordsMove(SiteName primary) implements MirroringWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                    The records of stretchc move from the metadata of the streams in site `%s` to its control bucket. \
+                    The streams stay open.""", primary);
         }
     }
 
