@@ -16,7 +16,7 @@ import io.stretchc.platform.text.Messages;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Optional;
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.cluster.observe.SequenceSet;
+import io.stretchc.cluster.snapshot.SequenceSet;
 import java.nio.charset.StandardCharsets;
 import io.stretchc.language.jetstream.Subjects;
 import java.util.TreeMap;

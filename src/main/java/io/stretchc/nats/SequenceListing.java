@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 import java.util.Optional;
 import io.stretchc.cluster.snapshot.ParsedStreamConfig;
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.cluster.observe.SequenceSet;
+import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.cluster.snapshot.StoredMessage;
-import io.stretchc.cluster.observe.StoredSequences;
+import io.stretchc.cluster.snapshot.StoredSequences;
 
 /**
  * Finds out under which sequences a stream has messages. Its leader lists the deleted sequences in one response. A bucket

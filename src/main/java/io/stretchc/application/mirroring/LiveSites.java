@@ -7,7 +7,7 @@ import io.stretchc.application.session.LocalCluster;
 import io.stretchc.application.session.LostServerCheck;
 import io.stretchc.application.session.MirroredFile;
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.cluster.observe.SequenceSet;
+import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.compiler.mirroring.ControlBucket;

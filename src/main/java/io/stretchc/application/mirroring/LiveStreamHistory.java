@@ -3,7 +3,7 @@ package io.stretchc.application.mirroring;
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.MessageReader;
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.cluster.observe.StoredSequences;
+import io.stretchc.cluster.snapshot.StoredSequences;
 import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.compiler.mirroring.ControlBucket;
 import io.stretchc.language.jetstream.ApiValues;

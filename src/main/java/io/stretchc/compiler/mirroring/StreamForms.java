@@ -1,7 +1,6 @@
 package io.stretchc.compiler.mirroring;
 
 import io.stretchc.language.jetstream.DeclaredSettings;
-import io.stretchc.recovery.plan.context.Lists;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
@@ -34,8 +33,8 @@ public final class StreamForms {
      * The settings that a mirror does not get. nats-server refuses most of them there, and a cluster discards the
      * duplicate window. A checkpoint must be able to purge, and no update removes {@code deny_purge}.
      */
-    public static final List<String> ORIGIN_SETTINGS = Lists.concat(
-            INPUT_SETTINGS, List.of("duplicate_window", "allow_atomic", "allow_batched", DENY_PURGE));
+    public static final List<String> ORIGIN_SETTINGS = Stream.concat(
+            INPUT_SETTINGS.stream(), Stream.of("duplicate_window", "allow_atomic", "allow_batched", DENY_PURGE)).toList();
 
     /** The settings that a mirror gets only where they cannot evict or reject a message that its origin has. */
     public static final List<String> LIMIT_SETTINGS =

@@ -63,7 +63,7 @@ record CheckpointWork(Sites sites, StageContext context, boolean isBeforeSwitcho
         } else if (isBeforeSwitchover) {
             requireNone(Lists.concat(obstacles, readiness.findObstacles()));
         }
-        obstacles.forEach(obstacle -> warnings.accept(Messages.format(
+        obstacles.stream().filter(obstacle -> obstacle.kind() != MirrorObstacle.Kind.NO_LEADER).forEach(obstacle -> warnings.accept(Messages.format(
                 "A failover could bring deleted messages back: %s. %s", obstacle.describe(), obstacle.describeRemedy(context))));
         return obstacles.stream().map(MirrorObstacle::stream).toList();
     }
@@ -92,7 +92,7 @@ record CheckpointWork(Sites sites, StageContext context, boolean isBeforeSwitcho
                 .toList();
         if (!leaderless.isEmpty()) {
             warnings.accept(Messages.format("""
-                    The consumer positions of %s were not saved: [it has|they have] no leader in one of the sites. Run
+                    The consumer positions and deletions of %s were not saved: [it has|they have] no leader in one of the sites. Run
                     `checkpoint` when there is one.""", leaderless));
         }
     }

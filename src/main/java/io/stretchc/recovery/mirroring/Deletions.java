@@ -4,9 +4,9 @@ import java.util.List;
 import io.stretchc.platform.text.Messages;
 import java.util.Optional;
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.cluster.observe.SequenceSet;
+import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.cluster.snapshot.StoredMessage;
-import io.stretchc.cluster.observe.StoredSequences;
+import io.stretchc.cluster.snapshot.StoredSequences;
 import io.stretchc.recovery.steps.StreamId;
 
 /**

@@ -27,23 +27,19 @@ record MirrorLineage(StageContext context, StreamHistory history) {
         if (original != null && hasOtherMessageUnder(id, original)) {
             return false;
         }
-        // The origin has removed the oldest message of the mirror, or has never had it.
+        // The origin has removed the oldest message of the mirror, or has never had it. Only a promoted stream has had
+        // messages from before its creation.
         Instant created = history.readCreationTime(originSite, id);
         boolean hasInheritedMessage = original != null && original.time().isBefore(created);
         return !oldest.time().isBefore(created)
                 || hasInheritedMessage
                 || !history.readCreationTime(context.site(), id).isBefore(created)
-                || wasPromoted(pair.origin());
+                || new Promotions(context.state(), originSite, history).wasEverPromoted(pair.origin());
     }
 
     private boolean hasOtherMessageUnder(StreamId id, StoredMessage original) throws QueryFault {
         return history.findNext(context.site(), id, original.sequence())
                 .filter(copy -> copy.sequence() == original.sequence() && !copy.time().equals(original.time()))
                 .isPresent();
-    }
-
-    /** A promoted stream has had messages from before its creation. */
-    private boolean wasPromoted(SiteStream origin) {
-        return origin.metadata().containsKey(SiteRoles.EPOCH_KEY);
     }
 }

@@ -5,10 +5,10 @@ import java.time.Instant;
 import java.util.Optional;
 import io.stretchc.cluster.snapshot.ParsedStreamConfig;
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.cluster.observe.SequenceSet;
+import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.cluster.snapshot.StoredMessage;
-import io.stretchc.cluster.observe.StoredSequences;
+import io.stretchc.cluster.snapshot.StoredSequences;
 
 /**
  * Finds the messages of a stream that its copy in the other site has passed without keeping them. A mirror never fetches

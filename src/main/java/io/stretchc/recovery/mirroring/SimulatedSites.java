@@ -1,8 +1,8 @@
 package io.stretchc.recovery.mirroring;
 
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.cluster.observe.SequenceSet;
-import io.stretchc.cluster.observe.StoredSequences;
+import io.stretchc.cluster.snapshot.SequenceSet;
+import io.stretchc.cluster.snapshot.StoredSequences;
 import io.stretchc.cluster.snapshot.CheckResult;
 import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.cluster.snapshot.StreamSource;

@@ -1,7 +1,7 @@
 package io.stretchc.recovery.mirroring;
 
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.cluster.observe.SequenceSet;
+import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Recorder.RecorderFault;

@@ -1,4 +1,4 @@
-package io.stretchc.cluster.observe;
+package io.stretchc.cluster.snapshot;
 
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
