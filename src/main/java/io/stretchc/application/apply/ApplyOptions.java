@@ -96,7 +96,7 @@ public record ApplyOptions(
     }
 
     /** Returns what a suggested command for this cluster ends with: the topology file and the connection options. */
-    String commandArguments(Path topologyFile) {
+    public String commandArguments(Path topologyFile) {
         return DisplayedArgument.quote(topologyFile.toString()) + connection.toArguments();
     }
 }

@@ -46,7 +46,6 @@ record ApplyReport(Console console, ApplyOptions options, Plan plan) {
             console.println("[" + (i + 1) + "/" + steps.size() + "] " + StepLabels.title(step) + " [" + step.id()
                     + "]: " + describeReadiness(step, snapshot, progress));
         }
-        console.say("Dry run complete. No changes were made.");
     }
 
     private static String describeReadiness(Step step, ClusterSnapshot snapshot, Progress progress) {
@@ -100,8 +99,7 @@ record ApplyReport(Console console, ApplyOptions options, Plan plan) {
         if (violations.isEmpty()) {
             console.say("Apply complete: " + steps + ".");
         } else {
-            console.say("Apply finished with failed health checks: " + steps + ".");
-            printViolations(violations);
+            new FailedChecks(violations).printAsResult(console, steps);
         }
         String leftToOwners = OwnerTasks.renderSummary(new PlanView(plan, "", options.file()), console.screen());
         if (!leftToOwners.isEmpty()) {
@@ -131,10 +129,6 @@ record ApplyReport(Console console, ApplyOptions options, Plan plan) {
                         + " -o next.yaml";
         console.say(Messages.format("Warning: stretchc has not fenced the lost [server|servers] %s.", unfenced)
                 + " A lost server that starts can acknowledge messages and then lose them. " + remedy);
-    }
-
-    void printViolations(List<String> violations) {
-        violations.forEach(violation -> console.say("  FAIL " + violation));
     }
 
     /** Prints which plan is applied, and how much of it is left. */

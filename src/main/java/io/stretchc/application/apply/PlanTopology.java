@@ -1,5 +1,7 @@
 package io.stretchc.application.apply;
 
+import java.util.function.Function;
+import java.util.Optional;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LiveHosts;
 import io.stretchc.application.session.LiveTopology;
@@ -16,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,43 +29,64 @@ import org.slf4j.LoggerFactory;
  * names, or else the working directory, the plan's directory, {@code topologies/} in both, and the file that the lab
  * was created from. A resumed plan can also use the copy that its first run saved.
  */
-final class PlanTopology {
+public final class PlanTopology {
     private static final Logger LOG = LoggerFactory.getLogger(PlanTopology.class);
+
     private final Console console;
     private final ApplyOptions options;
-    private final Plan plan;
-    private final Progress progress;
+    private final Plan.Source source;
+    private final String cluster;
+    private final BooleanSupplier hasBegun;
     private @Nullable Path foundFile;
+
+    /** A topology that may be that of the plan. */
+    public record Candidate<T>(T topology, String cluster, String hash) {}
+
+    /** Reads a file as the kind of topology that the plan needs. */
+    public interface Reader<T> {
+        /** Returns empty if the file has another kind. */
+        Optional<Candidate<T>> read(Path file) throws CredentialsException;
+    }
 
     /**
      * Creates a search.
      *
-     * @param progress that of earlier runs; a plan that has begun continues even if the topology has changed
+     * @param hasBegun whether an earlier run may have made changes; the plan then continues even if the topology has changed
      */
-    PlanTopology(Console console, ApplyOptions options, Plan plan, Progress progress) {
+    public PlanTopology(
+            Console console, ApplyOptions options, Plan.Source source, String cluster, BooleanSupplier hasBegun) {
         this.console = console;
         this.options = options;
-        this.plan = plan;
-        this.progress = progress;
+        this.source = source;
+        this.cluster = cluster;
+        this.hasBegun = hasBegun;
     }
 
-    LiveTopology find() throws ApplyFailure, CredentialsException {
+    /**
+     * Finds the topology, or refuses.
+     *
+     * @param replanCommand formats the command that creates the plan again from a file, on a line of its own
+     */
+    public <T> T find(Reader<T> reader, Function<Path, String> replanCommand) throws ApplyFailure, CredentialsException {
         List<Path> candidates = candidateFiles();
         if (candidates.isEmpty()) {
             throw ApplyFailure.refused(
                     Reason.TOPOLOGY_NOT_FOUND, """
                     cannot find the topology `%s`, from which the plan was created
 
-                    Pass its path with `--topology`.""", plan.topology().file());
+                    Pass its path with `--topology`.""", source.file());
         }
-        String expectedHash = expectedHash();
-        LiveTopology last = null;
+        String expectedHash = expectedHash(reader);
+        String lastCluster = cluster;
         for (Path file : candidates) {
-            LiveTopology topology = LiveTopology.load(file.toString(), console, options.connection());
-            last = topology;
+            Candidate<T> candidate = reader.read(file).orElse(null);
+            if (candidate == null) {
+                continue;
+            }
+            lastCluster = candidate.cluster();
             boolean matches = expectedHash.isEmpty()
-                    ? topology.topology().backbone().name().equals(plan.cluster())
-                    : topology.hash().equals(expectedHash);
+                    ? candidate.cluster().equals(cluster)
+                    : candidate.hash().equals(expectedHash);
             LOG.debug("Topology {} {} the plan", file, matches ? "matches" : "does not match");
             if (matches) {
                 foundFile = file;
@@ -70,14 +94,14 @@ final class PlanTopology {
                     console.say("The topology has changed since the plan was created. Resuming with the saved copy "
                             + file + ".");
                 }
-                return withStandbys(topology).withFailureScope(PlanGoal.of(plan).failureScope());
+                return candidate.topology();
             }
         }
-        if (last != null && !last.topology().backbone().name().equals(plan.cluster())) {
+        if (!lastCluster.equals(cluster)) {
             throw ApplyFailure.refused(Reason.TOPOLOGY_CHANGED, """
                     the topology `%s` does not describe cluster `%s`
 
-                    Pass the topology that the plan was created from with `--topology`.""", candidates.get(0), plan.cluster());
+                    Pass the topology that the plan was created from with `--topology`.""", candidates.get(0), cluster);
         }
         throw ApplyFailure.refused(
                 Reason.TOPOLOGY_CHANGED,
@@ -86,16 +110,7 @@ final class PlanTopology {
 
                     Pass the original topology with `--topology`, or create a new plan.%s""",
                 candidates.get(0),
-                new ReplanCommand(options, plan, candidates.get(0), progress).forSameGoal());
-    }
-
-    /** Adds the derived standby servers of the plan, and gives them configurations; a lab and a driver with hosts compile their own. */
-    private LiveTopology withStandbys(LiveTopology topology) throws ApplyFailure {
-        LiveTopology complete = topology.withStandbys(PlannedStandbys.of(plan, topology.topology()));
-        if (complete.localCluster().isEmpty() && !LiveHosts.areUsedBy(complete) && !options.dryRun()) {
-            PlannedStandbys.writeConfigurations(complete.topology().backbone(), Path.of(options.out()), console);
-        }
-        return complete;
+                replanCommand.apply(candidates.get(0)));
     }
 
     /**
@@ -103,16 +118,15 @@ final class PlanTopology {
      * until a copy is saved beside the plan. The cluster name decides then, which is safe because a plan that has not
      * begun is created again and compared.
      */
-    private String expectedHash() throws CredentialsException {
-        if (!plan.topology().hash().isEmpty() || !progress.hasAnyCall() || !Files.isRegularFile(savedCopy())) {
-            return plan.topology().hash();
+    private <T> String expectedHash(Reader<T> reader) throws CredentialsException {
+        if (!source.hash().isEmpty() || !hasBegun.getAsBoolean() || !Files.isRegularFile(savedCopy())) {
+            return source.hash();
         }
-        return LiveTopology.load(savedCopy().toString(), console, options.connection())
-                .hash();
+        return reader.read(savedCopy()).map(Candidate::hash).orElse("");
     }
 
     /** The file in which the topology was found. */
-    Path file() {
+    public Path file() {
         return Objects.requireNonNull(foundFile);
     }
 
@@ -123,7 +137,7 @@ final class PlanTopology {
     void saveCopy() {
         Path file = foundFile;
         Path copy = savedCopy();
-        if (file == null || options.file().equals("-") || (progress.hasAnyCall() && Files.isRegularFile(copy))) {
+        if (file == null || options.file().equals("-") || (hasBegun.getAsBoolean() && Files.isRegularFile(copy))) {
             return;
         }
         try {
@@ -140,7 +154,7 @@ final class PlanTopology {
 
     private List<Path> candidateFiles() throws CredentialsException {
         List<Path> files = new ArrayList<>(originalFiles());
-        if (progress.hasAnyCall() && Files.isRegularFile(savedCopy())) {
+        if (hasBegun.getAsBoolean() && Files.isRegularFile(savedCopy())) {
             files.add(savedCopy());
         }
         return files;
@@ -150,10 +164,10 @@ final class PlanTopology {
         if (options.topology() != null) {
             return List.of(Path.of(options.topology()));
         }
-        if (plan.topology().file().equals("-")) {
+        if (source.file().equals("-")) {
             return List.of();
         }
-        var files = new ArrayList<>(PlanFile.topologyCandidates(plan, options.file()));
+        var files = new ArrayList<>(PlanFile.topologyCandidates(source, options.file()));
         options.connection().findDefaultLocalCluster(console).ifPresent(lab -> files.add(lab.topologyFile()));
         return files.stream().filter(Files::isRegularFile).distinct().toList();
     }

@@ -70,19 +70,6 @@ record ReplanCommand(ApplyOptions options, Plan plan, Path topology, Progress pr
     }
 
     private String format(List<String> arguments) {
-        return "\n  stretchc plan "
-                + arguments.stream()
-                        .map(argument -> DisplayedArgument.quote(argument) + " ")
-                        .collect(Collectors.joining())
-                + options.commandArguments(topology)
-                + (options.file().equals("-") ? "" : " -o " + DisplayedArgument.quote(outputFile()));
-    }
-
-    /** {@code plan} does not replace a plan that is partly applied, and the operator may still have to resume it. */
-    private String outputFile() {
-        Path file = Path.of(options.file());
-        return progress.hasAnyCall()
-                ? file.resolveSibling("new-" + file.getFileName()).toString()
-                : options.file();
+        return new PlanCommandLine(options, topology, progress.hasAnyCall()).format(arguments);
     }
 }

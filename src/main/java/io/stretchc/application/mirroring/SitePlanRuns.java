@@ -1,5 +1,6 @@
 package io.stretchc.application.mirroring;
 
+import io.stretchc.application.apply.ApplicablePlan;
 import io.stretchc.application.apply.ApplyOptions;
 import io.stretchc.application.apply.ApplyRun;
 import io.stretchc.application.plan.Comparisons;
@@ -65,7 +66,8 @@ final class SitePlanRuns {
                 options.forSitePlan(stage.site(), file.name(), id, journal.toString(), consent, plan.sitesToAttest());
         ExitCode code;
         try {
-            code = new ApplyRun(siteConsole, siteOptions, plan, id, Comparisons.of(siteConsole)).runAsStage();
+            var steps = new ApplicablePlan.OfCluster(plan, id, Comparisons.of(siteConsole), /* isStage= */ true);
+            code = new ApplyRun(siteConsole, siteOptions, steps).run();
         } catch (CredentialsException e) {
             throw QueryFault.login(e.getMessage());
         }

@@ -1,8 +1,9 @@
 package io.stretchc.cli.plan;
 
+import io.stretchc.application.apply.ApplicablePlan;
 import io.stretchc.application.apply.ApplyOptions;
 import io.stretchc.application.apply.ApplyRun;
-import io.stretchc.application.mirroring.MirroredApplyRun;
+import io.stretchc.application.mirroring.ApplicableStages;
 import io.stretchc.application.mirroring.MirroredPlanCreator;
 import io.stretchc.application.mirroring.SiteGoal;
 import io.stretchc.application.plan.Comparisons;
@@ -221,15 +222,15 @@ public final class ApplyCommand extends AbstractCommand {
 
                         To back up a site first, run `stretchc backup` with `--in-site`.""");
             }
-            return new MirroredApplyRun(console, toApplyOptions(file, topology), mirrored.get()).run();
+            var stages = new ApplicableStages(mirrored.get().plan(), mirrored.get().id());
+            return new ApplyRun(console, toApplyOptions(file, topology), stages).run();
         }
         PlanCodec.Reading.Good reading = PlanFile.read(file, console);
         Plan plan = reading.plan();
         checkPauseAfter(plan.steps().stream().map(Step::id), file);
         Console siteConsole = selectSiteOf(plan, console, file, topology);
-        return new ApplyRun(
-                        siteConsole, toApplyOptions(file, topology), plan, reading.id(), Comparisons.of(siteConsole))
-                .run();
+        var steps = new ApplicablePlan.OfCluster(plan, reading.id(), Comparisons.of(siteConsole), /* isStage= */ false);
+        return new ApplyRun(siteConsole, toApplyOptions(file, topology), steps).run();
     }
 
     /** A plan that was created with {@code --in-site} is for that site, whether or not the option is repeated. */

@@ -47,9 +47,17 @@ public final class PlanFormat {
     }
 
     public static String recordToJson(Object plan, int format, String id) {
+        return toJson(recordToTree(plan, format, id));
+    }
+
+    public static ObjectNode recordToTree(Object plan, int format, String id) {
         ObjectNode tree =
                 JsonNodeFactory.instance.objectNode().put("format", format).put("id", id);
         tree.setAll(MAPPER.toTree(plan));
+        return tree;
+    }
+
+    public static String toJson(ObjectNode tree) {
         var indent = new DefaultIndenter("  ", "\n");
         var printer = new DefaultPrettyPrinter().withArrayIndenter(indent).withObjectIndenter(indent);
         try {

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.mirroring;
 
+import io.stretchc.recovery.plan.Scenario;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.language.topology.SiteName;
@@ -16,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param cluster the declared name, which both clusters have in theirs
  * @param roles the roles that the sites had recorded; null if the reachable sites had none
  * @param lostSite the site whose loss the operator must attest; null if there is none
+ * @param consumersAtRisk those whose positions a switchover cannot copy, as {@code ACCOUNT/STREAM/CONSUMER}
+ * @param defersChanges whether the plan of a site was refused, so that its changes need another plan
  */
 public record MirroredPlan(
         @JsonProperty("operation") Operation operation,
@@ -30,7 +33,9 @@ public record MirroredPlan(
 
         @JsonProperty("outlooks") @Stored(mayBeEmpty = true) List<StreamOutlook> outlooks,
         @JsonProperty("warnings") @Stored(mayBeEmpty = true) List<String> warnings,
-        @JsonProperty("stages") @Stored(mayBeEmpty = true) List<Stage> stages) {
+        @JsonProperty("stages") @Stored(mayBeEmpty = true) List<Stage> stages,
+        @JsonProperty("consumers_at_risk") @Stored(optional = true) List<String> consumersAtRisk,
+        @JsonProperty("defers_changes") @Stored(optional = true) boolean defersChanges) {
 
     public MirroredPlan {
         for (Stage stage : stages) {
@@ -40,6 +45,19 @@ public record MirroredPlan(
                 throw new IllegalArgumentException("a stage lacks its roles or its plan");
             }
         }
+    }
+
+    /** Creates a plan that puts no consumer at risk, and defers nothing. */
+    public MirroredPlan(
+            Operation operation,
+            String cluster,
+            Plan.Source topology,
+            @Nullable SiteRoles roles,
+            @Nullable SiteName lostSite,
+            List<StreamOutlook> outlooks,
+            List<String> warnings,
+            List<Stage> stages) {
+        this(operation, cluster, topology, roles, lostSite, outlooks, warnings, stages, List.of(), /* defersChanges= */ false);
     }
 
     /** What a plan is for. */
@@ -65,6 +83,26 @@ public record MirroredPlan(
         return stages.stream()
                 .flatMap(stage -> Stream.ofNullable(stage.view().roles()))
                 .max(MirroredState.BY_AGE);
+    }
+
+    /** Returns whether both sites have the whole topology afterwards, so that its revision counts as deployed. */
+    public boolean deploysTopology() {
+        SiteRoles last = isEmpty() ? roles : finalRoles().orElse(null);
+        boolean reachesBothSites = last == null ? isEmpty() : !last.isStandbyLost();
+        return reachesBothSites
+                && lostSite == null
+                && !defersChanges
+                && stages.stream()
+                        .filter(stage -> !stage.view().deniesWrites())
+                        .flatMap(stage -> Stream.ofNullable(stage.plan()))
+                        .map(Plan::scenario)
+                        .allMatch(MirroredPlan::deploysTopology);
+    }
+
+    private static boolean deploysTopology(Scenario scenario) {
+        return scenario instanceof Scenario.Start start
+                ? start.isFirstDeployment()
+                : scenario.changesTopology() && !scenario.partial();
     }
 
     /** Returns the headline. Names are not escaped. */

@@ -73,7 +73,7 @@ final class MirroredSimulator extends SimulatedSites {
                             new Coordinator.Setup(plan, topology, simulator, entry -> {}, simulator, line -> {}),
                             new Progress())
                     .run(null);
-        } catch (ApplyFailure | QueryFault | RecorderFault e) {
+        } catch (ApplyFailure | RecorderFault e) {
             return Optional.of(Refusal.ofLiteral(
                     Refusal.Reason.PRECONDITION_UNMET,
                     """

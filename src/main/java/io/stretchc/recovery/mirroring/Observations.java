@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class Observations {
     private final MirroredTopology topology;
     private final Sites sites;
+    private final @Nullable SiteName absentSite;
     private @Nullable MirroredState latest;
     private boolean isCurrent;
     private long highestEpoch;
@@ -27,10 +28,11 @@ final class Observations {
     /** The site that is not contacted, because waiting for it would prolong an outage; null if there is none. */
     private @Nullable SiteName ignoredSite;
 
-    Observations(MirroredTopology topology, Sites sites, @Nullable SiteName ignoredSite) {
+    Observations(MirroredTopology topology, Sites sites, @Nullable SiteName absentSite) {
         this.topology = topology;
         this.sites = sites;
-        this.ignoredSite = ignoredSite;
+        this.absentSite = absentSite;
+        this.ignoredSite = absentSite;
     }
 
     MirroredState current() throws ApplyFailure, QueryFault {
@@ -80,6 +82,12 @@ final class Observations {
     MirroredState lastSeen() {
         return new MirroredState(
                 latest == null ? Instant.EPOCH : latest.time(), new TreeMap<>(lastSeen), new TreeMap<>());
+    }
+
+    /** Makes the site that {@link #ignore} has excluded count again, unless the plan works without it. */
+    void stopIgnoring() {
+        ignoredSite = absentSite;
+        discard();
     }
 
     void ignore(SiteName site) {

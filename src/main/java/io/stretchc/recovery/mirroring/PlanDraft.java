@@ -1,5 +1,6 @@
 package io.stretchc.recovery.mirroring;
 
+import java.util.stream.Stream;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.language.topology.SiteName;
@@ -53,6 +54,10 @@ final class PlanDraft {
         outlooks.addAll(more);
     }
 
+    List<StreamOutlook> outlooks() {
+        return List.copyOf(outlooks);
+    }
+
     void warn(MirroringWarning warning) {
         warnings.add(warning);
     }
@@ -82,9 +87,19 @@ final class PlanDraft {
                 lostSite,
                 List.copyOf(outlooks),
                 warnings.stream().map(MirroringWarning::text).toList(),
-                List.copyOf(stages));
+                List.copyOf(stages),
+                findConsumersAtRisk(),
+                warnings.stream().anyMatch(MirroringWarning.FurtherChangesDeferred.class::isInstance));
         return MirroredSimulator.findObstacle(plan, input.topology(), input.state())
                 .<MirroredPlanResult>map(obstacle -> new MirroredPlanResult.Refused(List.of(obstacle)))
                 .orElseGet(() -> new MirroredPlanResult.Planned(plan));
+    }
+
+    private List<String> findConsumersAtRisk() {
+        return warnings.stream()
+                .flatMap(warning -> warning instanceof MirroringWarning.ConsumersLackLeader leaderless
+                        ? leaderless.consumers().stream()
+                        : Stream.empty())
+                .toList();
     }
 }

@@ -36,6 +36,9 @@ import java.util.regex.Pattern;
 public record StagePlans(ResolvedTopology site, Plan.Source source) {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
+    /** All streams wait for the slowest one before the clients are moved. A stream that takes longer gets a second attempt. */
+    private static final Duration TAKEOVER_TIMEOUT = Duration.ofSeconds(20);
+
     /** For this long, the meta leader may assign a restore to a server that has crashed, and the request gets no response. */
     private static final Duration OFFLINE_DETECTION_TIME = Duration.ofMinutes(4);
 
@@ -62,7 +65,7 @@ public record StagePlans(ResolvedTopology site, Plan.Source source) {
                     preconditions(action),
                     postconditions(action),
                     backup == null
-                            ? TIMEOUT
+                            ? timeoutIn(stage)
                             : OFFLINE_DETECTION_TIME.plus(ReplicationTimeout.forStreamSize(backup.bytes())),
                     stage.isIrreversible() ? Risk.IRREVERSIBLE : Risk.DISRUPTIVE,
                     null,
@@ -83,6 +86,10 @@ public record StagePlans(ResolvedTopology site, Plan.Source source) {
                         List.of(),
                         steps)
                 .withLimits(null);
+    }
+
+    private static Duration timeoutIn(Stage stage) {
+        return stage.kind() == Stage.Kind.PROMOTE || stage.kind() == Stage.Kind.OPEN ? TAKEOVER_TIMEOUT : TIMEOUT;
     }
 
     /** A restore begins with a deletion, so it must not be repeated while the followers copy what it has restored. */

@@ -1,5 +1,8 @@
 package io.stretchc.recovery.mirroring;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.util.OptionalLong;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.language.topology.SiteName;
@@ -27,6 +30,7 @@ final class StageRun {
     private final Coordinator.Setup setup;
     private final Stage stage;
     private final Observations observations;
+    private final PostponedStreams postponed;
 
     /** Whether the current round has made changes, so that the next one need not wait. */
     private boolean hasApplied;
@@ -34,7 +38,13 @@ final class StageRun {
     /** How many rounds in a row have ended with a failed request. */
     private int failedRounds;
 
-    StageRun(Coordinator.Setup setup, Stage stage, Observations observations) {
+    /** The failure that has ended the last round. The next observation tells whether the other streams may continue. */
+    private @Nullable ApplyFailure failedStep;
+
+    private OptionalLong firstRoundEndNanos = OptionalLong.empty();
+
+    StageRun(Coordinator.Setup setup, Stage stage, Observations observations, PostponedStreams postponed) {
+        this.postponed = postponed;
         this.setup = setup;
         this.stage = stage;
         this.observations = observations;
@@ -67,7 +77,7 @@ final class StageRun {
     /** Applies changes until there are none left. */
     void converge(ChangeFinder finder) throws ApplyFailure, RecorderFault {
         repeat(context -> {
-            StreamChanges changes = finder.find(context);
+            StreamChanges changes = finder.find(context).without(postponed.ids());
             apply(changes);
             return Stream.concat(
                             changes.waitingFor().stream(),
@@ -86,13 +96,45 @@ final class StageRun {
 
     /** Repeats a round until it is done. It may take any time, as long as it keeps having new results. */
     void repeat(Round round) throws ApplyFailure, RecorderFault {
-        retry(() -> {
-            MirroredState state = observations.current(stage);
-            List<String> unavailable = Observations.findUnavailable(state, requiredSites());
-            return unavailable.isEmpty()
-                    ? round.run(new StageContext(setup.topology(), stage.view(), state))
-                    : unavailable;
-        });
+        failedStep = null;
+        firstRoundEndNanos = OptionalLong.empty();
+        try {
+            retry(() -> attempt(round));
+        } catch (ApplyFailure e) {
+            throw Objects.requireNonNullElse(failedStep, e);
+        }
+    }
+
+    private List<String> attempt(Round round) throws ApplyFailure, QueryFault, RecorderFault {
+        MirroredState state = observations.current(stage);
+        List<String> unavailable = Observations.findUnavailable(state, requiredSites());
+        if (!unavailable.isEmpty()) {
+            return unavailable;
+        }
+        var context = new StageContext(setup.topology(), stage.view(), state);
+        if (failedStep != null && !postponed.addFailed(stage, context, failedStep)) {
+            throw failedStep;
+        }
+        failedStep = null;
+        long nowNanos = setup.clock().nanos();
+        postponed.addUnready(stage, context, Duration.ofNanos(nowNanos - firstRoundEndNanos.orElse(nowNanos)));
+        try {
+            return round.run(postponed.narrow(context));
+        } catch (ApplyFailure e) {
+            if (!postponed.precedesOpening(stage) || !concernsOneStream(e)) {
+                throw e;
+            }
+            failedStep = e;
+            return List.of(e.summary());
+        } finally {
+            firstRoundEndNanos = OptionalLong.of(firstRoundEndNanos.orElse(setup.clock().nanos()));
+        }
+    }
+
+    private static boolean concernsOneStream(ApplyFailure failure) {
+        return failure.stream().isPresent()
+                && (failure.hasReason(ApplyFailure.Reason.CALL_FAILED)
+                        || failure.hasReason(ApplyFailure.Reason.STEP_TIMED_OUT));
     }
 
     /** A former primary that has returned accepts writes until it is parked, so that does not wait for the other site. */
@@ -110,6 +152,7 @@ final class StageRun {
         long changedNanos = clock.nanos();
         Duration interval = INITIAL_POLL_INTERVAL;
         while (true) {
+            setup.journal().checkNotInterrupted();
             hasApplied = false;
             List<String> unmet = findUnmet(attempt);
             if (unmet.isEmpty()) {
@@ -148,9 +191,13 @@ final class StageRun {
             clock.pause(duration);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw ApplyFailure.stopped(
-                    ApplyFailure.Reason.INTERRUPTED, "apply was interrupted\n\nRun this command again to resume.");
+            throw interruption();
         }
+    }
+
+    static ApplyFailure interruption() {
+        return ApplyFailure.stopped(
+                ApplyFailure.Reason.INTERRUPTED, "apply was interrupted\n\nRun this command again to resume.");
     }
 
     private Duration stallTimeout() {

@@ -15,9 +15,11 @@ final class StageWork {
     private final Sites sites;
     private final Observations observations;
     private final Consumer<String> warnings;
+    private final PostponedStreams postponed;
     private final Demotion demotion;
 
-    StageWork(Coordinator.Setup setup, Observations observations, Consumer<String> warnings) {
+    StageWork(Coordinator.Setup setup, Observations observations, PostponedStreams postponed, Consumer<String> warnings) {
+        this.postponed = postponed;
         this.setup = setup;
         this.sites = setup.sites();
         this.observations = observations;
@@ -25,8 +27,13 @@ final class StageWork {
         this.demotion = new Demotion(setup);
     }
 
+    /** Returns the state of the sites before a stage. */
+    MirroredState observe(Stage stage) throws ApplyFailure, QueryFault, RecorderFault {
+        return new StageRun(setup, stage, observations, postponed).observe();
+    }
+
     void run(Stage stage) throws ApplyFailure, QueryFault, RecorderFault {
-        var run = new StageRun(setup, stage, observations);
+        var run = new StageRun(setup, stage, observations, postponed);
         switch (stage.kind()) {
             case CHANGE_SITE, FENCE -> {
                 observations.discard();
@@ -42,7 +49,10 @@ final class StageWork {
             case COPY_CONSUMERS -> run.repeat(context -> copyConsumers(run, context));
             case RECORD_ROLES -> run.converge(context -> new RoleChanges(context).recordRoles());
             case PROMOTE -> new Takeover(sites, run, warnings).promote();
-            case REGISTER_IDS -> run.repeat(this::registerMessageIds);
+            case REGISTER_IDS -> {
+                var registration = new IdRegistration(sites, setup.clock(), warnings);
+                run.repeat(context -> registerMessageIds(registration, context));
+            }
             case OPEN -> {
                 new Takeover(sites, run, warnings).open();
                 run.repeat(this::warnOfPausedConsumers);
@@ -104,8 +114,7 @@ final class StageWork {
                         });
     }
 
-    /** IDs that cannot be registered must not keep the streams from accepting writes, so they cause only a warning. */
-    private List<String> registerMessageIds(StageContext context) throws QueryFault {
+    private List<String> registerMessageIds(IdRegistration registration, StageContext context) throws QueryFault {
         var roleChanges = new RoleChanges(context);
         List<String> elections = roleChanges.findElectionsBeforeOpening();
         if (!elections.isEmpty()) {
@@ -115,20 +124,7 @@ final class StageWork {
         replicateSkips(context, promoted);
         new FullObjectStores(sites, context).purgeUnreferencedChunks(promoted).forEach(warnings);
         observations.discard();
-        List<Optional<String>> problems = sites.history().queryEach(promoted, stream -> {
-            // With the last sequence of the parked origin, that stream can become the mirror of this one.
-            long originEnd = context.state()
-                    .find(context.otherSite(), stream.id())
-                    .filter(SiteStream::hasLeader)
-                    .map(origin -> origin.stored().lastSequence())
-                    .orElse(0L);
-            return sites.registerMessageIds(context.site(), stream, originEnd)
-                    .map(problem -> Messages.format(
-                            "Stream `%s` may store a message again that a publisher repeats: %s.",
-                            stream.id(), problem));
-        });
-        problems.stream().flatMap(Optional::stream).forEach(warnings);
-        return List.of();
+        return registration.register(context, promoted);
     }
 
     /** The opening does not wait for the leader of a consumer, because the clients are moved only after it. */

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.mirroring;
 
+import java.util.Set;
 import io.stretchc.compiler.compile.ConsumerEdit;
 import io.stretchc.compiler.compile.StreamEdit;
 import io.stretchc.compiler.compile.StreamSettingChange;
@@ -31,6 +32,12 @@ public record StreamChanges(List<StreamAction> actions, Map<StreamId, StreamSpec
     /** Returns the forms, as a topology would declare them. */
     public List<StreamSpec> declarations() {
         return List.copyOf(forms.values());
+    }
+
+    /** Returns the changes of all other streams. */
+    StreamChanges without(Set<StreamId> streams) {
+        return new StreamChanges(
+                actions.stream().filter(action -> !streams.contains(action.stream())).toList(), forms, waitingFor);
     }
 
     /** Returns the form that a changed or created stream is to have. */

@@ -12,25 +12,22 @@ import java.util.List;
 
 /**
  * Opens the parked streams again if a run fails before its switchover is decided, which it is when the former primary
- * records the new roles. The undo needs only that site.
+ * records the new roles. The undo needs only that site, and no journal.
  */
 record SwitchoverUndo(Coordinator.Setup setup, Observations observations, StageWork work) {
 
     /** Undoes what can be undone, and returns the failure to report. */
-    ApplyFailure handle(ApplyFailure failure) throws RecorderFault {
-        SiteRoles wanted = setup.plan().finalRoles().orElse(null);
-        SiteRoles current = observations.lastSeen().roles().orElse(null);
-        if (wanted == null
-                || wanted.isStandbyLost()
-                || current == null
-                || !isUndecided(wanted)
-                || current.primary().equals(wanted.primary())) {
+    ApplyFailure handle(ApplyFailure failure) {
+        if (!isPossible()) {
             return failure;
         }
+        SiteRoles wanted = setup.plan().finalRoles().orElseThrow();
+        SiteRoles current = observations.lastSeen().roles().orElseThrow();
+        setup.journal().makeOptional();
         var undo = new Stage(new StepId("undo"), Stage.Kind.OPEN, SiteView.of(current.primary(), current), null);
         try {
             observations.ignore(wanted.primary());
-            new StageRun(setup, undo, observations).observe();
+            work.observe(undo);
             var former = new StageContext(setup.topology(), undo.view(), observations.lastSeen());
             if (!isUndecided(wanted)
                     || former.hasUnfinishedPromotions()
@@ -40,13 +37,24 @@ record SwitchoverUndo(Coordinator.Setup setup, Observations observations, StageW
             return former.state().site(former.otherSite()).isPresent()
                     ? reopen(undo, former, failure)
                     : leaveParked(former, failure);
-        } catch (ApplyFailure | QueryFault e) {
+        } catch (ApplyFailure | QueryFault | RecorderFault e) {
             return append(
                     failure,
                     Messages.format(
                             "Streams in site `%s` may still be parked, because the switchover could not be undone: %s",
                             undo.site(), Messages.toOneLine(e.getMessage())));
         }
+    }
+
+    /** Returns whether the plan has a switchover that was not decided when the sites were last seen. */
+    boolean isPossible() {
+        SiteRoles wanted = setup.plan().finalRoles().orElse(null);
+        SiteRoles current = observations.lastSeen().roles().orElse(null);
+        return wanted != null
+                && !wanted.isStandbyLost()
+                && current != null
+                && isUndecided(wanted)
+                && !current.primary().equals(wanted.primary());
     }
 
     private boolean isUndecided(SiteRoles wanted) {
@@ -84,7 +92,7 @@ record SwitchoverUndo(Coordinator.Setup setup, Observations observations, StageW
                         SuggestedCommands.plan("--lost", List.of(former.otherSite()))));
     }
 
-    private static ApplyFailure append(ApplyFailure failure, String paragraph) {
+    static ApplyFailure append(ApplyFailure failure, String paragraph) {
         return failure.withMessage(failure.getMessage() + "\n\n" + paragraph);
     }
 }

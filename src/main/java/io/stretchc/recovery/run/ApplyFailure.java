@@ -1,5 +1,6 @@
 package io.stretchc.recovery.run;
 
+import io.stretchc.recovery.steps.StreamId;
 import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
 import io.stretchc.language.diag.FailureReason;
@@ -35,12 +36,17 @@ public final class ApplyFailure extends StretchcException {
         return step;
     }
 
+    /** Returns the stream whose step has failed; empty if the failure is not that of such a step. */
+    public Optional<StreamId> stream() {
+        return Optional.ofNullable(step).map(failed -> failed.action().stream());
+    }
+
     /** Returns the first line of the message. */
-    String summary() {
+    public String summary() {
         return getMessage().lines().findFirst().orElse("");
     }
 
-    ApplyFailure inStep(Step failed) {
+    public ApplyFailure inStep(Step failed) {
         return new ApplyFailure(kind(), (Reason) failureReason().orElseThrow(), getMessage(), failed);
     }
 
@@ -101,6 +107,9 @@ public final class ApplyFailure extends StretchcException {
         ROLES_CHANGED,
         /** A stream has messages that the primary site lacks, and they are not saved. */
         UNMIRRORED_MESSAGES,
+        /** A new primary has taken over, except for some streams. */
+        STREAMS_NOT_OPENED,
+
         /** The plan of one mirrored site has not finished. */
         SITE_PLAN_FAILED,
         /** The topology file of the plan was not found. */

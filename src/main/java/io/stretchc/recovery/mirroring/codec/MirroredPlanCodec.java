@@ -1,5 +1,6 @@
 package io.stretchc.recovery.mirroring.codec;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.codec.CanonicalYamlReader;
 import io.stretchc.codec.FileLimits;
 import io.stretchc.codec.FormatException;
@@ -25,6 +26,12 @@ import java.util.List;
 public final class MirroredPlanCodec {
     public static final int FORMAT = 4;
 
+    /** The kind of a plan that deploys the whole topology, as for one cluster. */
+    public static final String CONVERGE = "converge";
+
+    /** The kind of any other plan. */
+    public static final String PARTIAL = "partial";
+
     private static final RecordMapper MAPPER = new RecordMapper(KeyPolicy.EXPLICIT);
     private static final int HEADER_BYTES = 256;
 
@@ -39,9 +46,11 @@ public final class MirroredPlanCodec {
         return new PlanCodec.Encoded(id, PlanFormat.header(FORMAT, id) + body.toString(StandardCharsets.UTF_8));
     }
 
-    /** Formats the plan as JSON, with the keys of the YAML file. */
+    /** Formats the plan as JSON, with the keys of the YAML file, and the {@code scenario.kind} that pipelines read. */
     public static String json(Saved saved) {
-        return PlanFormat.recordToJson(saved.plan(), FORMAT, saved.id());
+        ObjectNode tree = PlanFormat.recordToTree(saved.plan(), FORMAT, saved.id());
+        tree.putObject("scenario").put("kind", saved.plan().deploysTopology() ? CONVERGE : PARTIAL);
+        return PlanFormat.toJson(tree);
     }
 
     /** Returns whether a stream that supports marks begins with such a plan. It is left where it was. */

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.mirroring.codec;
 
+import io.stretchc.platform.json.JsonText;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -29,6 +30,18 @@ class MirroredPlanCodecTest {
 
         assertThat(read(encoded.yaml())).isEqualTo(new MirroredPlanCodec.Saved(plan, encoded.id()));
         assertThat(MirroredPlanCodec.encode(situation.createPlan())).isEqualTo(encoded);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void jsonTellsPipelinesWhetherTheTopologyIsDeployed(Situation situation) throws StretchcException, IOException {
+        String yaml = encode(situation);
+
+        String json = MirroredPlanCodec.json(read(yaml));
+
+        assertThat(JsonText.parseOrMissing(json).at("/scenario/kind").asText())
+                .isEqualTo(situation.name().startsWith("FAILOVER") ? "partial" : "converge");
+        assertThat(yaml).doesNotContain("\nscenario:", "consumers_at_risk", "defers_changes");
     }
 
     @Test

@@ -1,5 +1,10 @@
 package io.stretchc.application.mirroring;
 
+import io.stretchc.application.apply.ApplicablePlan;
+import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.application.apply.ApplyRun;
+import io.stretchc.application.apply.ApplyTarget;
+import io.stretchc.nats.CredentialsException;
 import io.stretchc.application.apply.Approvable;
 import io.stretchc.application.session.Console;
 import io.stretchc.language.topology.SiteName;
@@ -10,8 +15,23 @@ import io.stretchc.render.mirroring.MirroredPlanView;
 import io.stretchc.render.mirroring.TextMirroredPlan;
 import java.util.List;
 
-/** A plan for mirrored clusters, as its approval sees it. */
-record ApprovableStages(MirroredPlan plan, String id) implements Approvable {
+/** A plan for mirrored clusters, as {@code apply} and its approval see it. */
+public record ApplicableStages(MirroredPlan plan, String id) implements ApplicablePlan, Approvable {
+    @Override
+    public boolean isEmpty() {
+        return plan.isEmpty();
+    }
+
+    @Override
+    public Approvable approvable() {
+        return this;
+    }
+
+    @Override
+    public ApplyTarget open(ApplyRun.Context context) throws ApplyFailure, CredentialsException {
+        return new MirroredApply(context, this);
+    }
+
     @Override
     public String cluster() {
         return plan.cluster();

@@ -1,0 +1,40 @@
+package io.stretchc.application.apply;
+
+import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.nats.CredentialsException;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.change.diff.TopologyComparison;
+
+/** A plan as {@link ApplyRun} sees it, whether it is for one cluster or for mirrored ones. */
+public interface ApplicablePlan {
+    String id();
+
+    boolean isEmpty();
+
+    Approvable approvable();
+
+    /** Finds the topology of the plan, and prepares the connections. */
+    ApplyTarget open(ApplyRun.Context context) throws ApplyFailure, CredentialsException;
+
+    /**
+     * A plan for one cluster.
+     *
+     * @param isStage whether it belongs to a plan for mirrored clusters, whose run says what comes next
+     */
+    record OfCluster(Plan plan, String id, TopologyComparison comparison, boolean isStage) implements ApplicablePlan {
+        @Override
+        public boolean isEmpty() {
+            return plan.isEmpty();
+        }
+
+        @Override
+        public Approvable approvable() {
+            return new Approvable.OfCluster(plan);
+        }
+
+        @Override
+        public ApplyTarget open(ApplyRun.Context context) throws ApplyFailure, CredentialsException {
+            return new ClusterApply(context, this);
+        }
+    }
+}

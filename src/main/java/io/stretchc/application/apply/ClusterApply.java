@@ -1,0 +1,445 @@
+package io.stretchc.application.apply;
+
+import io.stretchc.application.apply.PlanSelection.Decision;
+import io.stretchc.application.session.Console;
+import io.stretchc.application.session.ExitCode;
+import io.stretchc.application.session.LiveAccounts;
+import io.stretchc.application.session.LiveStreamContents;
+import io.stretchc.application.session.LiveTopology;
+import io.stretchc.application.session.LocalCluster;
+import io.stretchc.application.session.LostServerCheck;
+import io.stretchc.application.session.RequiredCredentials;
+import io.stretchc.application.session.SplitBrainPreflight;
+import io.stretchc.application.session.WriteDenial;
+import io.stretchc.change.diff.TopologyComparison;
+import io.stretchc.cluster.observe.Observer;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.driver.ServerRuntime;
+import io.stretchc.driver.process.LocalServerException;
+import io.stretchc.nats.CredentialsException;
+import io.stretchc.platform.system.ShutdownHook;
+import io.stretchc.platform.system.Threads;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.journal.Entry;
+import io.stretchc.recovery.journal.Progress;
+import io.stretchc.recovery.plan.ApprovalLimits;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlanInput;
+import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.flow.MessageForecast;
+import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.run.ApplyFailure.Reason;
+import io.stretchc.recovery.run.Consent;
+import io.stretchc.recovery.run.Driver;
+import io.stretchc.recovery.run.Engine;
+import io.stretchc.recovery.run.ObservedProgress;
+import io.stretchc.recovery.run.PlanGoal;
+import io.stretchc.recovery.run.Recorder.RecorderFault;
+import io.stretchc.recovery.run.ReplanningEngine;
+import io.stretchc.recovery.run.SuccessorJournal;
+import io.stretchc.recovery.steps.StepId;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.concurrent.ExecutorService;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Applies a plan to one cluster with the {@link ReplanningEngine}. It refuses if the cluster is split, the plan is stale beyond
+ * its limits, or a host is not ready.
+ */
+final class ClusterApply implements ApplyTarget {
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterApply.class);
+    private static final int DEFAULT_MOVES = 32;
+    private static final int DEFAULT_RECOVERING_GROUPS = 128;
+    private static final long BYTES_PER_MEGABYTE = 1_000_000;
+    private final Console console;
+    private final ApplyOptions options;
+    private final JournalFile journal;
+    private final Progress progress;
+    private final Plan approved;
+    private final String planId;
+    private final boolean isStage;
+    private final ApplyBackups backups;
+    private final TopologyComparison comparison;
+    private final PlanTopology source;
+    private final LiveTopology topology;
+    private final ApplyHosts hosts;
+    private final ApplyCluster cluster;
+
+    /** The plan that is in effect when the run begins: the approved one, or a successor from the journal. */
+    private final Plan plan;
+
+    /** The plan that is in effect when the engine has ended. */
+    private Plan lastPlan;
+
+    private Duration approvalTime = Duration.ZERO;
+    private @Nullable ServerRuntime chosenDriver;
+    private @Nullable Checked checked;
+    private Optional<LocalCluster> changedLab = Optional.empty();
+
+    /** The entries of an earlier run whose journal is missing; they go into the new journal. */
+    private List<Entry> reconstructed = List.of();
+
+    /** What {@link #check} has found. */
+    private record Checked(
+            ClusterSnapshot snapshot, Decision decision, LostServerCheck lostServers, boolean resumesFromJournal) {}
+
+    ClusterApply(ApplyRun.Context context, ApplicablePlan.OfCluster saved) throws ApplyFailure, CredentialsException {
+        this.console = context.console();
+        this.options = context.options();
+        this.journal = context.journal();
+        this.progress = journal.progress;
+        this.comparison = saved.comparison();
+        this.planId = saved.id();
+        this.isStage = saved.isStage();
+        this.approved = options.exact() && saved.plan().limits() != null
+                ? saved.plan().withLimits(ApprovalLimits.EXACT)
+                : saved.plan();
+        this.backups = new ApplyBackups(saved.plan(), options.backups());
+        this.plan = SuccessorJournal.findCurrentPlan(approved, progress);
+        this.lastPlan = plan;
+        var search = new ClusterTopology(chooseSiteView(), options, approved, progress);
+        LiveTopology found = search.find();
+        this.source = search.source();
+        this.hosts = new ApplyHosts(console, plan, found, source.file());
+        this.topology = hosts.topology();
+        this.cluster =
+                new ApplyCluster(options.connection(), console, found.topology(), plan, backups, context.lockHolder());
+    }
+
+    /** A plan that was created for one mirrored site alone must not let that site accept writes. */
+    private Console chooseSiteView() throws ApplyFailure, CredentialsException {
+        if (isStage || console.siteView() == null) {
+            return console;
+        }
+        if (PlanGoal.of(plan)
+                .startRequest()
+                .filter(Scenario.Start::deniesWrites)
+                .isPresent()) {
+            return WriteDenial.impose(console);
+        }
+        var search = new ClusterTopology(console, options, approved, progress);
+        LiveTopology found = search.find();
+        return WriteDenial.preserve(console, found, search.source().file().toString());
+    }
+
+    @Override
+    public Approvable approvable() {
+        return new Approvable.OfCluster(plan);
+    }
+
+    @Override
+    public PlanTopology topologySource() {
+        return source;
+    }
+
+    @Override
+    public BooleanSupplier chooseDriver() throws ApplyFailure, CredentialsException {
+        var drivers = new DriverFactory(console, options, plan, planId, topology, progress);
+        ServerRuntime driver = drivers.createDriver();
+        chosenDriver = driver;
+        drivers.checkCompiledFilesAreCurrent(source.file().toString());
+        return driver::copies;
+    }
+
+    private ServerRuntime driver() {
+        return Objects.requireNonNull(chosenDriver);
+    }
+
+    private Checked checked() {
+        return Objects.requireNonNull(checked);
+    }
+
+    private LiveReplanner replanner() {
+        return new LiveReplanner(console, approved, topology, cluster, backups);
+    }
+
+    @Override
+    public Optional<String> check() throws ApplyFailure, QueryFault, CredentialsException {
+        backups.verifyPending(plan, progress);
+        SortedSet<String> accounts = requiredAccounts();
+        cluster.connectAccounts(accounts);
+        LostServerCheck lostServers = probeLostServers();
+        if (!plan.needsRunningCluster() && takesLock() && !hosts.areLocalProcesses()) {
+            cluster.alsoCheck(hosts.lock());
+        }
+        hosts.checkStartIsSafe();
+        ClusterSnapshot snapshot = lockAndObserve();
+        boolean resumesFromJournal = mayHaveChangedCluster();
+        Decision decision = checkPlanFitsCluster(snapshot);
+        if (decision instanceof Decision.NothingToDo nothing) {
+            return Optional.of(nothing.reason());
+        }
+        hosts.runPreflight(driver(), progress);
+        checkCredentials(accounts, snapshot);
+        checked = new Checked(snapshot, decision, lostServers, resumesFromJournal);
+        return Optional.empty();
+    }
+
+    private ApplyReport reportOn(Plan reported) {
+        return new ApplyReport(console, options, reported);
+    }
+
+    @Override
+    public void printDryRun() {
+        if (checked().decision() instanceof Decision.Replace replacement) {
+            console.say(
+                    "`apply` would use a successor plan within the approval, because " + replacement.reason() + ".");
+            reportOn(replacement.successor()).printDryRun(checked().snapshot(), new Progress());
+        } else {
+            reportOn(plan).printDryRun(checked().snapshot(), progress);
+        }
+    }
+
+    /** Refuses while a server that the plan treats as lost responds at its own address, whichever URL was given. */
+    @Override
+    public void confirm(Duration timeToApprove) throws ApplyFailure, CredentialsException {
+        approvalTime = timeToApprove;
+        LostServerCheck lostServers =
+                approvalTime.compareTo(ApplyRun.MAX_CHECK_AGE) > 0 ? probeLostServers() : checked().lostServers();
+        Optional<String> alive = lostServers.findRefusal(plan, checked().snapshot());
+        if (alive.isPresent()) {
+            throw ApplyFailure.refused(Reason.LOST_SERVER_RESPONDS, "%s", alive.get());
+        }
+    }
+
+    @Override
+    public void prepare() throws ApplyFailure, QueryFault, CredentialsException {
+        if (!checked().resumesFromJournal()) {
+            takeRequestedBackup(checked().snapshot());
+        }
+        changedLab = topology.localCluster()
+                .filter(lab -> PlanGoal.of(plan).changesTopology() || !hasAllServers(lab, topology));
+        try {
+            if (changedLab.isPresent()) {
+                changedLab.get().beginChange(console, topology, source.file());
+            }
+        } catch (LocalServerException e) {
+            throw labFailure(e);
+        }
+    }
+
+    private static ApplyFailure labFailure(LocalServerException cause) {
+        return ApplyFailure.stopped(Reason.LAB_FAILED, "%s", cause.getMessage());
+    }
+
+    private boolean takesLock() {
+        // A failover holds the lock of the surviving site, and must not wait for that of the lost one.
+        return !options.dryRun() && !options.noLock() && !PlanGoal.of(plan).fencesForPromotion();
+    }
+
+    /** Takes the cluster lock unless the options say otherwise, refuses a split cluster, and returns a snapshot. */
+    private ClusterSnapshot lockAndObserve()
+            throws ApplyFailure, QueryFault, CredentialsException {
+        var splitBrain = new SplitBrainPreflight(
+                topology, options.connection().findCredentials(console, topology.topology()), console.clock());
+        ClusterSnapshot snapshot = takesLock() ? cluster.look() : cluster.lookWithAccounts();
+        if (!plan.needsRunningCluster() && snapshot.servers().isEmpty()) {
+            return snapshot;
+        }
+        if (takesLock()) {
+            cluster.lock();
+            LOG.debug("Acquired the cluster lock");
+            snapshot = cluster.lookWithAccounts(); // the previous holder may have changed the cluster until now
+        }
+        Optional<String> refusal = splitBrain.findRefusal(snapshot);
+        if (refusal.isPresent()) {
+            throw ApplyFailure.refused(Reason.SPLIT_BRAIN, "%s", refusal.get());
+        }
+        return snapshot;
+    }
+
+    /**
+     * Refuses a stale plan. If the cluster shows an earlier run whose journal is missing, adds that run to the
+     * progress.
+     */
+    private Decision checkPlanFitsCluster(ClusterSnapshot snapshot) throws ApplyFailure, QueryFault {
+        LiveReplanner replanner = replanner();
+        if (!PlanGoal.of(plan).canBePlannedAgain()) {
+            return new Decision.Apply(); // It was checked against the hosts, and each of its steps is safe to repeat.
+        }
+        boolean resumesFromJournal = mayHaveChangedCluster();
+        PlanInput input = replanner.inputFor(snapshot);
+        var selection = new PlanSelection(
+                comparison,
+                plan,
+                topology,
+                input,
+                new StalePlanRefusal(plan, snapshot, options.commandArguments(source.file())));
+        var forecast = new MessageForecast(
+                input, LiveStreamContents.provider(replanner.cluster().accounts()));
+        selection.checkStreams(progress, forecast);
+        if (!resumesFromJournal) {
+            reconstructed = reconstructProgress(replanner, snapshot);
+        }
+        LOG.debug("Resumes from the journal: {}; reconstructed entries: {}", resumesFromJournal, reconstructed.size());
+        selection.checkConfigurations(progress, Progress.of(reconstructed));
+        if (resumesFromJournal) {
+            selection.checkResumedRun(progress);
+            return new Decision.Apply();
+        }
+        if (reconstructed.isEmpty()) {
+            String pauseAfter = options.pauseAfter();
+            return selection.checkNewRun(progress, pauseAfter == null ? null : new StepId(pauseAfter));
+        }
+        reconstructed.forEach(progress::add);
+        selection.checkResumedRun(progress);
+        console.say("This plan is partly applied, but its journal is missing. Resuming from the state of the cluster.");
+        return new Decision.Apply();
+    }
+
+    private void takeRequestedBackup(ClusterSnapshot snapshot)
+            throws ApplyFailure, QueryFault {
+        String directory = options.backupTo();
+        if (directory == null) {
+            return;
+        }
+        var backup = new BackupBeforeApply(console, options.connection(), topology.topology());
+        if (mayHaveChangedCluster()) {
+            backup.takeUnlessPresent(directory, snapshot);
+        } else {
+            backup.take(directory, snapshot);
+        }
+    }
+
+    private List<Entry> reconstructProgress(LiveReplanner replanner, ClusterSnapshot snapshot) {
+        return ObservedProgress.reconstruct(
+                plan,
+                replanner.topology().topology().backbone(),
+                snapshot,
+                replanner.endCheckFor(plan),
+                console.clock().now());
+    }
+
+    /** A lab lacks servers of the topology after a new generation of them was declared. */
+    private static boolean hasAllServers(LocalCluster lab, LiveTopology topology) {
+        return topology.topology()
+                .backbone()
+                .all()
+                .allMatch(declared -> lab.servers().stream()
+                        .anyMatch(server -> server.name().equals(declared.name()) && server.role() == declared.role()));
+    }
+
+    private LostServerCheck probeLostServers() throws CredentialsException {
+        return new LostServerCheck(topology, options.connection().findCredentials(console, topology.topology()));
+    }
+
+    /** Returns whether an earlier run may have changed the cluster, and not only its hosts. */
+    private boolean mayHaveChangedCluster() {
+        return progress.hasAnyRepair()
+                || (progress.successors() > 0 && progress.hasAnyCall())
+                || plan.steps().stream().anyMatch(s -> !s.action().changesOnlyHosts() && progress.wasCalled(s.id()));
+    }
+
+    @Override
+    public Entry.Opened journalHeader(Instant now) {
+        return PlanGoal.of(plan).journalHeader(planId, now);
+    }
+
+    @Override
+    public List<Entry> reconstructedEntries() {
+        return reconstructed;
+    }
+
+    @Override
+    public void printStart() {
+        reportOn(plan).printStart(planId, progress, journal.name);
+    }
+
+    @Override
+    public Engine.End run(Consent consent, @Nullable StepId pauseAfter) throws ApplyFailure, RecorderFault {
+        LiveReplanner replanner = replanner();
+        // The update of a leaderless stream returns only after its election, so no call may have to wait for a thread.
+        ExecutorService threads = Threads.growingPool("apply");
+        try {
+            var setup = new Engine.Setup(
+                    approved,
+                    topology.topology(),
+                    cluster,
+                    driver(),
+                    journal::write,
+                    console.clock(),
+                    console,
+                    replanner.endCheckFor(approved),
+                    consent,
+                    Objects.requireNonNullElse(options.moves(), DEFAULT_MOVES),
+                    options.moveMegabytes() * BYTES_PER_MEGABYTE,
+                    Objects.requireNonNullElse(options.moves(), DEFAULT_RECOVERING_GROUPS));
+            var engine = new ReplanningEngine(setup, progress, threads, replanner);
+            if (checked().decision() instanceof Decision.Replace replacement) {
+                engine.continueWith(replacement.successor(), replacement.reason());
+            }
+            Engine.End end = engine.run(pauseAfter);
+            lastPlan = engine.currentPlan();
+            return end;
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
+    @Override
+    public void printFinished(List<String> violations) {
+        if (!isStage || !violations.isEmpty()) {
+            reportOn(lastPlan).printFinished(progress, violations);
+        }
+        reportOn(lastPlan).logDuration(progress, approvalTime);
+    }
+
+    @Override
+    public void complete() throws ApplyFailure, QueryFault, CredentialsException {
+        try {
+            if (changedLab.isPresent() && PlanGoal.of(plan).changesEntireTopology()) {
+                changedLab.get().completeChange(console, topology, source.file());
+            }
+        } catch (LocalServerException e) {
+            throw labFailure(e);
+        }
+        new StoreBackupCompletion(console, options, approved, driver()).run();
+        reportOn(plan).printUnfencedServers(topology, source.file());
+        if (!isStage) {
+            reportOn(plan).printNextCommand(source.file());
+        }
+    }
+
+    @Override
+    public String explain(ApplyFailure failure) {
+        return new ReplanCommand(options, approved, source.file(), progress).appendTo(failure);
+    }
+
+    @Override
+    public void close() {
+        try (hosts) {
+            cluster.close();
+        }
+    }
+
+    /** Returns the accounts in which the remaining steps act. */
+    private SortedSet<String> requiredAccounts() {
+        return RequiredCredentials.accounts(plan.steps().stream()
+                .filter(step -> !progress.isDone(step.id()))
+                .toList());
+    }
+
+    private void checkCredentials(SortedSet<String> accounts, ClusterSnapshot snapshot)
+            throws ApplyFailure, QueryFault {
+        var credentials = new AccountCredentials(cluster, accounts);
+        credentials.requirePresent(
+                PlanGoal.of(plan).changesTopology()
+                        ? ""
+                        : "\nOr create the plan again on this machine. It then leaves these accounts to their owners.");
+        if (!snapshot.servers().isEmpty()) { // Otherwise the plan starts the cluster.
+            credentials.requireAccepted(account ->
+                    snapshot.ownClusterServers().stream().anyMatch(server -> Observer.lacksAccount(server, account)));
+        }
+    }
+}

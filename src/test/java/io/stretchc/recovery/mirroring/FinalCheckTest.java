@@ -1,0 +1,87 @@
+package io.stretchc.recovery.mirroring;
+
+import java.util.List;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.language.diag.StretchcException;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+import static io.stretchc.recovery.mirroring.ModelSites.EAST;
+import static io.stretchc.recovery.mirroring.ModelSites.JOBS;
+import static io.stretchc.recovery.mirroring.ModelSites.ORDERS;
+import static io.stretchc.recovery.mirroring.ModelSites.SETTINGS;
+import static io.stretchc.recovery.mirroring.ModelSites.STREAMS;
+import static io.stretchc.recovery.mirroring.ModelSites.WEST;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+class FinalCheckTest {
+    @Test
+    void failbackThatLeavesAStreamWithoutAMirrorFails() throws StretchcException {
+        ModelOperator operator = Situation.FAILBACK.arrange();
+        operator.sites.stored(EAST).remove(SETTINGS);
+
+        assertThat(new ModelApply(operator, operator.plan().without(Stage.Kind.CREATE_MIRRORS).without(Stage.Kind.AWAIT_MIRRORS)).run())
+                .singleElement()
+                .asString()
+                .contains("IV503", "OPS/KV_SETTINGS", "has no mirror");
+    }
+
+    @Test
+    void consumerThatStaysPausedFails() throws StretchcException {
+        ModelOperator operator = Situation.FAILOVER.arrange();
+        operator.removeLeaderOfConsumer(WEST);
+
+        assertThat(new ModelApply(operator, operator.planWithout(EAST)).run())
+                .singleElement()
+                .asString()
+                .contains("IV502", "Consumers are paused");
+    }
+
+    @Test
+    void streamThatThePlanLeavesOutIsOnlyAWarning() throws StretchcException {
+        ModelOperator operator = Situation.FAILOVER.arrange();
+        operator.sites.leaderless.add(SETTINGS);
+        var apply = new ModelApply(operator, operator.planWithout(EAST));
+
+        assertThat(apply.run()).isEmpty();
+
+        assertThat(apply.coordinator.warnings()).singleElement().asString().contains("OPS/KV_SETTINGS", "--lost east");
+    }
+
+    @Test
+    void whatCannotBeObservedDoesNotPass() throws StretchcException {
+        ModelOperator operator = Situation.FAILBACK.arrange();
+        var apply = new ModelApply(operator, operator.plan());
+        assertThat(apply.run()).isEmpty();
+
+        operator.sites.hidden.add(EAST);
+        assertThat(apply.coordinator.verify().violations()).singleElement().asString().contains("`east` is unreachable");
+
+        operator.sites.hidden.clear();
+        operator.sites.leaderless.add(ORDERS);
+        assertThat(apply.coordinator.verify().violations()).singleElement().asString().startsWith("Unknown: stream APP/ORDERS");
+
+        operator.sites.leaderless.clear();
+        operator.sites.observationsToFail = Integer.MAX_VALUE;
+        assertThat(apply.coordinator.verify().violations()).singleElement().asString().startsWith("Unknown: the sites");
+    }
+
+    @Test
+    void streamsMayHaveTheirElectionsInTurn() throws StretchcException {
+        ModelOperator start = Situation.SWITCHOVER.arrange();
+        ModelOperator.Saved plan = start.plan();
+        start.apply(plan);
+        ModelOperator operator = start.on(new ModelSites(start.sites) {
+            @Override
+            public MirroredState observe(List<SiteName> sites) throws QueryFault {
+                StreamId next = leaderless.contains(ORDERS) ? SETTINGS : ORDERS;
+                leaderless.clear();
+                leaderless.add(next);
+                return super.observe(sites);
+            }
+        });
+
+        assertThat(new ModelApply(operator, plan).coordinator.verify().violations()).isEmpty();
+    }
+}

@@ -1,0 +1,40 @@
+package io.stretchc.recovery.mirroring;
+
+import io.stretchc.recovery.run.ApplyFailure;
+import java.util.ArrayList;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import java.util.List;
+import io.stretchc.recovery.run.Recorder;
+import io.stretchc.language.diag.StretchcException;
+
+/** One run of {@code apply} on {@link ModelSites}, with the checks before and after its stages. */
+final class ModelApply {
+    final Coordinator coordinator;
+    final List<String> output = new ArrayList<>();
+    private final ModelOperator operator;
+
+    ModelApply(ModelOperator operator, ModelOperator.Saved saved) {
+        this(operator, saved, saved.journal()::add);
+    }
+
+    ModelApply(ModelOperator operator, ModelOperator.Saved saved, Recorder journal) {
+        this.operator = operator;
+        operator.sites.applied = saved.topology();
+        this.coordinator = new Coordinator(
+                new Coordinator.Setup(saved.plan(), saved.topology(), operator.sites, journal, operator.sites, output::add),
+                saved.journal());
+    }
+
+    /** Returns the violations that the verification has found. */
+    @CanIgnoreReturnValue
+    List<String> run() throws StretchcException {
+        coordinator.checkApproval(new ModelSitePlanner(operator.sites, operator.topology()));
+        try {
+            coordinator.run(null);
+        } catch (Recorder.RecorderFault e) {
+            throw coordinator.restoreWritesWithoutJournal(
+                    ApplyFailure.stopped(ApplyFailure.Reason.JOURNAL_UNWRITABLE, "%s", e.getMessage()));
+        }
+        return coordinator.verify().violations();
+    }
+}
