@@ -211,12 +211,22 @@ final class MirroredApply implements ApplyTarget {
             }
             Verification result = coordinator.verify();
             verification = result;
-            long millis = Duration.ofNanos(console.clock().nanos() - startNanos).toMillis();
-            journal.write(new Entry.Finished(console.clock().now(), millis, 0, result.violations()));
-            return new Engine.End.Finished(result.violations());
+            return finish(result.violations(), startNanos);
+        } catch (ApplyFailure e) {
+            Stage last = plan.stages().get(plan.stages().size() - 1);
+            if (!sitePlans.hasFailedChecks(last)) {
+                throw e;
+            }
+            return finish(List.of(Messages.format("The verification of site `%s` has failed.", last.site())), startNanos);
         } finally {
             coordinator.warnings().forEach(warning -> console.say("Warning: " + warning));
         }
+    }
+
+    private Engine.End finish(List<String> violations, long startNanos) throws RecorderFault {
+        long millis = Duration.ofNanos(console.clock().nanos() - startNanos).toMillis();
+        journal.write(new Entry.Finished(console.clock().now(), millis, 0, violations));
+        return new Engine.End.Finished(violations);
     }
 
     /** Only a verification that has passed has seen all streams of the sites, as the outcome needs. */
@@ -235,7 +245,8 @@ final class MirroredApply implements ApplyTarget {
     @Override
     public void complete() {
         if (plan.finalRoles().isPresent()) { // Otherwise the outcome has named `plan`.
-            console.say("Next: stretchc status " + options.commandArguments(source.file()));
+            String command = plan.defersChanges() ? "plan " : "status ";
+            console.say("Next: stretchc " + command + options.commandArguments(source.file()));
         }
     }
 

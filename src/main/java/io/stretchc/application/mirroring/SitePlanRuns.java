@@ -1,5 +1,6 @@
 package io.stretchc.application.mirroring;
 
+import org.jspecify.annotations.Nullable;
 import io.stretchc.application.apply.ApplicablePlan;
 import io.stretchc.application.apply.ApplyOptions;
 import io.stretchc.application.apply.ApplyRun;
@@ -35,6 +36,7 @@ final class SitePlanRuns {
     private final MirroredFile file;
     private final String journalName;
     private Consent consent = new Consent("id", "", new TreeMap<>(), Consent.Copies.MADE);
+    private @Nullable Stage withFailedChecks;
 
     /**
      * Prepares the runs.
@@ -51,6 +53,11 @@ final class SitePlanRuns {
     /** Passes on what the operator has attested. */
     void setConsent(Consent given) {
         consent = given;
+    }
+
+    /** Returns whether the plan of this stage has run to its end, and its verification has failed. */
+    boolean hasFailedChecks(Stage stage) {
+        return stage.equals(withFailedChecks);
     }
 
     void apply(Stage stage) throws ApplyFailure, QueryFault, RecorderFault {
@@ -72,6 +79,7 @@ final class SitePlanRuns {
             throw QueryFault.login(e.getMessage());
         }
         if (code != ExitCode.OK) {
+            withFailedChecks = code == ExitCode.DIFFERENT ? stage : null;
             throw new ApplyFailure(
                     code == ExitCode.REFUSED ? ApplyFailure.Kind.REFUSED : ApplyFailure.Kind.STOPPED,
                     ApplyFailure.Reason.SITE_PLAN_FAILED,

@@ -119,18 +119,21 @@ record FinalCheck(Coordinator.Setup setup, Observations observations, Consumer<S
     }
 
     private boolean isViolation(MirroringProblem problem) {
-        MirroredPlan plan = setup.plan();
         Kind kind = problem.kind();
-        if (plan.stages().stream()
-                .allMatch(stage -> stage.kind().isSitePlan() || stage.kind() == Stage.Kind.MOVE_CLIENTS)) {
+        if (hasOnlySitePlans()) {
             return CONCERNS_OF_SITE_PLANS.contains(kind);
         }
         return switch (kind) {
             case SWITCHOVER_PENDING -> false; // After a failover, or if the plan has left it to the next one.
-            case NO_STANDBY -> !plan.finalRoles().orElseThrow().isStandbyLost();
+            case NO_STANDBY -> !setup.plan().finalRoles().orElseThrow().isStandbyLost();
             case NOT_COMPARED -> problem.stream() != null;
             default -> kind.invariant().isPresent();
         };
+    }
+
+    private boolean hasOnlySitePlans() {
+        return setup.plan().stages().stream()
+                .allMatch(stage -> stage.kind().isSitePlan() || stage.kind() == Stage.Kind.MOVE_CLIENTS);
     }
 
     private static Unmet toUnmet(MirroringProblem problem) {
@@ -142,8 +145,10 @@ record FinalCheck(Coordinator.Setup setup, Observations observations, Consumer<S
                 .orElseGet(() -> unknown(problem.stream(), subject + ": " + problem.text()));
     }
 
-    private static Stream<Unmet> findIncompleteSites(MirroredState state) {
+    private Stream<Unmet> findIncompleteSites(MirroredState state) {
         return state.sites().values().stream()
+                .filter(site -> !hasOnlySitePlans()
+                        || setup.plan().stages().stream().anyMatch(stage -> stage.site().equals(site.site())))
                 .flatMap(site -> site.evidence().unknownReason().stream()
                         .map(reason ->
                                 unknown(null, Messages.format("streams of site `%s` may be missing: %s.", site.site(), reason))));
