@@ -30,6 +30,8 @@ public enum ErrorCode {
     RESTORE_NAME_IN_USE(10130),
     /** A consumer cannot be updated because it does not exist. */
     CONSUMER_DOES_NOT_EXIST(10149),
+    /** The {@code inactive_threshold} of a consumer is above the one in the {@code consumer_limits} of its stream. */
+    INACTIVE_THRESHOLD_EXCEEDS_LIMIT(10153),
 
     /** The servers have the stream but refuse to serve it, for example after a downgrade (2.12.15). */
     STREAM_OFFLINE(10194),

@@ -61,6 +61,9 @@ public record MirroringProblem(Kind kind, @Nullable StreamId stream, long messag
         /** The copy of a consumer cannot have the deliver policy of its original. */
         @JsonProperty("consumer_policy_replaced")
         CONSUMER_POLICY_REPLACED(Health.HEALTHY, null),
+        /** A stream or one of its consumers has a setting that the standby cannot take over. */
+        @JsonProperty("unsupported")
+        UNSUPPORTED(Health.HEALTHY, null),
         @JsonProperty("deletions_not_mirrored")
         DELETIONS_NOT_MIRRORED(Health.HEALTHY, null),
         @JsonProperty("undeclared")

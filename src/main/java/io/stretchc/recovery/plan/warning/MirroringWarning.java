@@ -79,6 +79,59 @@ public sealed interface MirroringWarning extends PlanWarning {
         }
     }
 
+    record AcknowledgedMessagesRepeat(String consumer, long messages) implements MirroringWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                    Consumer `%s` receives up to %s acknowledged [message|messages] again: it resumes at its oldest
+                    unacknowledged one.""", consumer, messages);
+        }
+    }
+
+    record ConsumersExpireWithoutClients(List<String> consumers) implements MirroringWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                    %s [has|have] an `inactive_threshold`. nats-server deletes such a consumer unless its clients reach the new
+                    primary within that time after the opening.""", consumers);
+        }
+    }
+
+    record UndeclaredSettingsAreLost(StreamId stream, List<String> settings) implements MirroringWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                    Stream `%s` may lose %s: the new primary gets only the settings that the topology declares. Declare what
+                    its applications set.""", stream, settings);
+        }
+    }
+
+    record MessagesCopiedAgain(StreamId stream, List<StreamId> origins, SiteName site) implements MirroringWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                    Stream `%s` in site `%s` copies the messages of %s again, possibly from the first one, and even those that
+                    it has. Its consumers receive them again, so a work queue repeats finished jobs.""", stream, site, origins);
+        }
+    }
+
+    record MessageIdsNotRegistered(StreamId stream, List<StreamId> readers) implements MirroringWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                    Stream `%s` may store a message again that a publisher repeats: its message IDs are not registered, because
+                    %s would copy the placeholders. A `filter_subject` on the mirror or source avoids that.""", stream, readers);
+        }
+    }
+
+    record BatchesMayBeCut(List<StreamId> streams) implements MirroringWarning {
+        @Override
+        public String text() {
+            return Messages.format(
+                    "%s may end with a part of an atomic batch: a mirror copies a batch message by message.", streams);
+        }
+    }
+
     record ConsumersLackLeader(List<String> consumers) implements MirroringWarning {
         @Override
         public String text() {
