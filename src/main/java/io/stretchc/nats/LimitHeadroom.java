@@ -6,16 +6,20 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Raises the limits of a full stream for a while, so that temporary messages neither push others out nor are rejected. The
- * same update saves the original limits in the stream's metadata, where a later run finds them after an interruption.
+ * Raises the limits of a full stream for a while, so that temporary messages neither push others out nor are rejected. It
+ * records nothing in the stream: after an interruption, the opening gives the stream its declared limits.
  */
 final class LimitHeadroom {
     private static final String MAX_MESSAGES = "max_msgs";
     private static final String MAX_BYTES = "max_bytes";
-    private static final String ORIGINAL_PREFIX = "stretchc.original_";
+
+    /** Earlier versions saved the limits under these keys. */
+    private static final List<String> OBSOLETE_METADATA =
+            List.of("stretchc.original_max_msgs", "stretchc.original_max_bytes");
 
     private final JetStreamClient account;
     private final JsonNode state;
+    private final ObjectNode original;
     private ObjectNode config;
 
     /** Takes the response to {@code STREAM.INFO} for a stream to which no client publishes. */
@@ -23,6 +27,10 @@ final class LimitHeadroom {
         this.account = account;
         this.state = info.path("state");
         this.config = info.path("config").deepCopy();
+        this.original = config.deepCopy();
+        if (original.get("metadata") instanceof ObjectNode metadata) {
+            metadata.remove(OBSOLETE_METADATA);
+        }
     }
 
     /** Makes room for this many further messages and bytes. A stream that has it is left alone. */
@@ -36,22 +44,13 @@ final class LimitHeadroom {
     private static void raise(ObjectNode config, String limit, long needed) {
         long current = config.path(limit).asLong();
         if (current > 0 && current < needed) {
-            config.withObjectProperty("metadata")
-                    .putIfAbsent(ORIGINAL_PREFIX + limit, config.textNode(Long.toString(current)));
             config.put(limit, needed);
         }
     }
 
     /** Restores the original limits. The temporary messages must be gone, or the oldest messages are discarded. */
     void release() throws IOException {
-        ObjectNode restored = config.deepCopy();
-        for (String limit : List.of(MAX_MESSAGES, MAX_BYTES)) {
-            if (restored.path("metadata").has(ORIGINAL_PREFIX + limit)) {
-                JsonNode original = restored.withObjectProperty("metadata").remove(ORIGINAL_PREFIX + limit);
-                restored.put(limit, original.asLong());
-            }
-        }
-        update(restored, "the request for its original limits");
+        update(original, "the request for its original limits");
     }
 
     private void update(ObjectNode wanted, String description) throws IOException {

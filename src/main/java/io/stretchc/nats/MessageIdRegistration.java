@@ -1,5 +1,6 @@
 package io.stretchc.nats;
 
+import java.util.Comparator;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -44,6 +45,9 @@ public record MessageIdRegistration(
     private static final int MAX_IN_FLIGHT = 1000;
     private static final Duration ACK_TIMEOUT = Duration.ofSeconds(10);
 
+    /** A small {@code max_request_batch} takes a round trip for every few messages, while the streams are parked. */
+    private static final Duration MAX_READING_TIME = Duration.ofSeconds(20);
+
     /** An upper bound for what a stored placeholder takes besides its subject and its ID. */
     private static final int PLACEHOLDER_OVERHEAD_BYTES = 128;
 
@@ -83,13 +87,20 @@ public record MessageIdRegistration(
         long first = findStartOfWindow(info).orElse(end + 1);
         long start = Math.max(first, end - MAX_MESSAGES + 1);
         var config = ParsedStreamConfig.from(info.path("config"));
-        // In a stream with limits, each placeholder replaces the one before it, so that they need little room.
-        boolean isLimited = config.maxMessages() > 0 || config.maxBytes() > 0 || config.discardsNew();
-        Supplier<Headers> newHeaders = () -> isLimited ? new Headers().put("Nats-Rollup", "sub") : new Headers();
+        Reading reading = start > end ? new Reading(List.of(), /* isComplete= */ true) : readIds(start);
+        List<String> ids = reading.ids();
+        long fillers = minLastSequence - end - ids.size() > MAX_MESSAGES ? 0 : Math.max(0, minLastSequence - end);
+        String longestId = ids.stream()
+                .max(Comparator.comparingInt(id -> id.getBytes(UTF_8).length))
+                .orElse("0");
+        boolean replacesPrevious = needsRollups(config, longestId);
+        Supplier<Headers> newHeaders = replacesPrevious ? MessageIdRegistration::newRollupHeaders : Headers::new;
 
-        List<String> ids = start > end ? List.of() : readIds(start);
-        if (!ids.isEmpty() || minLastSequence > end) {
-            reserveRoom(headroom, ids);
+        if (!ids.isEmpty() || fillers > 0) {
+            // A leader counts the messages that are not stored yet towards the limits too.
+            long placeholders = replacesPrevious ? MAX_IN_FLIGHT + 1 : ids.size() + fillers;
+            int size = PLACEHOLDER_OVERHEAD_BYTES + (subject + longestId).getBytes(UTF_8).length;
+            headroom.reserve(placeholders, placeholders * size);
         }
         end = Math.max(
                 end,
@@ -101,18 +112,27 @@ public record MessageIdRegistration(
                     .limit(Math.max(0, minLastSequence - end))
                     .toList());
         }
+        if (!reading.isComplete()) {
+            return Optional.of(Messages.format(
+                    "only %s of its IDs could be read within %s s", ids.size(), MAX_READING_TIME.toSeconds()));
+        }
         return start > first && !ids.isEmpty()
                 ? Optional.of(Messages.format("only the IDs of its last %s messages were registered", MAX_MESSAGES))
                 : Optional.empty();
     }
 
-    /** A leader counts the messages that are not stored yet towards the limits too. */
-    private void reserveRoom(LimitHeadroom headroom, List<String> ids) throws IOException {
-        long placeholders = MAX_IN_FLIGHT + 1;
-        int longestId =
-                ids.stream().mapToInt(id -> id.getBytes(UTF_8).length).max().orElse(0);
-        int size = PLACEHOLDER_OVERHEAD_BYTES + subject.getBytes(UTF_8).length + longestId;
-        headroom.reserve(placeholders, placeholders * size);
+    /**
+     * In a stream with limits, each placeholder replaces the one before it, so that they need little room. The header for
+     * that counts towards {@code max_msg_size}.
+     */
+    private static boolean needsRollups(ParsedStreamConfig config, String longestId) {
+        long size = newRollupHeaders().put(ID_HEADER, longestId).serializedLength();
+        return (config.maxMessages() > 0 || config.maxBytes() > 0 || config.discardsNew())
+                && (config.maxMessageSize() == 0 || size <= config.maxMessageSize());
+    }
+
+    private static Headers newRollupHeaders() {
+        return new Headers().put("Nats-Rollup", "sub");
     }
 
     private Optional<Long> findStartOfWindow(JsonNode info) throws QueryFault {
@@ -126,18 +146,24 @@ public record MessageIdRegistration(
         return hasRecentMessages ? reader.findSince(start).map(StoredMessage::sequence) : Optional.empty();
     }
 
-    private List<String> readIds(long start) throws IOException, JetStreamApiException, QueryFault {
+    private record Reading(List<String> ids, boolean isComplete) {}
+
+    private Reading readIds(long start) throws IOException, JetStreamApiException, QueryFault {
         long last = reader.findLastStored().map(StoredMessage::sequence).orElse(0L);
         var ids = new LinkedHashSet<String>();
+        long deadline = System.nanoTime() + MAX_READING_TIME.toNanos();
         try (var scan = new MessageScan(
                 account, reader.stream(), start, last, MessageScan.Content.HEADERS, concurrentStreams)) {
             for (Optional<Message> message = scan.next(); message.isPresent(); message = scan.next()) {
                 message.map(Message::getHeaders)
                         .map(headers -> headers.getFirst(ID_HEADER))
                         .ifPresent(ids::add);
+                if (System.nanoTime() - deadline > 0) {
+                    return new Reading(List.copyOf(ids), /* isComplete= */ false);
+                }
             }
         }
-        return List.copyOf(ids);
+        return new Reading(List.copyOf(ids), /* isComplete= */ true);
     }
 
     /** Returns the highest sequence that was acknowledged. */

@@ -1,5 +1,7 @@
 package io.stretchc.nats;
 
+import io.nats.client.api.ConsumerInfo;
+import io.stretchc.cluster.observe.ErrorCode;
 import io.nats.client.ConsumerContext;
 import io.nats.client.FetchConsumeOptions;
 import io.nats.client.FetchConsumer;
@@ -69,21 +71,39 @@ final class MessageScan implements AutoCloseable {
         this.account = account;
         this.stream = stream;
         this.lastSequence = lastSequence;
-        ConsumerConfiguration configuration = ConsumerConfiguration.builder()
+        ConsumerConfiguration.Builder configuration = ConsumerConfiguration.builder()
                 .deliverPolicy(DeliverPolicy.ByStartSequence)
                 .startSequence(firstSequence)
                 .headersOnly(content == Content.HEADERS)
                 .ackPolicy(AckPolicy.None)
                 .memStorage(true)
-                .numReplicas(1)
-                .inactiveThreshold(INACTIVE_THRESHOLD)
-                .build();
-        consumer = account.management().createConsumer(stream, configuration).getName();
+                .numReplicas(1);
+        ConsumerInfo created = createConsumer(account, stream, configuration);
+        consumer = created.getName();
         context = account.connection().getConsumerContext(stream, consumer, account.options());
+        // The server gives each consumer its `max_request_batch`, and serves no larger request.
+        long maxBatch = created.getConsumerConfiguration().getMaxBatch();
         batchOptions = FetchConsumeOptions.builder()
-                .max(BYTES_IN_FLIGHT / concurrentScans, BATCH_MESSAGES)
+                .max(BYTES_IN_FLIGHT / concurrentScans, maxBatch > 0 ? (int) Math.min(maxBatch, BATCH_MESSAGES) : BATCH_MESSAGES)
                 .expiresIn(TIMEOUT.toMillis())
                 .build();
+    }
+
+    private static ConsumerInfo createConsumer(
+            JetStreamClient account, String stream, ConsumerConfiguration.Builder configuration)
+            throws IOException, JetStreamApiException {
+        ConsumerConfiguration withLimitOfStream = configuration.build();
+        try {
+            return account.management()
+                    .createConsumer(
+                            stream,
+                            configuration.inactiveThreshold(INACTIVE_THRESHOLD).build());
+        } catch (JetStreamApiException e) {
+            if (e.getApiErrorCode() != ErrorCode.INACTIVE_THRESHOLD_EXCEEDS_LIMIT.number()) {
+                throw e;
+            }
+            return account.management().createConsumer(stream, withLimitOfStream);
+        }
     }
 
     /** Returns the next message; empty after the last one. */

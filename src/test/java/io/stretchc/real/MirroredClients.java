@@ -51,7 +51,7 @@ final class MirroredClients {
     static final String STREAM = "ORDERS";
     static final String DECLARED_CONSUMER = "billing";
 
-    /** A consumer that only an application knows, with a deliver policy that nats-server cannot reset. */
+    /** A consumer that only an application knows. */
     static final String UNDECLARED_CONSUMER = "audit";
 
     /** The writer that repeats a message, in one site after the other, until it is acknowledged. */
@@ -202,7 +202,8 @@ final class MirroredClients {
     private static ConsumerConfiguration durable(String name) {
         return ConsumerConfiguration.builder()
                 .durable(name)
-                .deliverPolicy(DeliverPolicy.New)
+                .deliverPolicy(DeliverPolicy.ByStartSequence)
+                .startSequence(1)
                 .ackPolicy(AckPolicy.Explicit)
                 .ackWait(Duration.ofSeconds(5))
                 .build();

@@ -1,5 +1,10 @@
 package io.stretchc.compiler.check;
 
+import io.stretchc.language.jetstream.DeclaredSettings;
+import io.stretchc.platform.text.Messages;
+import java.util.Set;
+import io.stretchc.compiler.compile.StreamRequest;
+import io.stretchc.compiler.mirroring.UnsupportedSetting;
 import io.stretchc.compiler.mirroring.StreamForms;
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Path;
@@ -15,6 +20,13 @@ import java.util.stream.Stream;
 
 /** Checks that the mirror of a stream can take the place of its origin. */
 record PromotionRules(StreamSpec stream, Path path, Diagnostics diagnostics) {
+
+    /** The unsupported settings that are errors. The others are warnings, since topologies with them can be deployed. */
+    private static final Set<String> REJECTED_SETTINGS =
+            Set.of("retention", "allow_msg_counter", "allow_msg_schedules", "sealed", "first_seq", "mirror", "sources");
+
+    /** {@link MirroringRules} rejects the first on every stream, and {@link StreamRules} the second without a mirror. */
+    private static final Set<String> REPORTED_ELSEWHERE = Set.of(StreamRequest.PLACEMENT_CLUSTER, "mirror_direct");
 
     static void check(Topology topology, Diagnostics diagnostics) {
         topology.streamsByPath().forEach((path, stream) -> {
@@ -51,52 +63,35 @@ record PromotionRules(StreamSpec stream, Path path, Diagnostics diagnostics) {
     }
 
     private void checkSettings() {
-        switch (stream.config().retention()) {
-            case "workqueue" ->
-                reject("retention", "the mirror of a work queue keeps finished jobs, and cannot become a work queue");
-            case "interest" ->
-                reject(
-                        "retention",
-                        "the mirror of an interest stream keeps the messages that its consumers have acknowledged");
-            default -> {}
-        }
-        rejectIfSet("allow_msg_counter", "nats-server enables counters neither on a mirror nor at its promotion");
-        rejectIfSet("allow_msg_schedules", "a mirror does not track schedules");
-        rejectIfSet("sealed", "a sealed stream can be neither parked nor promoted");
-        rejectIfSet("first_seq", "a mirror cannot have a first sequence, and no update can add one");
-        rejectIfSet("mirror", "it is a mirror itself, and no update can change the origin of a mirror");
-        rejectIfSet("sources", "its sources would continue to write after it is parked");
-    }
+        DeclaredSettings settings = stream.config().settings();
+        for (UnsupportedSetting unsupported : UnsupportedSetting.ofStream(settings.toTree())) {
+            String key = settings.keyOf(unsupported.name());
+            if (REJECTED_SETTINGS.contains(unsupported.name())) {
+                diagnostics.add(Code.MR102, path.child(key), """
+                        The standby could not take over stream `%s`: %s.
 
-    private void rejectIfSet(String setting, String cause) {
-        if (stream.config().settings().isSet(setting)) {
-            reject(setting, cause);
+                        Remove `%s`, or set `mirroring: false` on the stream to keep its messages in one site.""", stream.qualifiedName(), unsupported.cause(), key);
+            } else if (!REPORTED_ELSEWHERE.contains(unsupported.name())) {
+                warn(Messages.format("stream `%s`", stream.qualifiedName()), path, unsupported);
+            }
         }
     }
 
-    private void reject(String setting, String cause) {
-        diagnostics.add(
-                Code.MR102,
-                path.child(stream.config().settings().keyOf(setting)),
-                """
-                The standby could not take over stream `%s`: %s.
+    private void warn(String subject, Path parent, UnsupportedSetting unsupported) {
+        Path setting = parent;
+        for (String key : unsupported.name().split("\\.", 2)) {
+            setting = setting.child(key);
+        }
+        diagnostics.add(Code.MR103, setting, """
+                A switchover is refused while %s has this `%s`: %s.
 
-                Remove `%s`, or set `mirroring: false` on the stream to keep its messages in one site.""",
-                stream.qualifiedName(),
-                cause,
-                stream.config().settings().keyOf(setting));
+                Change or remove it, or set `mirroring: false` on the stream to keep its messages in one site.""", subject, unsupported.name(), unsupported.cause());
     }
 
-    /** The limit of an account applies to each of its streams. */
     private void checkConsumerLimit(Topology topology) {
-        long accountLimit = topology.access().accounts().stream()
-                .filter(account -> account.name().equals(stream.account()))
-                .flatMap(account -> Stream.ofNullable(account.jetstream().maxConsumers()))
-                .findFirst()
-                .orElse(0);
         int declared = stream.presentConsumers().size();
-        if (LongStream.of(accountLimit, stream.config().settings().number("max_consumers"))
-                .anyMatch(limit -> limit > 0 && limit <= declared)) {
+        long limit = stream.config().settings().number("max_consumers");
+        if (UnsupportedSetting.leavesNoConsumer(topology, stream.account(), limit, declared)) {
             diagnostics.add(Code.MR102, path.child("consumers").key(), """
                     Stream `%s` could store duplicates after a promotion: `max_consumers` leaves no room for the consumer that reads its recent message IDs.
 
@@ -106,19 +101,21 @@ record PromotionRules(StreamSpec stream, Path path, Diagnostics diagnostics) {
 
     private void checkConsumers() {
         path.child("consumers").forEachItem(stream.consumers(), (consumer, consumerPath) -> {
-            String policy = consumer.settings().text("deliver_policy");
-            if (consumer.presence() == Presence.PRESENT && !ConsumerSpec.canBeReset(policy)) {
-                diagnostics.add(
-                        Code.MR102,
-                        consumerPath.child(consumer.settings().keyOf("deliver_policy")),
-                        """
-                        Consumer `%s` could not resume as declared after a promotion: nats-server cannot reset a consumer \
-                        with `deliver_policy: %s`.
-
-                        Use `all`, `by_start_sequence` or `by_start_time`.""",
-                        consumer.name(),
-                        policy);
+            if (consumer.presence() == Presence.PRESENT) {
+                UnsupportedSetting.ofConsumer(consumer.settings().toTree())
+                        .forEach(unsupported -> report(consumer, consumerPath, unsupported));
             }
         });
+    }
+
+    private void report(ConsumerSpec consumer, Path consumerPath, UnsupportedSetting unsupported) {
+        if (unsupported.name().equals("deliver_policy")) {
+            diagnostics.add(Code.MR102, consumerPath.child(unsupported.name()), """
+                    Consumer `%s` could not resume as declared after a promotion: %s.
+
+                    Use `all`, `by_start_sequence` or `by_start_time`.""", consumer.name(), unsupported.cause());
+        } else {
+            warn(Messages.format("consumer `%s`", consumer.name()), consumerPath, unsupported);
+        }
     }
 }

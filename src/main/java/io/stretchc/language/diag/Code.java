@@ -116,6 +116,7 @@ public enum Code {
     MR101(ERROR, "Topology cannot be mirrored"),
     MR102(ERROR, "Stream or consumer cannot be promoted"),
 
+    MR103(WARNING, "Setting prevents a switchover"),
     DU101(WARNING, "Acknowledged messages can be lost on power failure");
 
     private final Severity severity;

@@ -25,6 +25,7 @@ public record ApiSetting(
         Update update,
         Omitted omitted,
         Effect effect,
+        StandbyRule mirroring,
         List<String> aliases) {
 
     /** The type of a value. The API has sizes in bytes, and durations in nanoseconds. */
@@ -104,6 +105,11 @@ public record ApiSetting(
             return BooleanNode.FALSE;
         }
         return defaultText.isEmpty() ? MissingNode.getInstance() : TextNode.valueOf(defaultText);
+    }
+
+    /** Returns whether mirrored clusters support a value. The fields of a block have rules of their own. */
+    public boolean isSupportedByMirroring(JsonNode value) {
+        return !ApiValues.isSet(name, value) || mirroring.supports(value);
     }
 
     /** Returns the keys under which a topology may state the setting. */

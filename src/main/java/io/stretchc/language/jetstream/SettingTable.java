@@ -74,7 +74,8 @@ public record SettingTable(List<ApiSetting> settings) {
                 cells.get(6).equals("-")
                         ? ApiSetting.Effect.NONE
                         : ApiSetting.Effect.valueOf(cells.get(6).toUpperCase(Locale.ROOT)),
-                cells.subList(7, cells.size()));
+                StandbyRule.parse(cells.get(7)),
+                cells.subList(8, cells.size()));
     }
 
     private static Map<String, ApiSetting> indexByName(Collection<SettingTable> tables) {

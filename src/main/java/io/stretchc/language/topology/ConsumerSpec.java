@@ -35,8 +35,4 @@ public record ConsumerSpec(Presence presence, DeclaredSettings settings) {
                 .toList();
     }
 
-    /** Returns whether nats-server can move a consumer with this {@code deliver_policy} to a sequence (2.14, 2.15). */
-    public static boolean canBeReset(String deliverPolicy) {
-        return List.of("all", "by_start_sequence", "by_start_time").contains(deliverPolicy);
-    }
 }

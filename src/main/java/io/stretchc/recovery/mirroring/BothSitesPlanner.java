@@ -98,6 +98,13 @@ final class BothSitesPlanner {
         if (!isSwitchover) {
             handover.addUpkeep();
         }
+        List<Refusal> unsupported = isSwitchover ? new UnsupportedStreams(primary).findRefusals() : List.of();
+        if (!unsupported.isEmpty() && handover.isUnfinished()) {
+            draft.warn(new MirroringWarning.FurtherChangesDeferred(
+                    unsupported.get(0).problem()));
+            return draft.finish(operation, null);
+        }
+        unsupported.forEach(draft::refuse);
         if (!isSwitchover || draft.isRefused()) {
             return draft.finish(operation, null);
         }

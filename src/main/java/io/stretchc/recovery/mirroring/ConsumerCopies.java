@@ -1,5 +1,9 @@
 package io.stretchc.recovery.mirroring;
 
+import io.stretchc.compiler.compile.ConsumerLimits;
+import io.stretchc.compiler.mirroring.StreamForms;
+import io.stretchc.compiler.compile.StreamSettings;
+import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.compiler.compile.ConsumerEdit;
 import io.stretchc.recovery.steps.ConsumerAction;
 import java.util.List;
@@ -12,6 +16,7 @@ record ConsumerCopies(StageContext context) {
 
     StreamChanges findChanges() {
         StreamChanges.Builder changes = context.newChanges();
+        context.declaredStreams().forEach(declared -> removeConsumerLimits(declared, changes));
         context.mirrors().stream().filter(StageContext.Pair::hasLeaders).forEach(pair -> {
             pair.origin().consumers().stream()
                     .filter(consumer -> consumer.ackFloor().isPresent())
@@ -23,6 +28,15 @@ record ConsumerCopies(StageContext context) {
                             new ConsumerAction.DeleteConsumer(pair.mirror().id(), copy.name())));
         });
         return changes.build();
+    }
+
+    /** A mirror that was created with {@code consumer_limits} would give its threshold to every copy. */
+    private void removeConsumerLimits(StreamSpec declared, StreamChanges.Builder changes) {
+        context.here(declared)
+                .filter(mirror -> declared.isMirrored() && mirror.isMirror() && mirror.hasLeader())
+                .filter(mirror -> new StreamSettings(mirror.config()).has(ConsumerLimits.SETTING))
+                .ifPresent(mirror -> changes.edit(
+                        mirror, StreamForms.mirror(declared, context.otherSite()), List.of(ConsumerLimits.SETTING)));
     }
 
     /**
@@ -68,8 +82,12 @@ record ConsumerCopies(StageContext context) {
     }
 
     private void copy(SiteConsumer original, SiteStream mirror, StreamChanges.Builder changes) {
-        String config = original.configAsStandby(context.state().time());
+        String config = original.configOfCopy(context.state().time());
         long originalFloor = original.ackFloor().orElseThrow();
+        if (original.startsAtTime()) {
+            // nats-server takes a sequence before the first message for one before the start time.
+            originalFloor = Math.max(originalFloor, mirror.stored().firstSequence() - 1);
+        }
         SiteConsumer copy = mirror.consumer(original.name()).orElse(null);
         if (copy != null && copy.ackFloor().isEmpty()) {
             return; // It keeps its older position, which repeats messages but skips none.

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.mirroring;
 
+import java.util.List;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
@@ -30,6 +31,9 @@ public record MirrorStatus(
         BEHIND("behind"),
         @JsonProperty("unknown")
         UNKNOWN("unknown"),
+        /** The mirror is current, but cannot take the place of its origin: see {@link UnsupportedStreams}. */
+        @JsonProperty("unsupported")
+        UNSUPPORTED("unsupported"),
         /** The stream has {@code mirroring: false}. */
         @JsonProperty("opted_out")
         OPTED_OUT("opted out"),
@@ -50,6 +54,13 @@ public record MirrorStatus(
 
     static MirrorStatus withoutLag(StreamId stream, State state) {
         return new MirrorStatus(stream, state, null, null);
+    }
+
+    /** Returns this status, unless it says that a stream with an unsupported setting is protected. */
+    MirrorStatus qualifiedBy(List<MirroringProblem> unsupported) {
+        return state == State.CURRENT && unsupported.stream().anyMatch(problem -> stream.equals(problem.stream()))
+                ? new MirrorStatus(stream, State.UNSUPPORTED, missing, oldestMissing)
+                : this;
     }
 
     /** Returns the age of the oldest missing message: zero if none is missing, and empty if it is unknown. */

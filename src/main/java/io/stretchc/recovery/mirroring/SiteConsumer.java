@@ -1,5 +1,7 @@
 package io.stretchc.recovery.mirroring;
 
+import java.util.List;
+import io.stretchc.language.jetstream.SettingTable;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.cluster.snapshot.ConsumerState;
@@ -17,18 +19,44 @@ import java.util.OptionalLong;
  *
  * @param config its configuration, as JSON
  * @param ackFloor the stream sequence up to which it has acknowledged every message; empty without a leader
+ * @param ackedAboveFloor an upper bound for the later messages that it has acknowledged, and that a copy delivers again
  */
-public record SiteConsumer(String name, String config, OptionalLong ackFloor) {
+public record SiteConsumer(String name, String config, OptionalLong ackFloor, long ackedAboveFloor) {
 
     /** The end of the pause of a consumer whose site is not the primary. It tells that pause from any other. */
     static final Instant STANDBY_PAUSE = Instant.parse("2200-01-01T00:00:00Z");
 
+    private static final String INACTIVE_THRESHOLD = "inactive_threshold";
+    private static final String METADATA = "metadata";
+
+    /** The keys in the metadata of a copy that have the values of its original, until it opens. */
+    private static final String SAVED_THRESHOLD = "stretchc.original_inactive_threshold";
+
+    private static final String SAVED_PAUSE = "stretchc.original_pause_until";
+
+    private static final String SAVED_POLICY = "stretchc.original_deliver_policy";
+
+    /** Creates a consumer that has acknowledged its messages in order. */
+    public SiteConsumer(String name, String config, OptionalLong ackFloor) {
+        this(name, config, ackFloor, 0);
+    }
+
     static SiteConsumer of(ConsumerState consumer) {
         ConsumerState.Live live = consumer.live();
-        return new SiteConsumer(
-                consumer.name(),
-                consumer.json(),
-                live == null ? OptionalLong.empty() : OptionalLong.of(ackFloorOf(live)));
+        return live == null
+                ? new SiteConsumer(consumer.name(), consumer.json(), OptionalLong.empty())
+                : new SiteConsumer(
+                        consumer.name(),
+                        consumer.json(),
+                        OptionalLong.of(ackFloorOf(live)),
+                        countAckedAboveFloor(live));
+    }
+
+    /** Stream sequences also count filtered and deleted messages, and consumer sequences count redeliveries. */
+    private static long countAckedAboveFloor(ConsumerState.Live live) {
+        long delivered = Math.min(
+                live.delivered() - live.ackFloor(), live.deliveredConsumerSequence() - live.ackFloorConsumer());
+        return live.ackPending() == 0 ? 0 : Math.max(0, delivered - live.ackPending());
     }
 
     /** A consumer that starts late may report no ack floor until its first acknowledgement. */
@@ -41,13 +69,18 @@ public record SiteConsumer(String name, String config, OptionalLong ackFloor) {
     /** Returns this consumer with a start that nats-server can reset it to, in place of its own deliver policy. */
     SiteConsumer startingAt(long sequence) {
         ObjectNode changed = ParsedConsumerConfig.parse(config).toTree();
+        changed.withObjectProperty(METADATA).put(SAVED_POLICY, deliverPolicy());
         changed.put("deliver_policy", "by_start_sequence").put("opt_start_seq", sequence);
         return new SiteConsumer(name, JsonText.toLine(changed), ackFloor);
     }
 
     /** Returns whether a copy of it can have the same {@code deliver_policy}. */
     public boolean canBeReset() {
-        return ConsumerSpec.canBeReset(deliverPolicy());
+        return SettingTable.CONSUMER.find("deliver_policy").orElseThrow().isSupportedByMirroring(setting("deliver_policy"));
+    }
+
+    boolean startsAtTime() {
+        return deliverPolicy().equals("by_start_time");
     }
 
     boolean deliversAll() {
@@ -66,14 +99,64 @@ public record SiteConsumer(String name, String config, OptionalLong ackFloor) {
         return pauseEnd().filter(now::isBefore).isPresent();
     }
 
-    /** Returns whether it is paused only because its site is not the primary. */
+    /** Returns whether it is a copy that is {@linkplain #startingAt started at a sequence}, unlike its original. */
+    boolean hasReplacedDeliverPolicy() {
+        return setting(METADATA).has(SAVED_POLICY);
+    }
+
+    /** Returns whether nats-server deletes it when it is idle; for a copy, once it is opened. */
+    boolean expiresWhenIdle() {
+        return setting(INACTIVE_THRESHOLD).asLong() > 0 || setting(METADATA).has(SAVED_THRESHOLD);
+    }
+
+    /** Returns whether it has the pause of a site that is not the primary, or is a copy that is not fully opened. */
     public boolean isPausedAsStandby() {
+        return hasStandbyPause() || setting(METADATA).has(SAVED_PAUSE);
+    }
+
+    private boolean hasStandbyPause() {
         return pauseEnd().filter(STANDBY_PAUSE::equals).isPresent();
     }
 
-    /** Returns the configuration with the pause of a standby. A pause that an operator has set stays as it is. */
+    /** Returns its configuration in a parked stream. A pause that an operator has set stays as it is. */
     String configAsStandby(Instant now) {
         return isPausedAt(now) ? config : configPausedUntil(STANDBY_PAUSE.toString());
+    }
+
+    /**
+     * Returns the configuration of its copy. That is paused until it opens, however long the original is, and it never
+     * expires: nobody uses it, and a pause does not stop the timer of {@code inactive_threshold} (2.14, 2.15).
+     */
+    String configOfCopy(Instant now) {
+        ObjectNode copy = ParsedConsumerConfig.parse(config).toTree();
+        if (copy.path(INACTIVE_THRESHOLD).asLong() > 0) {
+            copy.withObjectProperty(METADATA)
+                    .put(SAVED_THRESHOLD, copy.remove(INACTIVE_THRESHOLD).asText());
+        }
+        if (isPausedAt(now) && !hasStandbyPause()) {
+            copy.withObjectProperty(METADATA).set(SAVED_PAUSE, copy.get(ConsumerEdit.PAUSE_UNTIL));
+        }
+        return JsonText.toLine(copy.put(ConsumerEdit.PAUSE_UNTIL, STANDBY_PAUSE.toString()));
+    }
+
+    /**
+     * Returns the next configuration on the way back to that of its original. A pause is a request of its own, so a saved
+     * one is restored before its record is removed.
+     */
+    String configWhenOpening() {
+        JsonNode saved = setting(METADATA);
+        if (hasStandbyPause() && saved.has(SAVED_PAUSE)) {
+            return configPausedUntil(saved.get(SAVED_PAUSE).asText());
+        }
+        ObjectNode opened = ParsedConsumerConfig.parse(hasStandbyPause() ? configPausedUntil("") : config)
+                .toTree();
+        if (saved.has(SAVED_THRESHOLD)) {
+            opened.put(INACTIVE_THRESHOLD, saved.get(SAVED_THRESHOLD).asLong());
+        }
+        if (opened.get(METADATA) instanceof ObjectNode metadata) {
+            metadata.remove(List.of(SAVED_THRESHOLD, SAVED_PAUSE, SAVED_POLICY));
+        }
+        return JsonText.toLine(opened);
     }
 
     /** Returns the configuration with another pause; an empty time means none. */

@@ -39,7 +39,7 @@ record SwitchoverOutlooks(StageContext context, PlanDraft draft) {
             }
         }
         origins.forEach(this::addForOrigin);
-        warnOfConsumers(origins);
+        new SettingWarnings(context, draft).addForSwitchover();
         draft.warn(new MirroringWarning.WritesPause(former, context.site()));
         long backupBytes = origins.stream()
                 .filter(origin -> !origin.isInMemory())
@@ -74,25 +74,5 @@ record SwitchoverOutlooks(StageContext context, PlanDraft draft) {
 
     private void add(SiteStream stream, StreamOutlook.Outcome outcome) {
         draft.addOutlooks(List.of(StreamOutlook.of(stream, StreamOutlook.Phase.SWITCHOVER, outcome)));
-    }
-
-    private void warnOfConsumers(List<SiteStream> origins) {
-        List<String> restarted = findConsumers(origins, consumer -> !consumer.canBeReset());
-        if (!restarted.isEmpty()) {
-            draft.warn(new MirroringWarning.DeliverPolicyChanges(restarted));
-        }
-        List<String> leaderless =
-                findConsumers(origins, consumer -> consumer.ackFloor().isEmpty());
-        if (!leaderless.isEmpty()) {
-            draft.warn(new MirroringWarning.ConsumersLackLeader(leaderless));
-        }
-    }
-
-    private static List<String> findConsumers(List<SiteStream> streams, Predicate<SiteConsumer> filter) {
-        return streams.stream()
-                .flatMap(stream -> stream.consumers().stream()
-                        .filter(filter)
-                        .map(consumer -> stream.id().path() + "/" + consumer.name()))
-                .toList();
     }
 }

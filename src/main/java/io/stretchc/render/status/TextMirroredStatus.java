@@ -96,7 +96,15 @@ public record TextMirroredStatus(Screen screen, TextStatus.Layout layout) {
         int withoutMirror = mirroring.mirrors().size()
                 - mirrored.size()
                 + mirroring.problemsOf(MirroringProblem.Kind.UNDECLARED).size();
+        long unsupported = mirroring.problemsOf(MirroringProblem.Kind.UNSUPPORTED).stream()
+                .map(MirroringProblem::stream)
+                .distinct()
+                .count();
         var sentences = new ArrayList<String>();
+        if (unsupported > 0) {
+            sentences.add(Messages.format(
+                    "%s [stream is|streams are] not protected, because of unsupported settings.", unsupported));
+        }
         if (absent > 0) {
             sentences.add(Messages.format("%s [mirror is|mirrors are] missing.", absent));
         }
@@ -111,7 +119,7 @@ public record TextMirroredStatus(Screen screen, TextStatus.Layout layout) {
             sentences.add(Messages.format(
                     "The mirrors lack up to %s [message|messages], the oldest from %s ago.",
                     missing, formatAge(oldest)));
-        } else if (absent + unknown == 0 && !mirrored.isEmpty()) {
+        } else if (absent + unknown + unsupported == 0 && !mirrored.isEmpty()) {
             sentences.add("The mirrors have every message.");
         }
         if (withoutMirror > 0 || mirrored.isEmpty()) {

@@ -1,5 +1,6 @@
 package io.stretchc.language.jetstream;
 
+import java.util.Locale;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.Topologies;
@@ -34,6 +35,10 @@ class SettingTableTest {
             [Streams and consumers](../stream-settings.md) explains the other columns, and their exceptions. The column
             "Stored messages" says what a change does to them, as measured on nats-server 2.10.27, 2.12.15 and 2.15.4. Only a source
             can change; a mirror can at most be removed.
+
+            The column "Mirrored clusters" says what the standby has of a setting: the same value, or an *adapted* one until it takes
+            over. `MirroredSettingsIT` checks each entry on real servers. [MR102](../codes/MR102.md) describes the adaptations, and
+            what *unsupported* means.
             """;
 
     private final TopologyKey streams = child(Topologies.schema().explained(), "streams");
@@ -102,8 +107,10 @@ class SettingTableTest {
 
     private static String section(String title, SettingTable table, String ifImmutable) {
         boolean hasEffects = !table.equals(SettingTable.STREAM);
-        var text = new StringBuilder("\n## " + title + "\n\n| Setting | Also | From | Can change | If omitted |");
-        text.append(hasEffects ? " Stored messages |\n|---" : "\n").append("|---|---|---|---|---|\n");
+        boolean isMirrored = !table.equals(SettingTable.ORIGIN);
+        String columns = "| Setting | Also | From | Can change | If omitted |" + (hasEffects ? " Stored messages |" : "")
+                + (isMirrored ? " Mirrored clusters |" : "");
+        var text = new StringBuilder("\n## " + title + "\n\n" + columns + "\n" + columns.replaceAll("[^|]+", "---") + "\n");
         for (ApiSetting setting : table.settings()) {
             String update = switch (setting.update()) {
                 case ALWAYS -> "yes";
@@ -119,9 +126,29 @@ class SettingTableTest {
                     setting.aliases().stream().map(alias -> "`" + alias + "`").collect(Collectors.joining(", "));
             text.append("| `%s` | %s | %s | %s | %s |"
                     .formatted(setting.name(), aliases, setting.since(), update, omitted));
-            text.append(hasEffects ? " " + describe(setting.effect()) + " |\n" : "\n");
+            text.append(hasEffects ? " " + describe(setting.effect()) + " |" : "");
+            text.append(isMirrored ? " " + describeMirroring(setting) + " |\n" : "\n");
         }
         return text.toString();
+    }
+
+    private static String describeMirroring(ApiSetting setting) {
+        StandbyRule rule = setting.mirroring();
+        List<ApiSetting> fields = setting.blockName().isEmpty() ? List.of() : setting.fields().settings();
+        String ofFields = fields.stream()
+                .filter(field -> field.mirroring().handling() != StandbyRule.Handling.AS_BLOCK)
+                .map(field -> "`" + field.name() + "`: " + describeMirroring(field))
+                .collect(Collectors.joining("; "));
+        if (!ofFields.isEmpty()) {
+            return ofFields;
+        }
+        String handling = rule.handling().name().toLowerCase(Locale.ROOT);
+        if (!rule.minimum().isZero()) {
+            return handling + ", but unsupported below " + rule.minimum().toSeconds() + " s";
+        }
+        return rule.unsupportedValues().isEmpty()
+                ? handling
+                : handling + ", but unsupported with `" + String.join("`, `", rule.unsupportedValues()) + "`";
     }
 
     private static String describe(ApiSetting.Effect effect) {

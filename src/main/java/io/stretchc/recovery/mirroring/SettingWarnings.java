@@ -1,0 +1,80 @@
+package io.stretchc.recovery.mirroring;
+
+import java.util.ArrayList;
+import java.util.function.Function;
+import java.util.List;
+import io.stretchc.recovery.plan.warning.MirroringWarning;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.language.topology.StreamSpec;
+
+/**
+ * Names what differs in a new primary because of the settings of streams and consumers.
+ *
+ * @param context the site that takes over
+ */
+record SettingWarnings(StageContext context, PlanDraft draft) {
+
+    /** Only the standby can be asked, so this reads the copies of the consumers. */
+    void addForFailover() {
+        List<StreamId> atomic = mirroredStreams()
+                .filter(declared -> declared.config().settings().isSet("allow_atomic"))
+                .map(StreamId::of)
+                .toList();
+        if (!atomic.isEmpty()) {
+            draft.warn(new MirroringWarning.BatchesMayBeCut(atomic));
+        }
+        List<SiteStream> mirrors = context.streamsHere().filter(SiteStream::isMirror).toList();
+        warnOf(mirrors, SiteConsumer::hasReplacedDeliverPolicy, MirroringWarning.DeliverPolicyChanges::new);
+        warnOf(mirrors, SiteConsumer::expiresWhenIdle, MirroringWarning.ConsumersExpireWithoutClients::new);
+        new DerivedStreams(context).addWarnings(draft);
+    }
+
+    void addForSwitchover() {
+        var origins = new ArrayList<SiteStream>();
+        mirroredStreams().forEach(declared -> context.there(declared)
+                .filter(origin -> origin.hasLeader() && !origin.isMirror())
+                .ifPresent(origin -> {
+                    origins.add(origin);
+                    warnOfUndeclaredSettings(declared, origin);
+                    warnOfRepeatedMessages(origin);
+                }));
+        warnOf(origins, consumer -> consumer.ackFloor().isEmpty(), MirroringWarning.ConsumersLackLeader::new);
+        warnOf(origins, SiteConsumer::expiresWhenIdle, MirroringWarning.ConsumersExpireWithoutClients::new);
+        new DerivedStreams(context).addWarnings(draft);
+    }
+
+    private Stream<StreamSpec> mirroredStreams() {
+        return context.declaredStreams().stream().filter(StreamSpec::isMirrored);
+    }
+
+    private void warnOfUndeclaredSettings(StreamSpec declared, SiteStream origin) {
+        List<String> settings = UndeclaredSettings.find(declared, origin);
+        if (!settings.isEmpty()) {
+            draft.warn(new MirroringWarning.UndeclaredSettingsAreLost(origin.id(), settings));
+        }
+    }
+
+    /** Each consumer has a warning of its own, because long lists are abbreviated. */
+    private void warnOfRepeatedMessages(SiteStream origin) {
+        origin.consumers().stream()
+                .filter(consumer -> consumer.ackedAboveFloor() > 0)
+                .forEach(consumer -> draft.warn(new MirroringWarning.AcknowledgedMessagesRepeat(
+                        pathOf(origin, consumer), consumer.ackedAboveFloor())));
+    }
+
+    private void warnOf(
+            List<SiteStream> streams, Predicate<SiteConsumer> filter, Function<List<String>, MirroringWarning> warning) {
+        List<String> consumers = streams.stream()
+                .flatMap(stream -> stream.consumers().stream().filter(filter).map(consumer -> pathOf(stream, consumer)))
+                .toList();
+        if (!consumers.isEmpty()) {
+            draft.warn(warning.apply(consumers));
+        }
+    }
+
+    private static String pathOf(SiteStream stream, SiteConsumer consumer) {
+        return stream.id().path() + "/" + consumer.name();
+    }
+}
