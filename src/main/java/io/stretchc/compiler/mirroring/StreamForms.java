@@ -1,7 +1,7 @@
 package io.stretchc.compiler.mirroring;
 
-import io.stretchc.language.jetstream.DeclaredSettings;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.stretchc.language.jetstream.DeclaredSettings;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
 import java.util.List;
@@ -25,16 +25,23 @@ public final class StreamForms {
     private static final String DISCARD = "discard";
     private static final String DISCARD_PER_SUBJECT = "discard_new_per_subject";
 
-    /** The settings that parking changes. With expiry markers, a stream stores messages without any client. */
+    /**
+     * The settings that parking changes. With expiry markers, a stream stores messages without any client. Each replica
+     * transforms and republishes a message when it stores it, so those settings stay for the messages that are under way.
+     */
+    public static final List<String> PARKING_SETTINGS = List.of(SUBJECTS, "subject_delete_marker_ttl");
+
+    /** The settings with which a stream takes in messages, and passes them on. */
     public static final List<String> INPUT_SETTINGS =
             List.of(SUBJECTS, "republish", "subject_transform", "subject_delete_marker_ttl");
 
     /**
      * The settings that a mirror does not get. nats-server refuses most of them there, and a cluster discards the
-     * duplicate window. A checkpoint must be able to purge, and no update removes {@code deny_purge}.
+     * duplicate window. A checkpoint must be able to purge, and no update removes {@code deny_purge}. With {@code
+     * consumer_limits}, the copies of consumers would expire.
      */
     public static final List<String> ORIGIN_SETTINGS = Stream.concat(
-            INPUT_SETTINGS.stream(), Stream.of("duplicate_window", "allow_atomic", "allow_batched", DENY_PURGE)).toList();
+            INPUT_SETTINGS.stream(), Stream.of("duplicate_window", "allow_atomic", "allow_batched", "consumer_limits", DENY_PURGE)).toList();
 
     /** The settings that a mirror gets only where they cannot evict or reject a message that its origin has. */
     public static final List<String> LIMIT_SETTINGS =

@@ -1,7 +1,5 @@
 package io.stretchc.recovery.mirroring;
 
-import java.util.function.BiPredicate;
-import java.util.function.Function;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.language.topology.AccountName;
@@ -14,6 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -37,6 +37,7 @@ record FailoverOutlooks(StageContext context, StreamHistory history, PlanDraft d
         if (context.streamsHere().anyMatch(SiteStream::isMirror)) {
             warnOfPromotion(checkpoints);
             warnOfContents();
+            new SettingWarnings(context, draft).addForFailover();
         }
         warnOfUnfinishedTails();
         draft.warn(new MirroringWarning.NoStandbyUntilFailback(context.otherSite()));

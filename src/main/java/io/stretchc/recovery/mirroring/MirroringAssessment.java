@@ -1,10 +1,10 @@
 package io.stretchc.recovery.mirroring;
 
-import io.stretchc.compiler.mirroring.ControlBucket;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.StreamEnds;
 import io.stretchc.compiler.compile.ConsumerEdit;
 import io.stretchc.compiler.compile.StreamSettingChange;
+import io.stretchc.compiler.mirroring.ControlBucket;
 import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.compiler.mirroring.SiteView;
@@ -86,12 +86,16 @@ public final class MirroringAssessment {
         declaredStreams.stream().filter(StreamSpec::isMirrored).forEach(this::checkConsumers);
         List<MirroringStatus.SavedPositions> checkpoints = readCheckpoints();
         checkOtherStreams();
+        List<MirroringProblem> unsupported = new UnsupportedStreams(
+                        new StageContext(topology, SiteView.of(roles.primary(), roles), state))
+                .findProblems();
+        problems.addAll(unsupported);
         return new MirroringStatus(
                 state.time(),
                 topology.mirroring().primary(),
                 roles,
                 results.stream()
-                        .map(MirrorComparison.Result::status)
+                        .map(result -> result.status().qualifiedBy(unsupported))
                         .sorted(Comparator.comparing(MirrorStatus::state)
                                 .thenComparing(
                                         MirrorStatus::oldestMissing, Comparator.nullsLast(Comparator.naturalOrder()))
@@ -162,7 +166,7 @@ public final class MirroringAssessment {
             if (!original.canBeReset()) {
                 problems.add(MirroringProblem.ofStream(
                         Kind.CONSUMER_POLICY_REPLACED, id, Messages.format("""
-                        After a switchover or failover, consumer `%s` has `deliver_policy: by_start_sequence`, because
+                        After a failover, consumer `%s` has `deliver_policy: by_start_sequence`, because
                         nats-server cannot reset it with its present one. Its application must then bind to it.""", original.name())));
             }
         }
@@ -175,7 +179,7 @@ public final class MirroringAssessment {
                     "A failover would lose the position of consumer `%s`: it has no copy in site `%s`.",
                     original.name(), standby));
         }
-        String wanted = ConsumerCopies.asResettable(original, mirror).configAsStandby(state.time());
+        String wanted = ConsumerCopies.asResettable(original, mirror).configOfCopy(state.time());
         List<String> settings = ConsumerEdit.betweenConfigurations(copy.config(), wanted).stream()
                 .map(StreamSettingChange::setting)
                 .toList();

@@ -1,6 +1,5 @@
 package io.stretchc.recovery.mirroring;
 
-import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.compiler.compile.ConsumerEdit;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.compiler.mirroring.StreamForms;
@@ -10,12 +9,9 @@ import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.steps.ConsumerAction;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Finds the changes that are left to give the streams of a site the form of a stage. It finds none once they have it. */
 record RoleChanges(StageContext context) {
@@ -39,7 +35,7 @@ record RoleChanges(StageContext context) {
                 continue;
             }
             if (stream.acceptsWrites()) {
-                changes.edit(stream, StreamForms.parked(declared), StreamForms.INPUT_SETTINGS);
+                changes.edit(stream, StreamForms.parked(declared), StreamForms.PARKING_SETTINGS);
             }
             // The consumers of a stream without a mirror continue, so that workers can drain a queue.
             if (declared.isMirrored()) {
@@ -182,7 +178,7 @@ record RoleChanges(StageContext context) {
     private static void resumeConsumers(SiteStream stream, StreamSpec declared, StreamChanges.Builder changes) {
         for (SiteConsumer consumer : stream.consumers()) {
             if (consumer.isPausedAsStandby() && consumer.ackFloor().isPresent()) {
-                changes.edit(stream.id(), consumer, consumer.configPausedUntil(""));
+                changes.edit(stream.id(), consumer, consumer.configWhenOpening());
             }
         }
         declared.presentConsumers().stream()

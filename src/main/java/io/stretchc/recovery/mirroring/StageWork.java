@@ -2,10 +2,12 @@ package io.stretchc.recovery.mirroring;
 
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.warning.MirroringWarning;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -124,7 +126,12 @@ final class StageWork {
         replicateSkips(context, promoted);
         new FullObjectStores(sites, context).purgeUnreferencedChunks(promoted).forEach(warnings);
         observations.discard();
-        return registration.register(context, promoted);
+        Map<StreamId, List<StreamId>> readers = new DerivedStreams(context).findPlaceholderReaders();
+        promoted.stream()
+                .filter(stream -> readers.containsKey(stream.id()))
+                .map(stream -> new MirroringWarning.MessageIdsNotRegistered(stream.id(), readers.getOrDefault(stream.id(), List.of())).text())
+                .forEach(warnings);
+        return registration.register(context, promoted.stream().filter(stream -> !readers.containsKey(stream.id())).toList());
     }
 
     /** The opening does not wait for the leader of a consumer, because the clients are moved only after it. */

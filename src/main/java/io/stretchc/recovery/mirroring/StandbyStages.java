@@ -10,6 +10,7 @@ import io.stretchc.recovery.run.Recorder.RecorderFault;
 record StandbyStages(Sites sites, StageRun run, Consumer<String> warnings) {
     void park() throws ApplyFailure, RecorderFault {
         run.converge(context -> {
+            new UnsupportedStreams(context).checkBeforeParking();
             if (context.isUndecided() && context.hasOpenStreams()) {
                 saveSettings(context);
             }

@@ -279,9 +279,10 @@ final class MirroringAssessmentTest {
         sites.origin().addConsumer("audit", "{\"deliver_policy\":\"new\"}");
         sites.mirror()
                 .addConsumer(
-                        "audit", sites.origin().consumers.get(1).startingAt(1).configAsStandby(NOW));
+                        "audit", sites.origin().consumers.get(1).startingAt(1).configOfCopy(NOW));
 
-        assertProblems(sites, Kind.CONSUMER_POLICY_REPLACED);
+        assertProblems(sites, Kind.CONSUMER_POLICY_REPLACED, Kind.UNSUPPORTED);
+        assertThat(sites.status().mirroring().mirrors()).extracting(MirrorStatus::state).containsOnlyOnce(State.UNSUPPORTED);
     }
 
     @ParameterizedTest

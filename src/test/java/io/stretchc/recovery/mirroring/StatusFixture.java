@@ -8,8 +8,8 @@ import io.stretchc.Topologies;
 import io.stretchc.change.survival.FaultTolerance;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.SequenceSet;
-import io.stretchc.cluster.snapshot.StoredSequences;
 import io.stretchc.cluster.snapshot.StoredMessage;
+import io.stretchc.cluster.snapshot.StoredSequences;
 import io.stretchc.cluster.snapshot.StreamEnds;
 import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.compiler.mirroring.MirroredTopology;
@@ -122,7 +122,7 @@ public final class StatusFixture implements StreamHistory {
                 .put("api", "$JS.east.API");
         mirror.append(300, 200, 100);
         mirror.hasContact = true;
-        mirror.addConsumer("billing", origin.consumers.get(0).configAsStandby(NOW));
+        mirror.addConsumer("billing", origin.consumers.get(0).configOfCopy(NOW));
         return fixture;
     }
 
