@@ -112,7 +112,6 @@ final class MirroredSettingsIT {
         sites.setPrimary(to);
         List<String> warnings = sites.planWarnings();
         assertNamesDerivedStreams(warnings);
-        assertThat(warnings).noneMatch(warning -> warning.contains("may lose"));
         sites.apply();
         useAsPrimary(sites, to);
         return warnings;

@@ -32,14 +32,11 @@ record SettingWarnings(StageContext context, PlanDraft draft) {
     }
 
     void addForSwitchover() {
-        var origins = new ArrayList<SiteStream>();
-        mirroredStreams().forEach(declared -> context.there(declared)
+        List<SiteStream> origins = mirroredStreams()
+                .flatMap(declared -> context.there(declared).stream())
                 .filter(origin -> origin.hasLeader() && !origin.isMirror())
-                .ifPresent(origin -> {
-                    origins.add(origin);
-                    warnOfUndeclaredSettings(declared, origin);
-                    warnOfRepeatedMessages(origin);
-                }));
+                .toList();
+        origins.forEach(this::warnOfRepeatedMessages);
         warnOf(origins, consumer -> consumer.ackFloor().isEmpty(), MirroringWarning.ConsumersLackLeader::new);
         warnOf(origins, SiteConsumer::expiresWhenIdle, MirroringWarning.ConsumersExpireWithoutClients::new);
         new DerivedStreams(context).addWarnings(draft);
@@ -47,13 +44,6 @@ record SettingWarnings(StageContext context, PlanDraft draft) {
 
     private Stream<StreamSpec> mirroredStreams() {
         return context.declaredStreams().stream().filter(StreamSpec::isMirrored);
-    }
-
-    private void warnOfUndeclaredSettings(StreamSpec declared, SiteStream origin) {
-        List<String> settings = UndeclaredSettings.find(declared, origin);
-        if (!settings.isEmpty()) {
-            draft.warn(new MirroringWarning.UndeclaredSettingsAreLost(origin.id(), settings));
-        }
     }
 
     /** Each consumer has a warning of its own, because long lists are abbreviated. */

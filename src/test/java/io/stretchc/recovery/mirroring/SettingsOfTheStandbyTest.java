@@ -113,12 +113,17 @@ class SettingsOfTheStandbyTest {
     }
 
     @Test
-    void aSwitchoverNamesTheSettingsThatOnlyThePrimaryHas() throws StretchcException {
-        addSetting(EAST, "\"allow_msg_ttl\":true,\"metadata\":{\"team\":\"billing\",\"_nats.ver\":\"2.15.4\"}");
+    void parkingLeavesTheTransformForMessagesThatAreUnderWay() throws StretchcException {
+        operator.entries = List.of(
+                ModelOperator.ORDERS_ENTRY.replace("consumers:", "subject_transform: { dest: \"moved.>\" }, consumers:"),
+                ModelOperator.SETTINGS_ENTRY,
+                ModelOperator.JOBS_ENTRY);
+        operator.settle();
         operator.changePrimary();
 
-        assertThat(operator.plan().plan().warnings())
-                .contains(new MirroringWarning.UndeclaredSettingsAreLost(ORDERS, List.of("allow_msg_ttl", "metadata.team")).text());
+        assertThat(operator.interrupt(operator.plan(), step -> !operator.sites.acceptsWrites(EAST, ORDERS))).isTrue();
+
+        assertThat(operator.sites.get(EAST, ORDERS).form().config()).contains("moved.>");
     }
 
     @ParameterizedTest

@@ -97,15 +97,6 @@ public sealed interface MirroringWarning extends PlanWarning {
         }
     }
 
-    record UndeclaredSettingsAreLost(StreamId stream, List<String> settings) implements MirroringWarning {
-        @Override
-        public String text() {
-            return Messages.format("""
-                    Stream `%s` may lose %s: the new primary gets only the settings that the topology declares. Declare what
-                    its applications set.""", stream, settings);
-        }
-    }
-
     record MessagesCopiedAgain(StreamId stream, List<StreamId> origins, SiteName site) implements MirroringWarning {
         @Override
         public String text() {
