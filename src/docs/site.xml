@@ -59,6 +59,7 @@
       <item name="Safety checks" href="reference/safety-checks.html"/>
       <item name="Failover rules" href="reference/failover.html"/>
       <item name="Mirroring" href="reference/mirroring.html"/>
+      <item name="Deletions in mirrored clusters" href="reference/mirrored-deletions.html"/>
       <item name="Plans without account credentials" href="reference/system-account.html"/>
       <item name="SSH driver" href="reference/ssh-driver.html"/>
       <item name="Kubernetes driver" href="reference/kubernetes-driver.html"/>

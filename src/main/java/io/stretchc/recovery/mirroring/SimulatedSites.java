@@ -196,8 +196,8 @@ abstract class SimulatedSites implements Sites, StreamHistory, Clock {
     }
 
     @Override
-    public void removeMessages(SiteName site, StreamId mirror, SequenceSet unwanted, SequenceSet stored) {
-        get(site, mirror).messages.keySet().removeIf(unwanted::contains);
+    public void removeMessages(SiteName site, StreamId stream, SequenceSet unwanted, SequenceSet stored) {
+        get(site, stream).messages.keySet().removeIf(unwanted::contains);
     }
 
     /** A simulated message has no subject. */

@@ -31,11 +31,11 @@ public interface Sites {
     void checkStopped(SiteName site) throws ApplyFailure, QueryFault;
 
     /**
-     * Removes messages from a mirror, as far as its settings allow.
+     * Removes messages from a stream, as far as its settings allow.
      *
      * @param stored all messages that it has
      */
-    void removeMessages(SiteName site, StreamId mirror, SequenceSet unwanted, SequenceSet stored) throws QueryFault;
+    void removeMessages(SiteName site, StreamId stream, SequenceSet unwanted, SequenceSet stored) throws QueryFault;
 
     /** Purges the chunks that belong to no object from an object store to which no client writes. */
     void purgeUnreferencedChunks(SiteName site, StreamId store) throws QueryFault;

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.mirroring;
 
+import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.warning.MirroringWarning;
@@ -61,9 +62,26 @@ final class StageWork {
             }
             case MOVE_CLIENTS -> sites.moveClients(stage.site());
             case SAVE_UNMIRRORED -> run.converge(demotion::findChangesToSaveTails);
-            case DEMOTE -> run.repeat(context -> demotion.replaceStreams(run, context));
+            case DEMOTE -> {
+                if (isPartOfSwitchover(stage)) {
+                    run.repeat(this::copyLateDeletions);
+                }
+                run.repeat(context -> demotion.replaceStreams(run, context));
+            }
             case CREATE_MIRRORS -> new StandbyStages(sites, run, warnings).createMirrors();
         }
+    }
+
+    /** After a failover, the primary keeps what it has, because clients have read it since. */
+    private boolean isPartOfSwitchover(Stage stage) {
+        SiteRoles planned = setup.plan().roles();
+        return setup.plan().operation() == MirroredPlan.Operation.SWITCHOVER
+                || (planned != null && stage.roles().epoch() > planned.epoch());
+    }
+
+    private List<String> copyLateDeletions(StageContext context) throws QueryFault {
+        new LateDeletions(sites, context).copy();
+        return List.of();
     }
 
     private List<String> checkOriginsAreSilent(StageContext context) throws ApplyFailure, QueryFault {

@@ -93,6 +93,23 @@ class DeletionsTest {
     }
 
     @Test
+    void switchoverRepeatsADeletionThatAClientMadeInTheParkedStream() throws StretchcException {
+        operator.changePrimary();
+        ModelOperator.Saved plan = operator.plan();
+        sites.hook = step -> {
+            if (sites.acceptsWrites(WEST, ORDERS)) {
+                sites.deleteMessages(EAST, 2);
+                sites.publish(WEST, ORDERS);
+                sites.hook = later -> {};
+            }
+        };
+
+        operator.apply(plan);
+
+        assertThat(sequencesIn(WEST)).hasSize(5).startsWith(1L, 3L, 4L, 5L).isEqualTo(sequencesIn(EAST));
+    }
+
+    @Test
     void switchoverIsRefusedIfTheMirrorLacksAMessageAlthoughTheCountsAgree() throws StretchcException {
         operator.changePrimary();
         ModelOperator.Saved earlier = operator.plan();
