@@ -53,12 +53,7 @@ final class PostponedStreams {
 
     /** Returns the context without these streams. */
     StageContext narrow(StageContext context) {
-        return causes.isEmpty()
-                ? context
-                : new StageContext(
-                        context.topology(),
-                        context.viewWithout(declared -> causes.containsKey(StreamId.of(declared))),
-                        context.state());
+        return causes.isEmpty() ? context : context.narrowedTo(declared -> !causes.containsKey(StreamId.of(declared)));
     }
 
     /** Returns whether streams may wait for this stage before they accept writes. */

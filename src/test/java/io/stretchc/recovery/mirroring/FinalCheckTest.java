@@ -1,5 +1,10 @@
 package io.stretchc.recovery.mirroring;
 
+import java.util.Optional;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.Refusal;
+import io.stretchc.compiler.mirroring.SiteView;
 import java.util.List;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.language.topology.SiteName;
@@ -20,11 +25,33 @@ class FinalCheckTest {
     void failbackThatLeavesAStreamWithoutAMirrorFails() throws StretchcException {
         ModelOperator operator = Situation.FAILBACK.arrange();
         operator.sites.stored(EAST).remove(SETTINGS);
+        MirroredPlanner.Input input = operator.input(List.of(EAST, WEST));
+        ModelOperator.Saved plan = operator.save(MirroredPlanner.planNext(new MirroredPlanner.Input(
+                input.topology(), input.source(), input.state(), input.sites(), new ServerDown(), input.clock())));
 
-        assertThat(new ModelApply(operator, operator.plan().without(Stage.Kind.CREATE_MIRRORS).without(Stage.Kind.AWAIT_MIRRORS)).run())
-                .singleElement()
-                .asString()
-                .contains("IV503", "OPS/KV_SETTINGS", "has no mirror");
+        List<String> violations = new ModelApply(operator, plan).run();
+
+        assertThat(violations).anySatisfy(text -> assertThat(text).contains("IV503", "OPS/KV_SETTINGS", "has no mirror"));
+        assertThat(plan.plan().deploysTopology()).isFalse();
+    }
+
+    /** Refuses the plan of each site. */
+    private static final class ServerDown implements SitePlanner {
+        @Override
+        public Downtime inspect(SiteName site) {
+            return Downtime.UNKNOWN;
+        }
+
+        @Override
+        public PlanResult plan(SiteView view) {
+            return new PlanResult.Refused(
+                    List.of(Refusal.of(Refusal.Reason.PRECONDITION_UNMET, "A server is down.\n\nStart it.")));
+        }
+
+        @Override
+        public Optional<Plan> planFencing(SiteName site) {
+            return Optional.empty();
+        }
     }
 
     @Test
