@@ -1,24 +1,24 @@
 package io.stretchc.real;
 
-import org.junit.jupiter.api.AfterEach;
-import io.stretchc.application.session.ExitCode;
-import java.nio.file.Files;
-import io.nats.client.JetStreamManagement;
-import java.util.List;
-import io.stretchc.recovery.plan.context.Lists;
-import java.util.Locale;
-import io.stretchc.cli.Main;
-import io.nats.client.Options;
-import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.nats.client.JetStreamManagement;
+import io.nats.client.Options;
 import io.nats.client.api.StreamConfiguration;
+import io.stretchc.application.session.ExitCode;
+import io.stretchc.cli.Main;
+import io.stretchc.recovery.plan.context.Lists;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Lets {@code apply} run into trouble on two mirrored sites of one real server each. */
 @Tag("slow")
@@ -63,14 +63,16 @@ final class MirroredApplyIT {
             JetStreamManagement standby = west.connection().jetStreamManagement();
             for (String stream : List.of("ORDERS", "LOGS", "AUDIT")) {
                 assertThat(publishInEast(stream.toLowerCase(Locale.ROOT))).isEqualTo(1);
-                await().until(() -> standby.getStreamInfo(stream).getStreamState().getMsgCount() == 1);
+                await().until(() ->
+                        standby.getStreamInfo(stream).getStreamState().getMsgCount() == 1);
             }
 
             interruptASwitchover(operator, standby);
             assertThat(publishInEast("audit")).isEqualTo(2);
 
             TestProcesses.killAllUnder(operator.file("out/SHOP/east"));
-            await().until(() -> TestProcesses.findUnder(operator.file("out/SHOP/east")).isEmpty());
+            await().until(() ->
+                    TestProcesses.findUnder(operator.file("out/SHOP/east")).isEmpty());
             refuseAFailoverWhoseMirrorIsGone(operator, standby);
             failOverWithAStreamThatCannotOpen(operator, standby);
         }
@@ -100,14 +102,16 @@ final class MirroredApplyIT {
         standby.deleteStream("AUDIT");
 
         Process apply = operator.start(Main.class, operator.applyArguments(), LOG);
-        await().until(() -> !apply.isAlive() || Files.readString(operator.file(LOG)).contains("has no mirror"));
+        await().until(() ->
+                !apply.isAlive() || Files.readString(operator.file(LOG)).contains("has no mirror"));
         apply.destroy();
 
         assertThat(apply.waitFor()).isEqualTo(ExitCode.STOPPED.number());
         assertThat(operator.file(LOG)).content().contains("apply was interrupted", "The switchover was undone");
     }
 
-    private static void refuseAFailoverWhoseMirrorIsGone(Operator operator, JetStreamManagement standby) throws Exception {
+    private static void refuseAFailoverWhoseMirrorIsGone(Operator operator, JetStreamManagement standby)
+            throws Exception {
         Files.delete(operator.file(Operator.PLAN));
         Files.delete(operator.file(Operator.PLAN + ".journal.jsonl"));
         assertExit(ExitCode.OK, operator.tryPlan("--lost", "east"));
@@ -116,26 +120,36 @@ final class MirroredApplyIT {
         CommandRun run = operator.tryApply(ATTESTATION);
 
         assertExit(ExitCode.REFUSED, run);
-        assertThat(run.err()).contains("`APP/LOGS` would lose all its messages", "plan --lost east prod.yaml -o plan.yaml");
+        assertThat(run.err())
+                .contains("`APP/LOGS` would lose all its messages", "plan --lost east prod.yaml -o plan.yaml");
     }
 
     /** The server rejects the opening of a stream whose subject another stream has. */
-    private static void failOverWithAStreamThatCannotOpen(Operator operator, JetStreamManagement standby) throws Exception {
+    private static void failOverWithAStreamThatCannotOpen(Operator operator, JetStreamManagement standby)
+            throws Exception {
         assertExit(ExitCode.OK, operator.tryPlan("--lost", "east"));
-        standby.addStream(StreamConfiguration.builder().name("OTHER").subjects("orders").build());
+        standby.addStream(
+                StreamConfiguration.builder().name("OTHER").subjects("orders").build());
 
         CommandRun run = operator.tryApply(ATTESTATION);
 
         assertExit(ExitCode.STOPPED, run);
-        assertThat(run.err()).contains("Send the clients there now", "- `APP/ORDERS`", "plan --lost east prod.yaml -o new-plan.yaml");
+        assertThat(run.err())
+                .contains(
+                        "Send the clients there now", "- `APP/ORDERS`", "plan --lost east prod.yaml -o new-plan.yaml");
         assertThat(standby.jetStream().publish("logs", new byte[1]).getStream()).isEqualTo("LOGS");
 
         standby.deleteStream("OTHER");
         assertExit(ExitCode.OK, operator.run("plan", "--lost", "east", "prod.yaml", "-o", "new-plan.yaml"));
-        List<String> rest = List.of("apply", "new-plan.yaml", "--approve", PlanFiles.readId(operator.file("new-plan.yaml")));
-        assertExit(ExitCode.OK, operator.run(Lists.concat(rest, List.of(ATTESTATION)).toArray(String[]::new)));
-        assertThat(standby.jetStream().publish("orders", new byte[1]).getStream()).isEqualTo("ORDERS");
-        assertThat(standby.getStreamInfo("ORDERS").getStreamState().getMsgCount()).isEqualTo(2);
+        List<String> rest =
+                List.of("apply", "new-plan.yaml", "--approve", PlanFiles.readId(operator.file("new-plan.yaml")));
+        assertExit(
+                ExitCode.OK,
+                operator.run(Lists.concat(rest, List.of(ATTESTATION)).toArray(String[]::new)));
+        assertThat(standby.jetStream().publish("orders", new byte[1]).getStream())
+                .isEqualTo("ORDERS");
+        assertThat(standby.getStreamInfo("ORDERS").getStreamState().getMsgCount())
+                .isEqualTo(2);
     }
 
     /** Returns the sequence of the message. */

@@ -1,13 +1,13 @@
 package io.stretchc.application.apply;
 
+import io.stretchc.application.session.LiveAccounts;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.ApplyFailure;
 import java.util.Collection;
-import java.util.stream.Collectors;
 import java.util.List;
-import io.stretchc.application.session.LiveAccounts;
-import io.stretchc.platform.text.Messages;
 import java.util.function.Predicate;
-import io.stretchc.cluster.observe.QueryFault;
+import java.util.stream.Collectors;
 
 /** Checks that {@code apply} can act in the accounts in which its plan changes streams. */
 public record AccountCredentials(ApplyCluster cluster, Collection<String> accounts) {

@@ -1,9 +1,9 @@
 package io.stretchc.application.apply;
 
-import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.change.diff.TopologyComparison;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.recovery.plan.Plan;
-import io.stretchc.change.diff.TopologyComparison;
+import io.stretchc.recovery.run.ApplyFailure;
 
 /** A plan as {@link ApplyRun} sees it, whether it is for one cluster or for mirrored ones. */
 public interface ApplicablePlan {

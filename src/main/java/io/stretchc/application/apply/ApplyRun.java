@@ -1,60 +1,28 @@
 package io.stretchc.application.apply;
 
-import io.stretchc.nats.ClusterLock;
-import io.stretchc.application.apply.PlanSelection.Decision;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
-import io.stretchc.application.session.LiveAccounts;
-import io.stretchc.application.session.LiveStreamContents;
-import io.stretchc.application.session.LiveTopology;
-import io.stretchc.application.session.LocalCluster;
-import io.stretchc.application.session.LostServerCheck;
-import io.stretchc.application.session.RequiredCredentials;
-import io.stretchc.application.session.SplitBrainPreflight;
-import io.stretchc.application.session.WriteDenial;
-import io.stretchc.change.diff.TopologyComparison;
-import io.stretchc.cluster.observe.Observer;
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.driver.ServerRuntime;
-import io.stretchc.driver.process.LocalServerException;
+import io.stretchc.nats.ClusterLock;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.system.ShutdownHook;
-import io.stretchc.platform.system.Threads;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
-import io.stretchc.recovery.plan.ApprovalLimits;
-import io.stretchc.recovery.plan.Plan;
-import io.stretchc.recovery.plan.PlanInput;
-import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.plan.flow.MessageForecast;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.run.Consent;
-import io.stretchc.recovery.run.Driver;
 import io.stretchc.recovery.run.Engine;
-import io.stretchc.recovery.run.ObservedProgress;
-import io.stretchc.recovery.run.PlanGoal;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
-import io.stretchc.recovery.run.ReplanningEngine;
-import io.stretchc.recovery.run.SuccessorJournal;
 import io.stretchc.recovery.steps.StepId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.SortedSet;
-import java.util.concurrent.ExecutorService;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One run of {@code apply}, from its options to its exit code, for one cluster or for mirrored ones.
@@ -180,7 +148,8 @@ public final class ApplyRun {
                     console.clock().now(), null, e.getMessage(), ExitCode.of(e).number()));
             throw e;
         } catch (RecorderFault e) {
-            throw target.restoreWritesWithoutJournal(ApplyFailure.stopped(Reason.JOURNAL_UNWRITABLE, """
+            throw target.restoreWritesWithoutJournal(
+                    ApplyFailure.stopped(Reason.JOURNAL_UNWRITABLE, """
                     %s
 
                     The journal has every change made so far. Fix the cause, then run this command again to
@@ -206,7 +175,8 @@ public final class ApplyRun {
             }
         } catch (RecorderFault e) {
             if (isResumed) {
-                throw target.restoreWritesWithoutJournal(ApplyFailure.stopped(Reason.JOURNAL_UNWRITABLE, """
+                throw target.restoreWritesWithoutJournal(
+                        ApplyFailure.stopped(Reason.JOURNAL_UNWRITABLE, """
                     %s
 
                     No further changes were made. Free some disk space, then run this command again to resume.""", e.getMessage()));
@@ -219,7 +189,8 @@ public final class ApplyRun {
     private void handleInterrupt(ApplyTarget target, JournalFile journal) {
         if (!target.interrupt() || !awaitUndo()) {
             journal.closeWith(new Entry.Stopped(console.clock().now(), null, "interrupted", ExitCode.STOPPED.number()));
-            String impact = target.describeInterruption().map(text -> text + " ").orElse("");
+            String impact =
+                    target.describeInterruption().map(text -> text + " ").orElse("");
             console.say("Apply interrupted. " + impact + "Run this command again to resume.");
         }
         console.err().flush();

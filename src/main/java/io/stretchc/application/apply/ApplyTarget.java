@@ -1,19 +1,19 @@
 package io.stretchc.application.apply;
 
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.nats.CredentialsException;
+import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Consent;
-import io.stretchc.nats.CredentialsException;
-import java.time.Duration;
 import io.stretchc.recovery.run.Engine;
-import io.stretchc.recovery.journal.Entry;
-import java.time.Instant;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.steps.StepId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The part of a run of {@code apply} that differs between one cluster and mirrored ones. {@link ApplyRun} calls the methods

@@ -2,8 +2,6 @@ package io.stretchc.application.apply;
 
 import io.stretchc.application.apply.PlanSelection.Decision;
 import io.stretchc.application.session.Console;
-import io.stretchc.application.session.ExitCode;
-import io.stretchc.application.session.LiveAccounts;
 import io.stretchc.application.session.LiveStreamContents;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.LocalCluster;
@@ -18,9 +16,7 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.driver.ServerRuntime;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.nats.CredentialsException;
-import io.stretchc.platform.system.ShutdownHook;
 import io.stretchc.platform.system.Threads;
-import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.ApprovalLimits;
@@ -31,7 +27,6 @@ import io.stretchc.recovery.plan.flow.MessageForecast;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.run.Consent;
-import io.stretchc.recovery.run.Driver;
 import io.stretchc.recovery.run.Engine;
 import io.stretchc.recovery.run.ObservedProgress;
 import io.stretchc.recovery.run.PlanGoal;
@@ -41,14 +36,12 @@ import io.stretchc.recovery.run.SuccessorJournal;
 import io.stretchc.recovery.steps.StepId;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.concurrent.ExecutorService;
-import java.util.stream.Collectors;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -205,8 +198,9 @@ final class ClusterApply implements ApplyTarget {
     @Override
     public void confirm(Duration timeToApprove) throws ApplyFailure, CredentialsException {
         approvalTime = timeToApprove;
-        LostServerCheck lostServers =
-                approvalTime.compareTo(ApplyRun.MAX_CHECK_AGE) > 0 ? probeLostServers() : checked().lostServers();
+        LostServerCheck lostServers = approvalTime.compareTo(ApplyRun.MAX_CHECK_AGE) > 0
+                ? probeLostServers()
+                : checked().lostServers();
         Optional<String> alive = lostServers.findRefusal(plan, checked().snapshot());
         if (alive.isPresent()) {
             throw ApplyFailure.refused(Reason.LOST_SERVER_RESPONDS, "%s", alive.get());
@@ -239,8 +233,7 @@ final class ClusterApply implements ApplyTarget {
     }
 
     /** Takes the cluster lock unless the options say otherwise, refuses a split cluster, and returns a snapshot. */
-    private ClusterSnapshot lockAndObserve()
-            throws ApplyFailure, QueryFault, CredentialsException {
+    private ClusterSnapshot lockAndObserve() throws ApplyFailure, QueryFault, CredentialsException {
         var splitBrain = new SplitBrainPreflight(
                 topology, options.connection().findCredentials(console, topology.topology()), console.clock());
         ClusterSnapshot snapshot = takesLock() ? cluster.look() : cluster.lookWithAccounts();
@@ -298,8 +291,7 @@ final class ClusterApply implements ApplyTarget {
         return new Decision.Apply();
     }
 
-    private void takeRequestedBackup(ClusterSnapshot snapshot)
-            throws ApplyFailure, QueryFault {
+    private void takeRequestedBackup(ClusterSnapshot snapshot) throws ApplyFailure, QueryFault {
         String directory = options.backupTo();
         if (directory == null) {
             return;

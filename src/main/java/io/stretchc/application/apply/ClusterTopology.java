@@ -1,26 +1,15 @@
 package io.stretchc.application.apply;
 
-import java.util.Optional;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LiveHosts;
 import io.stretchc.application.session.LiveTopology;
-import io.stretchc.application.session.PlanFile;
 import io.stretchc.nats.CredentialsException;
-import io.stretchc.platform.system.AtomicFile;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.run.ApplyFailure;
-import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.run.PlanGoal;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.Optional;
 
 /** Loads the topology of a plan for one cluster, with the standby servers that the plan derives. */
 final class ClusterTopology {
@@ -48,15 +37,15 @@ final class ClusterTopology {
     }
 
     LiveTopology find() throws ApplyFailure, CredentialsException {
-        LiveTopology topology = source.find(
-                this::read, file -> new ReplanCommand(options, plan, file, progress).forSameGoal());
+        LiveTopology topology =
+                source.find(this::read, file -> new ReplanCommand(options, plan, file, progress).forSameGoal());
         return withStandbys(topology).withFailureScope(PlanGoal.of(plan).failureScope());
     }
 
     private Optional<PlanTopology.Candidate<LiveTopology>> read(Path file) throws CredentialsException {
         LiveTopology topology = LiveTopology.load(file.toString(), console, options.connection());
-        return Optional.of(
-                new PlanTopology.Candidate<>(topology, topology.topology().backbone().name(), topology.hash()));
+        return Optional.of(new PlanTopology.Candidate<>(
+                topology, topology.topology().backbone().name(), topology.hash()));
     }
 
     /** Adds the derived standby servers of the plan, and gives them configurations; a lab and a driver with hosts compile their own. */

@@ -1,9 +1,9 @@
 package io.stretchc.application.apply;
 
-import java.util.stream.Collectors;
 import io.stretchc.cluster.status.DisplayedArgument;
-import java.util.List;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * Formats the {@code plan} command with which an operator replaces the plan that {@code apply} was given.

@@ -1,25 +1,21 @@
 package io.stretchc.application.apply;
 
-import java.util.function.Function;
-import java.util.Optional;
 import io.stretchc.application.session.Console;
-import io.stretchc.application.session.LiveHosts;
-import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.PlanFile;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.system.AtomicFile;
-import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
-import io.stretchc.recovery.run.PlanGoal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,11 +63,11 @@ public final class PlanTopology {
      *
      * @param replanCommand formats the command that creates the plan again from a file, on a line of its own
      */
-    public <T> T find(Reader<T> reader, Function<Path, String> replanCommand) throws ApplyFailure, CredentialsException {
+    public <T> T find(Reader<T> reader, Function<Path, String> replanCommand)
+            throws ApplyFailure, CredentialsException {
         List<Path> candidates = candidateFiles();
         if (candidates.isEmpty()) {
-            throw ApplyFailure.refused(
-                    Reason.TOPOLOGY_NOT_FOUND, """
+            throw ApplyFailure.refused(Reason.TOPOLOGY_NOT_FOUND, """
                     cannot find the topology `%s`, from which the plan was created
 
                     Pass its path with `--topology`.""", source.file());
@@ -104,13 +100,10 @@ public final class PlanTopology {
                     Pass the topology that the plan was created from with `--topology`.""", candidates.get(0), cluster);
         }
         throw ApplyFailure.refused(
-                Reason.TOPOLOGY_CHANGED,
-                """
+                Reason.TOPOLOGY_CHANGED, """
                     the plan is stale: the topology `%s` has changed since it was created
 
-                    Pass the original topology with `--topology`, or create a new plan.%s""",
-                candidates.get(0),
-                replanCommand.apply(candidates.get(0)));
+                    Pass the original topology with `--topology`, or create a new plan.%s""", candidates.get(0), replanCommand.apply(candidates.get(0)));
     }
 
     /**

@@ -1,6 +1,5 @@
 package io.stretchc.application.apply;
 
-import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.language.diag.FailureReason;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.Plan;
@@ -13,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * The {@code plan} command that {@code apply} suggests when a plan cannot be applied any more.

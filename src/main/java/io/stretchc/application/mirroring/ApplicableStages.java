@@ -1,15 +1,15 @@
 package io.stretchc.application.mirroring;
 
 import io.stretchc.application.apply.ApplicablePlan;
-import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.application.apply.ApplyRun;
 import io.stretchc.application.apply.ApplyTarget;
-import io.stretchc.nats.CredentialsException;
 import io.stretchc.application.apply.Approvable;
 import io.stretchc.application.session.Console;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.mirroring.MirroredPlan;
+import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.render.TextPlan;
 import io.stretchc.render.mirroring.MirroredPlanView;
 import io.stretchc.render.mirroring.TextMirroredPlan;

@@ -1,62 +1,49 @@
 package io.stretchc.application.mirroring;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.stretchc.application.apply.AccountCredentials;
+import io.stretchc.application.apply.ApplyOptions;
 import io.stretchc.application.apply.ApplyRun;
 import io.stretchc.application.apply.ApplyTarget;
 import io.stretchc.application.apply.Approvable;
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.stretchc.recovery.run.Engine;
 import io.stretchc.application.apply.FailedChecks;
-import io.stretchc.language.diag.FailureReason;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Optional;
+import io.stretchc.application.apply.JournalFile;
 import io.stretchc.application.apply.PlanCommandLine;
 import io.stretchc.application.apply.PlanTopology;
-import java.util.Set;
-import io.stretchc.recovery.mirroring.StageJournal;
-import io.stretchc.recovery.mirroring.Verification;
-import io.stretchc.application.apply.ApplyOptions;
-import io.stretchc.application.apply.Approval;
-import io.stretchc.application.apply.JournalFile;
-import io.stretchc.application.apply.RunIdentity;
 import io.stretchc.application.session.Console;
-import io.stretchc.application.session.ExitCode;
-import io.stretchc.application.session.LiveAccounts;
 import io.stretchc.application.session.MirroredFile;
-import io.stretchc.application.session.PlanFile;
 import io.stretchc.application.session.TopologyLoader;
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.cluster.status.DisplayedArgument;
+import io.stretchc.language.diag.FailureReason;
 import io.stretchc.language.topology.AccountName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.nats.CredentialsException;
-import io.stretchc.platform.system.AtomicFile;
-import io.stretchc.platform.system.ShutdownHook;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Entry;
-import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.mirroring.Coordinator;
 import io.stretchc.recovery.mirroring.MirroredPlan;
 import io.stretchc.recovery.mirroring.MirroredState;
 import io.stretchc.recovery.mirroring.Stage;
-import io.stretchc.recovery.mirroring.codec.MirroredPlanCodec;
+import io.stretchc.recovery.mirroring.StageJournal;
+import io.stretchc.recovery.mirroring.Verification;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.run.Consent;
+import io.stretchc.recovery.run.Engine;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.steps.StepId;
 import io.stretchc.render.mirroring.ApplyOutcome;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BooleanSupplier;
-import io.stretchc.recovery.run.ApplyFailure.Reason;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Applies a plan to mirrored clusters with the {@link Coordinator}, and holds the locks of both. The plan of a single site
@@ -108,7 +95,8 @@ final class MirroredApply implements ApplyTarget {
 
     private Optional<PlanTopology.Candidate<MirroredFile>> read(Path candidate) {
         return TopologyLoader.findMirrored(console, candidate.toString())
-                .map(found -> new PlanTopology.Candidate<>(found, found.topology().name(), found.hash()));
+                .map(found ->
+                        new PlanTopology.Candidate<>(found, found.topology().name(), found.hash()));
     }
 
     private String formatReplanCommand(Path topology) {
@@ -159,7 +147,8 @@ final class MirroredApply implements ApplyTarget {
     @CanIgnoreReturnValue
     private MirroredState checkState() throws ApplyFailure, QueryFault {
         coordinator.checkRoles();
-        return coordinator.checkApproval(new LiveSitePlanner(console, options.connection(), file, SiteGoal.RECOMMENDED));
+        return coordinator.checkApproval(
+                new LiveSitePlanner(console, options.connection(), file, SiteGoal.RECOMMENDED));
     }
 
     /** Only a first stage finds the state that it was planned for, so only its plan can be checked in full. */
@@ -217,7 +206,8 @@ final class MirroredApply implements ApplyTarget {
             if (!sitePlans.hasFailedChecks(last)) {
                 throw e;
             }
-            return finish(List.of(Messages.format("The verification of site `%s` has failed.", last.site())), startNanos);
+            return finish(
+                    List.of(Messages.format("The verification of site `%s` has failed.", last.site())), startNanos);
         } finally {
             coordinator.warnings().forEach(warning -> console.say("Warning: " + warning));
         }

@@ -1,6 +1,5 @@
 package io.stretchc.application.mirroring;
 
-import org.jspecify.annotations.Nullable;
 import io.stretchc.application.apply.ApplicablePlan;
 import io.stretchc.application.apply.ApplyOptions;
 import io.stretchc.application.apply.ApplyRun;
@@ -28,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Applies the plans of single sites, each as an ordinary run of {@code apply}. */
 final class SitePlanRuns {

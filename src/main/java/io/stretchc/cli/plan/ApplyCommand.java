@@ -222,7 +222,8 @@ public final class ApplyCommand extends AbstractCommand {
 
                         To back up a site first, run `stretchc backup` with `--in-site`.""");
             }
-            var stages = new ApplicableStages(mirrored.get().plan(), mirrored.get().id());
+            var stages =
+                    new ApplicableStages(mirrored.get().plan(), mirrored.get().id());
             return new ApplyRun(console, toApplyOptions(file, topology), stages).run();
         }
         PlanCodec.Reading.Good reading = PlanFile.read(file, console);

@@ -1,11 +1,9 @@
 package io.stretchc.recovery.mirroring;
 
-import java.util.Optional;
-import io.stretchc.compiler.mirroring.SiteView;
-import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.mirroring.SiteRoles;
+import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Entry;
@@ -16,9 +14,11 @@ import io.stretchc.recovery.run.ProgressListener;
 import io.stretchc.recovery.run.Recorder;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.steps.StepId;
+import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -168,7 +168,7 @@ public final class Coordinator {
     }
 
     private void attemptPostponedStreams() throws ApplyFailure, QueryFault, RecorderFault {
-        List<StreamId> streams = postponed.ids().stream().sorted().toList();
+        List<StreamId> streams = List.copyOf(postponed.ids());
         List<Stage> missed = postponed.beginSecondAttempt();
         if (!missed.isEmpty()) {
             setup.listener().say(Messages.format("%s [was|were] left out. Trying again.", streams));
@@ -247,7 +247,8 @@ public final class Coordinator {
         MirroredState state = observations.lastSeen();
         SiteRoles roles = state.roles().orElse(null);
         boolean isTakingOver = setup.plan().stages().stream()
-                .anyMatch(stage -> stage.kind() == Stage.Kind.OPEN && stage.roles().equals(roles));
+                .anyMatch(stage ->
+                        stage.kind() == Stage.Kind.OPEN && stage.roles().equals(roles));
         if (roles == null || !isTakingOver || failure.hasReason(ApplyFailure.Reason.STREAMS_NOT_OPENED)) {
             return failure;
         }
@@ -290,7 +291,8 @@ public final class Coordinator {
         setup.journal()
                 .write(new Entry.Done(
                         clock.now(), stage.id(), Duration.ofNanos(nanos).toMillis(), Entry.How.CALLED));
-        setup.listener().say(label + ": ok, " + Messages.formatSeconds(nanos));
+        String leftOut = postponed.isEmpty() ? "" : Messages.format(", without %s", postponed.ids());
+        setup.listener().say(label + ": ok, " + Messages.formatSeconds(nanos) + leftOut);
     }
 
     /** Returns whether the stage belongs to a switchover, or an earlier run has parked the streams of the primary. */
@@ -298,6 +300,7 @@ public final class Coordinator {
         SiteRoles live = state.roles().orElse(null);
         return live != null
                 && (stage.roles().epoch() > live.epoch()
-                        || new StageContext(setup.topology(), SiteView.of(live.primary(), live), state).hasParkedStreams());
+                        || new StageContext(setup.topology(), SiteView.of(live.primary(), live), state)
+                                .hasParkedStreams());
     }
 }

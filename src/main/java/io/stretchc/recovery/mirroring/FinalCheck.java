@@ -1,23 +1,23 @@
 package io.stretchc.recovery.mirroring;
 
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.mirroring.MirroringProblem.Kind;
+import io.stretchc.recovery.plan.context.SuggestedCommands;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Clock;
-import java.util.stream.Collectors;
-import java.util.function.Consumer;
+import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import io.stretchc.platform.text.Messages;
-import org.jspecify.annotations.Nullable;
-import java.util.function.Predicate;
-import io.stretchc.cluster.observe.QueryFault;
 import java.util.Set;
-import io.stretchc.language.topology.SiteName;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import io.stretchc.recovery.steps.StreamId;
-import io.stretchc.recovery.plan.context.SuggestedCommands;
-import io.stretchc.recovery.mirroring.MirroringProblem.Kind;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compares the sites after the last stage as {@code verify} does, apart from what the plan intends or does not concern. The
@@ -49,7 +49,8 @@ record FinalCheck(Coordinator.Setup setup, Observations observations, Consumer<S
 
     Verification run() throws ApplyFailure {
         if (setup.plan().finalRoles().isEmpty()) {
-            return new Verification(observations.lastSeen(), List.of()); // It only starts servers, and has no roles to check.
+            return new Verification(
+                    observations.lastSeen(), List.of()); // It only starts servers, and has no roles to check.
         }
         warnOfUnpromoted();
         Clock clock = setup.clock();
@@ -67,7 +68,8 @@ record FinalCheck(Coordinator.Setup setup, Observations observations, Consumer<S
             }
             Duration patience = unmet.stream().anyMatch(Unmet::canPass) ? PATIENCE : PATIENCE_WITH_DRIFT;
             if (unmet.isEmpty() || clock.nanos() - progressNanos > patience.toNanos()) {
-                return new Verification(observations.lastSeen(), unmet.stream().map(Unmet::text).toList());
+                return new Verification(
+                        observations.lastSeen(), unmet.stream().map(Unmet::text).toList());
             }
             setup.listener().waits(unmet.get(0).text());
             StageRun.pause(clock, POLL_INTERVAL);
@@ -78,8 +80,8 @@ record FinalCheck(Coordinator.Setup setup, Observations observations, Consumer<S
         try {
             observations.discard();
             MirroredState state = observations.current();
-            MirroringStatus status =
-                    MirroringAssessment.assess(setup.topology(), state, Map.of(), setup.sites().history());
+            MirroringStatus status = MirroringAssessment.assess(
+                    setup.topology(), state, Map.of(), setup.sites().history());
             Set<StreamId> inScope = findStreamsInScope();
             Stream<Unmet> problems = status.problems().stream()
                     .filter(this::isViolation)
@@ -141,17 +143,20 @@ record FinalCheck(Coordinator.Setup setup, Observations observations, Consumer<S
         boolean canPass = !problem.kind().isDrift() || problem.stream() == null;
         return problem.kind()
                 .invariant()
-                .map(invariant -> new Unmet(problem.stream(), invariant.describeViolation(subject, problem.text()), canPass))
+                .map(invariant ->
+                        new Unmet(problem.stream(), invariant.describeViolation(subject, problem.text()), canPass))
                 .orElseGet(() -> unknown(problem.stream(), subject + ": " + problem.text()));
     }
 
     private Stream<Unmet> findIncompleteSites(MirroredState state) {
         return state.sites().values().stream()
                 .filter(site -> !hasOnlySitePlans()
-                        || setup.plan().stages().stream().anyMatch(stage -> stage.site().equals(site.site())))
+                        || setup.plan().stages().stream()
+                                .anyMatch(stage -> stage.site().equals(site.site())))
                 .flatMap(site -> site.evidence().unknownReason().stream()
-                        .map(reason ->
-                                unknown(null, Messages.format("streams of site `%s` may be missing: %s.", site.site(), reason))));
+                        .map(reason -> unknown(
+                                null,
+                                Messages.format("streams of site `%s` may be missing: %s.", site.site(), reason))));
     }
 
     private static Unmet unknown(@Nullable StreamId stream, String text) {

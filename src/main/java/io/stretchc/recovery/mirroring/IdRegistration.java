@@ -1,18 +1,18 @@
 package io.stretchc.recovery.mirroring;
 
-import java.util.ArrayList;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.compiler.mirroring.StreamForms;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.Clock;
-import java.util.function.Consumer;
+import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import io.stretchc.platform.text.Messages;
 import java.util.Optional;
 import java.util.OptionalLong;
-import io.stretchc.cluster.observe.QueryFault;
 import java.util.Set;
-import io.stretchc.compiler.mirroring.StreamForms;
-import io.stretchc.recovery.steps.StreamId;
+import java.util.function.Consumer;
 
 /**
  * Registers the recent message IDs of promoted streams, which reject writes meanwhile. The streams work without them, so
@@ -46,8 +46,9 @@ final class IdRegistration {
     List<String> register(StageContext context, List<SiteStream> promoted) throws QueryFault {
         startNanos = OptionalLong.of(startNanos.orElse(clock.nanos()));
         long deadline = startNanos.getAsLong() + TIME_LIMIT.toNanos();
-        List<SiteStream> pending =
-                promoted.stream().filter(stream -> !finished.contains(stream.id())).toList();
+        List<SiteStream> pending = promoted.stream()
+                .filter(stream -> !finished.contains(stream.id()))
+                .toList();
         var unmet = new ArrayList<String>();
         for (Result result : sites.history().queryEach(pending, stream -> register(context, stream, deadline))) {
             if (result.mayHaveLeftovers() && clock.nanos() - deadline < 0) {
@@ -79,7 +80,8 @@ final class IdRegistration {
                     sites.registerMessageIds(context.site(), stream, originEnd),
                     /* mayHaveLeftovers= */ false);
         } catch (QueryFault e) {
-            return new Result(stream.id(), Optional.of(Messages.toOneLine(e.getMessage())), /* mayHaveLeftovers= */ true);
+            return new Result(
+                    stream.id(), Optional.of(Messages.toOneLine(e.getMessage())), /* mayHaveLeftovers= */ true);
         }
     }
 

@@ -1,21 +1,21 @@
 package io.stretchc.recovery.mirroring;
 
-import io.stretchc.recovery.run.ApplyFailure;
-import java.util.ArrayList;
-import java.time.Duration;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.stretchc.platform.json.JsonText;
-import java.util.List;
-import io.stretchc.platform.text.Messages;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.function.Predicate;
 import io.stretchc.cluster.observe.QueryFault;
-import java.util.Set;
-import io.stretchc.language.topology.SiteName;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.compiler.mirroring.SiteView;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.platform.json.JsonText;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.run.ApplyFailure;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Checks that the approval of a plan still holds: the sites would lose no more than the plan shows. More messages in the same
@@ -41,14 +41,16 @@ record LossCheck(Coordinator.Setup setup, Observations observations, SitePlanner
                     return state;
                 }
                 refuseIfAny(findDifferences(state));
-                List<String> atRisk =
-                        findNewConsumersAtRisk(state).stream().filter(hasNeverHadLeader).toList();
+                List<String> atRisk = findNewConsumersAtRisk(state).stream()
+                        .filter(hasNeverHadLeader)
+                        .toList();
                 if (atRisk.isEmpty()) {
                     return state;
                 }
                 if (isLastAttempt) {
                     refuseIfAny(atRisk.stream()
-                            .map(consumer -> Messages.format("consumer `%s` has no leader, so its position cannot be copied", consumer))
+                            .map(consumer -> Messages.format(
+                                    "consumer `%s` has no leader, so its position cannot be copied", consumer))
                             .toList());
                 }
                 hasNeverHadLeader = Set.copyOf(atRisk)::contains;
@@ -74,7 +76,8 @@ record LossCheck(Coordinator.Setup setup, Observations observations, SitePlanner
             return true; // Before the first deployment, nothing can be lost.
         }
         return setup.plan().lostSite() == null
-                && new StageContext(setup.topology(), SiteView.of(planned.primary(), planned), state).hasParkedStreams();
+                && new StageContext(setup.topology(), SiteView.of(planned.primary(), planned), state)
+                        .hasParkedStreams();
     }
 
     private List<String> findDifferences(MirroredState state) throws QueryFault {
@@ -97,7 +100,9 @@ record LossCheck(Coordinator.Setup setup, Observations observations, SitePlanner
         return setup.plan().stages().stream()
                 .filter(stage -> stage.kind() == kind)
                 .findFirst()
-                .filter(stage -> state.site(stage.site()).filter(SiteState::hasMetaLeader).isPresent())
+                .filter(stage -> state.site(stage.site())
+                        .filter(SiteState::hasMetaLeader)
+                        .isPresent())
                 .map(stage -> new StageContext(setup.topology(), stage.view(), state));
     }
 
@@ -128,7 +133,8 @@ record LossCheck(Coordinator.Setup setup, Observations observations, SitePlanner
                         "stream `%s` would lose all its messages: site `%s` no longer has it",
                         planned.stream(), survivor.site()));
             }
-            stream.filter(found -> planned.outcome() == StreamOutlook.Outcome.CUT && found.isMirror() && found.hasLeader())
+            stream.filter(found ->
+                            planned.outcome() == StreamOutlook.Outcome.CUT && found.isMirror() && found.hasLeader())
                     .ifPresent(mirror -> {
                         findMissingMessages(planned, mirror).ifPresent(differences::add);
                         differences.addAll(findLostPositions(planned, mirror));
@@ -151,7 +157,8 @@ record LossCheck(Coordinator.Setup setup, Observations observations, SitePlanner
 
     private static boolean canExpire(SiteStream stream) {
         JsonNode config = JsonText.parseOrMissing(stream.config());
-        return config.path("max_age").asLong() > 0 || config.path("allow_msg_ttl").asBoolean();
+        return config.path("max_age").asLong() > 0
+                || config.path("allow_msg_ttl").asBoolean();
     }
 
     private static List<String> findLostPositions(StreamOutlook planned, SiteStream mirror) {
@@ -169,7 +176,12 @@ record LossCheck(Coordinator.Setup setup, Observations observations, SitePlanner
 
     private List<String> compareRejoin(StageContext rejoining) throws QueryFault {
         var draft = new PlanDraft(new MirroredPlanner.Input(
-                setup.topology(), setup.plan().topology(), rejoining.state(), setup.sites(), sitePlanner, setup.clock()));
+                setup.topology(),
+                setup.plan().topology(),
+                rejoining.state(),
+                setup.sites(),
+                sitePlanner,
+                setup.clock()));
         new RejoinOutlooks(rejoining, setup.sites().history(), draft).add();
         return draft.outlooks().stream()
                 .filter(outlook -> outlook.outcome() == StreamOutlook.Outcome.TAIL_SAVED && !isShown(outlook))
@@ -188,7 +200,8 @@ record LossCheck(Coordinator.Setup setup, Observations observations, SitePlanner
 
     private List<String> findVanishedMirrors(StageContext successor) {
         boolean createsMirrorsFirst = setup.plan().stages().stream()
-                .anyMatch(stage -> stage.kind() == Stage.Kind.CREATE_MIRRORS && stage.site().equals(successor.site()));
+                .anyMatch(stage -> stage.kind() == Stage.Kind.CREATE_MIRRORS
+                        && stage.site().equals(successor.site()));
         return successor.declaredStreams().stream()
                 .filter(declared -> !createsMirrorsFirst
                         && declared.isMirrored()
@@ -203,7 +216,10 @@ record LossCheck(Coordinator.Setup setup, Observations observations, SitePlanner
     private List<String> findNewConsumersAtRisk(MirroredState state) {
         MirroredPlan plan = setup.plan();
         SiteRoles before = Objects.requireNonNull(plan.roles());
-        if (plan.lostSite() != null || plan.finalRoles().filter(last -> last.epoch() > before.epoch()).isEmpty()) {
+        if (plan.lostSite() != null
+                || plan.finalRoles()
+                        .filter(last -> last.epoch() > before.epoch())
+                        .isEmpty()) {
             return List.of();
         }
         var primary = new StageContext(setup.topology(), SiteView.of(before.primary(), before), state);

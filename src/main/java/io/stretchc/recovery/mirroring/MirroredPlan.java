@@ -1,11 +1,11 @@
 package io.stretchc.recovery.mirroring;
 
-import io.stretchc.recovery.plan.Scenario;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.json.Stored;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.Scenario;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -34,8 +34,12 @@ public record MirroredPlan(
         @JsonProperty("outlooks") @Stored(mayBeEmpty = true) List<StreamOutlook> outlooks,
         @JsonProperty("warnings") @Stored(mayBeEmpty = true) List<String> warnings,
         @JsonProperty("stages") @Stored(mayBeEmpty = true) List<Stage> stages,
-        @JsonProperty("consumers_at_risk") @Stored(optional = true) List<String> consumersAtRisk,
-        @JsonProperty("defers_changes") @Stored(optional = true) boolean defersChanges) {
+
+        @JsonProperty("consumers_at_risk") @Stored(optional = true)
+        List<String> consumersAtRisk,
+
+        @JsonProperty("defers_changes") @Stored(optional = true)
+        boolean defersChanges) {
 
     public MirroredPlan {
         for (Stage stage : stages) {
@@ -57,7 +61,17 @@ public record MirroredPlan(
             List<StreamOutlook> outlooks,
             List<String> warnings,
             List<Stage> stages) {
-        this(operation, cluster, topology, roles, lostSite, outlooks, warnings, stages, List.of(), /* defersChanges= */ false);
+        this(
+                operation,
+                cluster,
+                topology,
+                roles,
+                lostSite,
+                outlooks,
+                warnings,
+                stages,
+                List.of(),
+                /* defersChanges= */ false);
     }
 
     /** What a plan is for. */

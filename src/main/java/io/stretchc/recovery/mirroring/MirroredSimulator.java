@@ -1,6 +1,5 @@
 package io.stretchc.recovery.mirroring;
 
-import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.language.topology.SiteName;

@@ -1,6 +1,5 @@
 package io.stretchc.recovery.mirroring;
 
-import java.util.stream.Stream;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.language.topology.SiteName;
@@ -11,6 +10,7 @@ import io.stretchc.recovery.plan.warning.MirroringWarning;
 import io.stretchc.recovery.steps.StepId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the stages, outlooks and warnings of a plan, or the reasons why there is none. */

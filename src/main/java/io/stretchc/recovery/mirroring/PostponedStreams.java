@@ -1,24 +1,25 @@
 package io.stretchc.recovery.mirroring;
 
-import io.stretchc.recovery.run.ApplyFailure;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import java.util.stream.Collectors;
 import io.stretchc.compiler.mirroring.ControlBucket;
+import io.stretchc.compiler.mirroring.SiteRoles;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import io.stretchc.platform.text.Messages;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import io.stretchc.language.topology.SiteName;
-import io.stretchc.compiler.mirroring.SiteRoles;
 import java.util.SortedMap;
-import java.util.stream.Stream;
-import io.stretchc.recovery.steps.StreamId;
-import io.stretchc.language.topology.StreamSpec;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The streams that a takeover leaves out, so that the others can accept writes: those without a leader, those whose step has
@@ -48,7 +49,7 @@ final class PostponedStreams {
     }
 
     Set<StreamId> ids() {
-        return Set.copyOf(causes.keySet());
+        return new TreeSet<>(causes.keySet());
     }
 
     /** Returns the context without these streams. */
@@ -64,7 +65,8 @@ final class PostponedStreams {
     private Optional<Stage> findOpening(Stage stage) {
         return plan.stages().stream()
                 .dropWhile(earlier -> !earlier.equals(stage))
-                .filter(later -> later.kind() == Stage.Kind.OPEN && later.roles().equals(stage.view().roles()))
+                .filter(later -> later.kind() == Stage.Kind.OPEN
+                        && later.roles().equals(stage.view().roles()))
                 .findFirst();
     }
 
@@ -78,7 +80,8 @@ final class PostponedStreams {
             return;
         }
         if (stage.kind() == Stage.Kind.OPEN) {
-            findVanished(narrow(context)).forEach(id -> add(stage, id, "its mirror has vanished, and it would be empty"));
+            findVanished(narrow(context))
+                    .forEach(id -> add(stage, id, "its mirror has vanished, and it would be empty"));
         }
         if (waited.compareTo(isSecondAttempt ? SECOND_PATIENCE : FIRST_PATIENCE) > 0) {
             addUnlessAll(stage, context, findLeaderless(narrow(context)));
@@ -153,11 +156,12 @@ final class PostponedStreams {
     private boolean isToKeepMessages(StreamSpec declared, StageContext context) {
         var id = StreamId.of(declared);
         if (plan.lostSite() != null) {
-            return plan.outlooks().stream().anyMatch(outlook -> outlook.stream().equals(id) && LossCheck.keepsMessages(outlook));
+            return plan.outlooks().stream()
+                    .anyMatch(outlook -> outlook.stream().equals(id) && LossCheck.keepsMessages(outlook));
         }
         boolean savesUnmirrored = plan.stages().stream()
-                .anyMatch(stage ->
-                        stage.kind() == Stage.Kind.SAVE_UNMIRRORED && stage.roles().equals(context.roles()));
+                .anyMatch(stage -> stage.kind() == Stage.Kind.SAVE_UNMIRRORED
+                        && stage.roles().equals(context.roles()));
         return declared.isMirrored()
                 && !savesUnmirrored
                 && context.there(declared)
@@ -174,7 +178,8 @@ final class PostponedStreams {
         isSecondAttempt = true;
         causes.clear();
         List<Stage> stages = plan.stages();
-        return stages.subList(stages.indexOf(first), stages.indexOf(findOpening(first).orElseThrow()) + 1);
+        return stages.subList(
+                stages.indexOf(first), stages.indexOf(findOpening(first).orElseThrow()) + 1);
     }
 
     /** Returns whether the stage belongs to the takeover, which ends when the clients can write to the new primary. */
@@ -192,7 +197,8 @@ final class PostponedStreams {
         return !causes.isEmpty()
                 && !isPartOfTakeover(stage)
                 && (stage.kind().isSitePlan()
-                        || !stage.roles().equals(Objects.requireNonNull(firstAffected).roles()));
+                        || !stage.roles()
+                                .equals(Objects.requireNonNull(firstAffected).roles()));
     }
 
     ApplyFailure toFailure() {

@@ -1,8 +1,5 @@
 package io.stretchc.recovery.mirroring;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.OptionalLong;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.language.topology.SiteName;
@@ -14,7 +11,10 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The run of one stage. It observes, acts and waits until the stage finds nothing left to do. */
 final class StageRun {
@@ -127,7 +127,8 @@ final class StageRun {
             failedStep = e;
             return List.of(e.summary());
         } finally {
-            firstRoundEndNanos = OptionalLong.of(firstRoundEndNanos.orElse(setup.clock().nanos()));
+            firstRoundEndNanos =
+                    OptionalLong.of(firstRoundEndNanos.orElse(setup.clock().nanos()));
         }
     }
 

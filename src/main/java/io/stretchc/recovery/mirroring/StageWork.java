@@ -1,7 +1,7 @@
 package io.stretchc.recovery.mirroring;
 
-import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.warning.MirroringWarning;
 import io.stretchc.recovery.run.ApplyFailure;
@@ -21,7 +21,8 @@ final class StageWork {
     private final PostponedStreams postponed;
     private final Demotion demotion;
 
-    StageWork(Coordinator.Setup setup, Observations observations, PostponedStreams postponed, Consumer<String> warnings) {
+    StageWork(
+            Coordinator.Setup setup, Observations observations, PostponedStreams postponed, Consumer<String> warnings) {
         this.postponed = postponed;
         this.setup = setup;
         this.sites = setup.sites();
@@ -118,7 +119,10 @@ final class StageWork {
                 context,
                 context.mirrors().stream().map(StageContext.Pair::mirror).toList());
         boolean isBeforeSwitchover = context.isStandby()
-                && setup.plan().finalRoles().filter(last -> last.primary().equals(context.site())).isPresent();
+                && setup.plan()
+                        .finalRoles()
+                        .filter(last -> last.primary().equals(context.site()))
+                        .isPresent();
         new CheckpointWork(sites, context, isBeforeSwitchover, warnings).save(run);
         new SavedSettings(sites, context).copyToStandby(run, warnings);
         return List.of();

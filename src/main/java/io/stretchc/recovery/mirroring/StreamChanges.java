@@ -1,6 +1,5 @@
 package io.stretchc.recovery.mirroring;
 
-import java.util.Set;
 import io.stretchc.compiler.compile.ConsumerEdit;
 import io.stretchc.compiler.compile.StreamEdit;
 import io.stretchc.compiler.compile.StreamSettingChange;
@@ -19,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -37,7 +37,11 @@ public record StreamChanges(List<StreamAction> actions, Map<StreamId, StreamSpec
     /** Returns the changes of all other streams. */
     StreamChanges without(Set<StreamId> streams) {
         return new StreamChanges(
-                actions.stream().filter(action -> !streams.contains(action.stream())).toList(), forms, waitingFor);
+                actions.stream()
+                        .filter(action -> !streams.contains(action.stream()))
+                        .toList(),
+                forms,
+                waitingFor);
     }
 
     /** Returns the form that a changed or created stream is to have. */

@@ -1,12 +1,12 @@
 package io.stretchc.recovery.run;
 
-import io.stretchc.recovery.steps.StreamId;
 import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
 import io.stretchc.language.diag.FailureReason;
 import io.stretchc.language.diag.StretchcException;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;

@@ -67,7 +67,8 @@ class SchemaTest {
                         + " changes one cluster contains the plan of that cluster. stretchc show --format json has the same keys.");
         Map<String, Object> kind = Map.of("enum", List.of(MirroredPlanCodec.CONVERGE, MirroredPlanCodec.PARTIAL));
         Map<String, Object> scenario = type("object");
-        scenario.put("description", "Only in JSON. The kind is converge if both sites have the whole topology afterwards.");
+        scenario.put(
+                "description", "Only in JSON. The kind is converge if both sites have the whole topology afterwards.");
         scenario.put("required", List.of("kind"));
         scenario.put("properties", Map.of("kind", kind));
         Map<String, Object> plan = object(MirroredPlan.class, head, Map.of("scenario", scenario));

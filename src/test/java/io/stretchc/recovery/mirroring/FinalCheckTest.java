@@ -1,24 +1,22 @@
 package io.stretchc.recovery.mirroring;
 
-import java.util.Optional;
+import static io.stretchc.recovery.mirroring.ModelSites.EAST;
+import static io.stretchc.recovery.mirroring.ModelSites.ORDERS;
+import static io.stretchc.recovery.mirroring.ModelSites.SETTINGS;
+import static io.stretchc.recovery.mirroring.ModelSites.WEST;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.compiler.mirroring.SiteView;
+import io.stretchc.language.diag.StretchcException;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Refusal;
-import io.stretchc.compiler.mirroring.SiteView;
-import java.util.List;
-import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.steps.StreamId;
-import io.stretchc.language.diag.StretchcException;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static io.stretchc.recovery.mirroring.ModelSites.EAST;
-import static io.stretchc.recovery.mirroring.ModelSites.JOBS;
-import static io.stretchc.recovery.mirroring.ModelSites.ORDERS;
-import static io.stretchc.recovery.mirroring.ModelSites.SETTINGS;
-import static io.stretchc.recovery.mirroring.ModelSites.STREAMS;
-import static io.stretchc.recovery.mirroring.ModelSites.WEST;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 class FinalCheckTest {
     @Test
@@ -31,7 +29,8 @@ class FinalCheckTest {
 
         List<String> violations = new ModelApply(operator, plan).run();
 
-        assertThat(violations).anySatisfy(text -> assertThat(text).contains("IV503", "OPS/KV_SETTINGS", "has no mirror"));
+        assertThat(violations)
+                .anySatisfy(text -> assertThat(text).contains("IV503", "OPS/KV_SETTINGS", "has no mirror"));
         assertThat(plan.plan().deploysTopology()).isFalse();
     }
 
@@ -83,15 +82,24 @@ class FinalCheckTest {
         assertThat(apply.run()).isEmpty();
 
         operator.sites.hidden.add(EAST);
-        assertThat(apply.coordinator.verify().violations()).singleElement().asString().contains("`east` is unreachable");
+        assertThat(apply.coordinator.verify().violations())
+                .singleElement()
+                .asString()
+                .contains("`east` is unreachable");
 
         operator.sites.hidden.clear();
         operator.sites.leaderless.add(ORDERS);
-        assertThat(apply.coordinator.verify().violations()).singleElement().asString().startsWith("Unknown: stream APP/ORDERS");
+        assertThat(apply.coordinator.verify().violations())
+                .singleElement()
+                .asString()
+                .startsWith("Unknown: stream APP/ORDERS");
 
         operator.sites.leaderless.clear();
         operator.sites.observationsToFail = Integer.MAX_VALUE;
-        assertThat(apply.coordinator.verify().violations()).singleElement().asString().startsWith("Unknown: the sites");
+        assertThat(apply.coordinator.verify().violations())
+                .singleElement()
+                .asString()
+                .startsWith("Unknown: the sites");
     }
 
     @Test
@@ -109,6 +117,7 @@ class FinalCheckTest {
             }
         });
 
-        assertThat(new ModelApply(operator, plan).coordinator.verify().violations()).isEmpty();
+        assertThat(new ModelApply(operator, plan).coordinator.verify().violations())
+                .isEmpty();
     }
 }

@@ -1,24 +1,23 @@
 package io.stretchc.recovery.mirroring;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.params.provider.EnumSource;
-import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.language.topology.SiteName;
-import io.stretchc.recovery.steps.StreamId;
-import io.stretchc.language.diag.StretchcException;
-import org.junit.jupiter.api.Test;
-import java.util.TreeMap;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static io.stretchc.recovery.mirroring.ModelSites.EAST;
-import static io.stretchc.recovery.mirroring.ModelSites.JOBS;
 import static io.stretchc.recovery.mirroring.ModelSites.ORDERS;
 import static io.stretchc.recovery.mirroring.ModelSites.SETTINGS;
 import static io.stretchc.recovery.mirroring.ModelSites.STREAMS;
 import static io.stretchc.recovery.mirroring.ModelSites.WEST;
-import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.language.diag.StretchcException;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class LossCheckTest {
     @ParameterizedTest

@@ -1,11 +1,11 @@
 package io.stretchc.recovery.mirroring;
 
-import io.stretchc.recovery.run.ApplyFailure;
-import java.util.ArrayList;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import java.util.List;
-import io.stretchc.recovery.run.Recorder;
 import io.stretchc.language.diag.StretchcException;
+import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.run.Recorder;
+import java.util.ArrayList;
+import java.util.List;
 
 /** One run of {@code apply} on {@link ModelSites}, with the checks before and after its stages. */
 final class ModelApply {
@@ -21,7 +21,8 @@ final class ModelApply {
         this.operator = operator;
         operator.sites.applied = saved.topology();
         this.coordinator = new Coordinator(
-                new Coordinator.Setup(saved.plan(), saved.topology(), operator.sites, journal, operator.sites, output::add),
+                new Coordinator.Setup(
+                        saved.plan(), saved.topology(), operator.sites, journal, operator.sites, output::add),
                 saved.journal());
     }
 

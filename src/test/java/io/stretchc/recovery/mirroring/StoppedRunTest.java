@@ -1,21 +1,19 @@
 package io.stretchc.recovery.mirroring;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.HashSet;
-import io.stretchc.recovery.run.Recorder;
-import io.stretchc.language.topology.SiteName;
-import io.stretchc.language.diag.StretchcException;
-import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static io.stretchc.recovery.mirroring.ModelSites.EAST;
-import static io.stretchc.recovery.mirroring.ModelSites.JOBS;
 import static io.stretchc.recovery.mirroring.ModelSites.ORDERS;
-import static io.stretchc.recovery.mirroring.ModelSites.SETTINGS;
 import static io.stretchc.recovery.mirroring.ModelSites.STREAMS;
 import static io.stretchc.recovery.mirroring.ModelSites.WEST;
-import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.stretchc.language.diag.StretchcException;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.run.Recorder;
+import java.util.HashSet;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
 
 /** Lets the journal fail, or interrupts the run, at each of its entries. */
 class StoppedRunTest {
@@ -34,7 +32,9 @@ class StoppedRunTest {
 
             SiteName primary = operator.roles().primary();
             primaries.add(primary);
-            assertThat(STREAMS).as("after %s entries", entries).allMatch(id -> operator.sites.acceptsWrites(primary, id));
+            assertThat(STREAMS)
+                    .as("after %s entries", entries)
+                    .allMatch(id -> operator.sites.acceptsWrites(primary, id));
             assertThat(operator.sites.clients).isEqualTo(primary);
         }
         assertThat(primaries).containsExactlyInAnyOrder(EAST, WEST);
@@ -79,7 +79,9 @@ class StoppedRunTest {
             }
         };
 
-        assertThatThrownBy(apply::run).hasMessageStartingWith("apply was interrupted").hasMessageContaining(UNDONE);
+        assertThatThrownBy(apply::run)
+                .hasMessageStartingWith("apply was interrupted")
+                .hasMessageContaining(UNDONE);
 
         assertThat(isUndoAnnounced).isTrue();
         assertThat(STREAMS).allMatch(stream -> operator.sites.acceptsWrites(EAST, stream));

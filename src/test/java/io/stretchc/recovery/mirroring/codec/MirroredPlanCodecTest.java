@@ -1,11 +1,11 @@
 package io.stretchc.recovery.mirroring.codec;
 
-import io.stretchc.platform.json.JsonText;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stretchc.codec.FormatException;
 import io.stretchc.language.diag.StretchcException;
+import io.stretchc.platform.json.JsonText;
 import io.stretchc.recovery.codec.PlanCodec;
 import io.stretchc.recovery.mirroring.MirroredPlan;
 import io.stretchc.recovery.mirroring.Situation;
