@@ -7,8 +7,8 @@ import io.stretchc.application.session.LocalCluster;
 import io.stretchc.application.session.LostServerCheck;
 import io.stretchc.application.session.MirroredFile;
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.compiler.mirroring.ControlBucket;
 import io.stretchc.compiler.mirroring.SiteView;
@@ -63,6 +63,9 @@ import org.slf4j.LoggerFactory;
 final class LiveSites implements Sites {
     /** The steps of a stage move no data between servers, except for restores, which come in batches. */
     private static final int MAX_CONCURRENT_STREAMS = 128;
+
+    /** An undo must see the effects of the calls that were under way when a stage failed, or it leaves streams parked. */
+    private static final Duration CALLS_IN_FLIGHT_TIMEOUT = Duration.ofSeconds(5);
 
     private static final Duration MOVE_CLIENTS_TIMEOUT = Duration.ofMinutes(5);
 
@@ -142,7 +145,7 @@ final class LiveSites implements Sites {
         try {
             new Engine(setup, new Progress(), threads).runWithIndependentConsumers();
         } finally {
-            threads.shutdownNow();
+            Threads.shutDown(threads, CALLS_IN_FLIGHT_TIMEOUT);
             backups.close();
         }
     }

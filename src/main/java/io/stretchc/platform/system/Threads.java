@@ -1,5 +1,6 @@
 package io.stretchc.platform.system;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -8,6 +9,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** Creates all threads of the program. They are daemons, so that none keeps the process alive. */
@@ -28,6 +30,18 @@ public final class Threads {
     /** Creates a pool that has a thread for every task. The caller must limit the tasks, and shut the pool down. */
     public static ExecutorService growingPool(String name) {
         return Executors.newCachedThreadPool(work -> daemon(name, work));
+    }
+
+    /** Lets the running tasks of a pool finish, and interrupts those that take longer than this. */
+    public static void shutDown(ExecutorService pool, Duration timeout) {
+        pool.shutdown();
+        try {
+            pool.awaitTermination(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            pool.shutdownNow();
+        }
     }
 
     /**

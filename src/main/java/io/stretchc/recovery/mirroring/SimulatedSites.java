@@ -1,10 +1,10 @@
 package io.stretchc.recovery.mirroring;
 
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.cluster.snapshot.SequenceSet;
-import io.stretchc.cluster.snapshot.StoredSequences;
 import io.stretchc.cluster.snapshot.CheckResult;
+import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.cluster.snapshot.StoredMessage;
+import io.stretchc.cluster.snapshot.StoredSequences;
 import io.stretchc.cluster.snapshot.StreamSource;
 import io.stretchc.compiler.compile.StreamEdit;
 import io.stretchc.compiler.mirroring.MirroredTopology;
@@ -95,7 +95,8 @@ abstract class SimulatedSites implements Sites, StreamHistory, Clock {
                 streamsOf(site).forEach((id, stream) -> streams.put(id, stream.describe(catchUp(site, stream))));
                 var identities = new HashMap<StreamId, AssetIdentity>();
                 streamsOf(site).forEach((id, stream) -> identities.put(id, stream.identity));
-                observed.put(site, new SiteState(site, /* hasMetaLeader= */ true, streams, CheckResult.YES, identities));
+                observed.put(
+                        site, new SiteState(site, /* hasMetaLeader= */ true, streams, CheckResult.YES, identities));
             } else {
                 unreachable.put(site, "");
             }
@@ -209,7 +210,8 @@ abstract class SimulatedSites implements Sites, StreamHistory, Clock {
     public void replicateFirstSequence(SiteName site, SiteStream stream) {}
 
     @Override
-    public Optional<String> registerMessageIds(SiteName site, SiteStream stream, long minLastSequence) {
+    public Optional<String> registerMessageIds(SiteName site, SiteStream stream, long minLastSequence)
+            throws QueryFault {
         SimulatedStream promoted = get(site, stream.id());
         promoted.lastSequence = Math.max(promoted.lastSequence, minLastSequence);
         return Optional.empty();
@@ -272,7 +274,10 @@ abstract class SimulatedSites implements Sites, StreamHistory, Clock {
     public StoredSequences readSequences(SiteName site, StreamId id) {
         SimulatedStream stream = get(site, id);
         return new StoredSequences(
-                SequenceSet.of(stream.messages.keySet().stream().mapToLong(Long::longValue)), SequenceSet.EMPTY, stream.lastSequence, now);
+                SequenceSet.of(stream.messages.keySet().stream().mapToLong(Long::longValue)),
+                SequenceSet.EMPTY,
+                stream.lastSequence,
+                now);
     }
 
     /** A simulated stream is older than all its messages. */
@@ -299,7 +304,8 @@ abstract class SimulatedSites implements Sites, StreamHistory, Clock {
 
     @Override
     public Optional<String> findRecord(SiteName site, String account, String key) throws QueryFault {
-        return Optional.ofNullable(new SimulatedControlStreams(this).records(site, account).get(key));
+        return Optional.ofNullable(
+                new SimulatedControlStreams(this).records(site, account).get(key));
     }
 
     @Override

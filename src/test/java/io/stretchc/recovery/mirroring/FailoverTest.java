@@ -93,7 +93,8 @@ class FailoverTest {
             }
 
             @Override
-            public Optional<String> registerMessageIds(SiteName site, SiteStream stream, long minLastSequence) {
+            public Optional<String> registerMessageIds(SiteName site, SiteStream stream, long minLastSequence)
+                    throws QueryFault {
                 registered.add(stream.id());
                 return super.registerMessageIds(site, stream, minLastSequence);
             }

@@ -1,6 +1,5 @@
 package io.stretchc.recovery.mirroring;
 
-import java.util.stream.LongStream;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.mirroring.SiteView;
@@ -21,6 +20,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** Two simulated clusters with clients, a link and faults. The {@link Rules} are checked after every step. */
@@ -143,7 +143,9 @@ public class ModelSites extends SimulatedSites {
     }
 
     void deleteMessages(SiteName site, long... sequences) {
-        LongStream.of(sequences).forEach(sequence -> ledger.delete(Objects.requireNonNull(get(site, ORDERS).messages.remove(sequence))));
+        LongStream.of(sequences)
+                .forEach(sequence -> ledger.delete(
+                        Objects.requireNonNull(get(site, ORDERS).messages.remove(sequence))));
     }
 
     void deleteLastMessage(SiteName site, StreamId id) {
@@ -220,7 +222,8 @@ public class ModelSites extends SimulatedSites {
         }
         for (SiteState site : state.sites().values()) {
             Optional.ofNullable(replicas.get(site.site()))
-                    .ifPresent(result -> site.streams().computeIfPresent(ORDERS, (id, stream) -> withReplicas(stream, result)));
+                    .ifPresent(result ->
+                            site.streams().computeIfPresent(ORDERS, (id, stream) -> withReplicas(stream, result)));
             leaderless.forEach(id -> site.streams()
                     .computeIfPresent(
                             id,
@@ -233,7 +236,12 @@ public class ModelSites extends SimulatedSites {
     private static SiteStream withReplicas(SiteStream stream, ReplicaAgreement result) {
         SiteStream.Contents stored = stream.stored();
         var contents = new SiteStream.Contents(
-                stored.firstSequence(), stored.lastSequence(), stored.messages(), stored.bytes(), stored.lastSequence(), result);
+                stored.firstSequence(),
+                stored.lastSequence(),
+                stored.messages(),
+                stored.bytes(),
+                stored.lastSequence(),
+                result);
         return new SiteStream(stream.id(), stream.form(), contents, stream.hasOriginContact(), stream.consumers());
     }
 
@@ -288,7 +296,8 @@ public class ModelSites extends SimulatedSites {
 
     /** Like the real registration, this uses up sequences. */
     @Override
-    public Optional<String> registerMessageIds(SiteName site, SiteStream stream, long minLastSequence) {
+    public Optional<String> registerMessageIds(SiteName site, SiteStream stream, long minLastSequence)
+            throws QueryFault {
         if (stream.id().equals(ORDERS)) {
             get(site, ORDERS).lastSequence += 2;
         }

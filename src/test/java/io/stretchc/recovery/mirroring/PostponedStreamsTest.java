@@ -1,25 +1,26 @@
 package io.stretchc.recovery.mirroring;
 
-import io.stretchc.recovery.run.ApplyFailure;
-import java.time.Duration;
-import org.junit.jupiter.params.provider.EnumSource;
-import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.stretchc.language.topology.SiteName;
-import io.stretchc.recovery.steps.Step;
-import io.stretchc.recovery.steps.StreamId;
-import io.stretchc.language.diag.StretchcException;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static io.stretchc.recovery.mirroring.ModelSites.EAST;
 import static io.stretchc.recovery.mirroring.ModelSites.JOBS;
 import static io.stretchc.recovery.mirroring.ModelSites.ORDERS;
 import static io.stretchc.recovery.mirroring.ModelSites.SETTINGS;
 import static io.stretchc.recovery.mirroring.ModelSites.STREAMS;
 import static io.stretchc.recovery.mirroring.ModelSites.WEST;
-import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.language.diag.StretchcException;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StreamId;
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** One stream in trouble keeps no other from accepting writes in the new primary. */
 class PostponedStreamsTest {
@@ -130,7 +131,8 @@ class PostponedStreamsTest {
         ModelOperator start = Situation.FAILOVER.arrange();
         ModelOperator operator = start.on(new ModelSites(start.sites) {
             @Override
-            public Optional<String> registerMessageIds(SiteName site, SiteStream stream, long minLastSequence) {
+            public Optional<String> registerMessageIds(SiteName site, SiteStream stream, long minLastSequence)
+                    throws QueryFault {
                 pause(Duration.ofSeconds(20));
                 return Optional.empty();
             }
@@ -140,6 +142,24 @@ class PostponedStreamsTest {
         assertThat(apply.run()).isEmpty();
 
         assertThat(apply.coordinator.warnings()).singleElement().asString().contains("were not registered within 15 s");
+        assertThat(STREAMS).allMatch(stream -> operator.sites.acceptsWrites(WEST, stream));
+    }
+
+    @Test
+    void registrationThatKeepsFailingIsOnlyAWarning() throws StretchcException {
+        ModelOperator start = Situation.FAILOVER.arrange();
+        ModelOperator operator = start.on(new ModelSites(start.sites) {
+            @Override
+            public Optional<String> registerMessageIds(SiteName site, SiteStream stream, long minLastSequence)
+                    throws QueryFault {
+                throw QueryFault.lost("no response");
+            }
+        });
+        var apply = new ModelApply(operator, operator.planWithout(EAST));
+
+        assertThat(apply.run()).isEmpty();
+
+        assertThat(apply.coordinator.warnings()).hasSize(2).allMatch(warning -> warning.contains("No response"));
         assertThat(STREAMS).allMatch(stream -> operator.sites.acceptsWrites(WEST, stream));
     }
 
@@ -159,7 +179,9 @@ class PostponedStreamsTest {
                         ApplyFailure.class,
                         failure -> assertThat(failure.failureReason()).contains(ApplyFailure.Reason.STREAMS_NOT_OPENED))
                 .hasMessageContaining("`" + stream.path() + "`: " + cause);
-        assertThat(STREAMS).filteredOn(id -> operator.sites.acceptsWrites(WEST, id)).containsExactly(ORDERS, JOBS);
+        assertThat(STREAMS)
+                .filteredOn(id -> operator.sites.acceptsWrites(WEST, id))
+                .containsExactly(ORDERS, JOBS);
         assertThat(operator.sites.clients).isEqualTo(WEST);
     }
 }
