@@ -270,7 +270,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "{{ $value }} streams of {{ $labels.cluster }} accept writes in both sites"
-          description: Keep clients away from the standby. Run `stretchc plan` for the failback, which parks its streams.
+          description: A former primary has returned, or an application has opened a stream in the standby. Keep clients away from that site. Run `stretchc plan`, which parks its streams.
 
       - alert: JetStreamStreamsParked
         expr: stretchc_mirroring_problems{problem="parked"} > 0

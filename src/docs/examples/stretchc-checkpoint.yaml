@@ -5,7 +5,7 @@
 #   kubectl create secret generic stretchc-environment --from-env-file=passwords.env
 #   kubectl apply -f stretchc-checkpoint.yaml
 #
-# The topology is read at the start. After a change: kubectl rollout restart deployment/stretchc-checkpoint
+# The pod follows changes of the ConfigMap. It reads the Secret only when it starts.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

@@ -1,5 +1,9 @@
 package io.stretchc.application.mirroring;
 
+import java.util.stream.Collectors;
+import io.stretchc.recovery.mirroring.SiteStream;
+import java.util.stream.Stream;
+import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.application.session.Connection;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.MirroredFile;
@@ -21,10 +25,10 @@ import io.stretchc.recovery.steps.StepId;
 import java.util.List;
 import java.util.Optional;
 
-/** Runs {@code stretchc checkpoint}: copies the consumers of the primary, with their positions, to the standby. */
+/** Runs {@code stretchc checkpoint}: copies the consumers, deletions and stream settings of the primary to the standby. */
 public record CheckpointRun(Console console, Connection connection, MirroredFile file) {
 
-    /** Saves the positions once, and returns a sentence about the result. */
+    /** Takes one checkpoint, and returns a sentence about the result. */
     public String run() throws ApplyFailure, QueryFault, RecorderFault {
         MirroredTopology topology = file.topology();
         try (var connections = new SiteConnections(console, connection, topology, "")) {
@@ -34,14 +38,14 @@ public record CheckpointRun(Console console, Connection connection, MirroredFile
                 SiteName site = state.unreachable().firstKey();
                 throw QueryFault.unreachable(
                         Messages.format("""
-                        the consumer positions were not saved: site `%s` is unreachable
+                        no checkpoint was taken: site `%s` is unreachable
 
                         %s""", site, state.unreachable().get(site)));
             }
             SiteRoles roles = requireSettledRoles(state);
             SiteName standby = topology.otherSite(roles.primary());
             if (connections.cluster(standby).otherRun().isPresent()) {
-                return "Skipped: an apply is running, and saves the positions itself.";
+                return "Skipped: an apply is running, and takes a checkpoint itself.";
             }
             var stage =
                     new Stage(new StepId("checkpoint"), Stage.Kind.COPY_CONSUMERS, SiteView.of(standby, roles), null);
@@ -59,13 +63,14 @@ public record CheckpointRun(Console console, Connection connection, MirroredFile
                     new Coordinator.Setup(plan, topology, sites, entry -> {}, console.clock(), line -> {}),
                     new Progress());
             coordinator.run(null);
+            requireClosed(standby, state, coordinator.warnings());
             if (!coordinator.warnings().isEmpty()) {
                 throw ApplyFailure.refused(
                         ApplyFailure.Reason.UNMIRRORED_MESSAGES,
-                        "not all consumer positions were saved\n\n%s",
+                        "the checkpoint is incomplete\n\n%s",
                         String.join("\n", coordinator.warnings()));
             }
-            return Messages.format("Saved the consumer positions of site `%s` in site `%s`.", roles.primary(), standby);
+            return Messages.format("Saved the consumer positions and deletions of site `%s` in site `%s`.", roles.primary(), standby);
         }
     }
 
@@ -76,9 +81,31 @@ public record CheckpointRun(Console console, Connection connection, MirroredFile
                 .orElseThrow(() -> ApplyFailure.refused(
                         ApplyFailure.Reason.ROLES_CHANGED,
                         """
-                        the consumer positions were not saved: the sites do not agree on their roles
+                        no checkpoint was taken: the sites do not agree on their roles
 
                         A deployment, a switchover or a failback has not finished. Plan the rest: stretchc plan %s""",
-                        DisplayedArgument.quote(file.name()) + connection.toArguments()));
+                        arguments()));
+    }
+
+    /** An application can open a stream where the standby has no guard, or with subjects that the guard does not hold. */
+    private void requireClosed(SiteName standby, MirroredState state, List<String> warnings) throws ApplyFailure {
+        List<StreamId> open = file.topology().source().streams().stream()
+                .map(StreamId::of)
+                .filter(stream ->
+                        state.find(standby, stream).filter(SiteStream::acceptsWrites).isPresent())
+                .toList();
+        if (!open.isEmpty()) {
+            ApplyFailure failure = ApplyFailure.refused(ApplyFailure.Reason.UNMIRRORED_MESSAGES, """
+                    %s [accepts|accept] writes in the standby `%s`
+
+                    What clients publish there does not reach the primary, and the primary's messages are not mirrored. \
+                    An application has sent its stream configuration to that site. Keep clients away from it, and plan \
+                    the repair: stretchc plan %s""", open, standby, arguments());
+            throw failure.withMessage(Stream.concat(Stream.of(failure.getMessage()), warnings.stream()).collect(Collectors.joining("\n")));
+        }
+    }
+
+    private String arguments() {
+        return DisplayedArgument.quote(file.name()) + connection.toArguments();
     }
 }

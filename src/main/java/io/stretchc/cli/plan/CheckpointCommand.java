@@ -1,5 +1,7 @@
 package io.stretchc.cli.plan;
 
+import io.stretchc.application.session.Connection;
+import io.stretchc.application.mirroring.FollowedTopology;
 import io.stretchc.application.mirroring.CheckpointRun;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
@@ -20,13 +22,15 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code stretchc checkpoint}: saves the consumer positions of mirrored clusters in the standby. */
+/** {@code stretchc checkpoint}: copies to the standby of mirrored clusters what nats-server does not mirror. */
 @Command(
         name = "checkpoint",
         description = {
-            "Save the consumer positions of the primary site in the standby site of mirrored clusters.",
-            "After a failover, consumers receive again what they acknowledged since the last checkpoint, so run this"
-                    + " on a schedule. It changes only the standby, and gives way to `apply`."
+            "Copy consumer positions, deletions and stream settings from the primary site to the standby site of"
+                    + " mirrored clusters.",
+            "After a failover, consumers receive again what they acknowledged since the last checkpoint, and messages"
+                    + " that were deleted since reappear, so run this on a schedule. It changes only the standby, gives"
+                    + " way to `apply`, and fails if a stream there accepts writes."
         },
         footerHeading = AbstractCommand.EXAMPLES,
         footer = {"  stretchc checkpoint prod.yaml", "  stretchc checkpoint prod.yaml --every 10"})
@@ -41,7 +45,8 @@ public final class CheckpointCommand extends AbstractCommand {
     @Option(
             names = "--every",
             paramLabel = "SECONDS",
-            description = "Repeat at this interval until interrupted, also after failures. Prints only changes.")
+            description = "Repeat at this interval until interrupted, also after failures. Follows changes of the"
+ + " topology file. Prints only changes.")
     private @Nullable Integer intervalSeconds;
 
     @Mixin
@@ -57,20 +62,26 @@ public final class CheckpointCommand extends AbstractCommand {
             throw new UsageException(
                     "a checkpoint needs a topology file with `cluster.mirroring`, and both of its sites");
         }
-        var run = new CheckpointRun(console, connectionOptions.connection(), mirrored.get());
+        Connection connection = connectionOptions.connection();
         if (intervalSeconds == null) {
-            console.say(run.run());
+            console.say(new CheckpointRun(console, connection, mirrored.get()).run());
             return ExitCode.OK;
         }
+        var topology = new FollowedTopology(console, mirrored.get());
         String previous = "";
         while (true) {
-            String result = runOrDescribeFailure(run);
+            topology.refresh().ifPresent(change -> sayWithTime(console, change));
+            String result = runOrDescribeFailure(new CheckpointRun(console, connection, topology.current()));
             if (!result.equals(previous)) {
-                console.say(console.clock().now().truncatedTo(ChronoUnit.SECONDS) + " " + result);
+                sayWithTime(console, result);
                 previous = result;
             }
             console.pause(Duration.ofSeconds(intervalSeconds));
         }
+    }
+
+    private static void sayWithTime(Console console, String text) {
+        console.say(console.clock().now().truncatedTo(ChronoUnit.SECONDS) + " " + text);
     }
 
     private static String runOrDescribeFailure(CheckpointRun run) {
