@@ -15,7 +15,13 @@ import io.stretchc.language.jetstream.Subjects;
 import java.util.TreeMap;
 
 /** The control buckets and guards of {@link SimulatedSites}. */
-record SimulatedControlStreams(SimulatedSites sites) implements ControlStreams {
+class SimulatedControlStreams implements ControlStreams {
+    private final SimulatedSites sites;
+
+    SimulatedControlStreams(SimulatedSites sites) {
+        this.sites = sites;
+    }
+
     /** Returns the records of an account, by key. The map may be changed. */
     SortedMap<String, String> records(SiteName site, String account) {
         return sites.find(site, new StreamId(account, ControlBucket.streamName(site)))
@@ -30,7 +36,7 @@ record SimulatedControlStreams(SimulatedSites sites) implements ControlStreams {
     }
 
     @Override
-    public void saveRecord(SiteName site, String account, String key, String value) {
+    public void saveRecord(SiteName site, String account, String key, String value) throws QueryFault {
         records(site, account).put(key, value);
     }
 

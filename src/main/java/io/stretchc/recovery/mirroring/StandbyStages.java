@@ -1,10 +1,10 @@
 package io.stretchc.recovery.mirroring;
 
-import io.stretchc.recovery.run.ApplyFailure;
-import java.util.function.Consumer;
-import java.util.List;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
+import java.util.List;
+import java.util.function.Consumer;
 
 /** Does the work of the stages that close the streams of a site, and keep them closed. */
 record StandbyStages(Sites sites, StageRun run, Consumer<String> warnings) {
@@ -32,7 +32,7 @@ record StandbyStages(Sites sites, StageRun run, Consumer<String> warnings) {
         if (!problems.isEmpty()) {
             throw ApplyFailure.refused(
                     ApplyFailure.Reason.PLAN_NO_LONGER_POSSIBLE,
-                    "the new primary would lack settings of the streams\n\n%s",
+                    "the new primary would lack stream settings that are undeclared, and too large to save\n\n%s",
                     problems.get(0));
         }
     }

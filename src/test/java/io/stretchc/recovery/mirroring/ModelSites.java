@@ -4,6 +4,7 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.steps.StreamAction;
 import io.stretchc.recovery.steps.StreamId;
@@ -19,6 +20,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +55,13 @@ public class ModelSites extends SimulatedSites {
     boolean isLagging;
 
     int observationsToFail;
+
+    /** Whether records and guards cannot be saved. */
+    boolean rejectsControlWrites;
+
+    /** The steps that the servers refuse. */
+    Predicate<StreamAction> rejects = action -> false;
+
     StepHook hook = step -> {};
     /** The topology of the plan that is being applied. */
     @Nullable
@@ -253,7 +262,33 @@ public class ModelSites extends SimulatedSites {
     @Override
     public void apply(Stage stage, StreamChanges changes) throws ApplyFailure {
         requireRunning(stage.site());
+        if (changes.actions().stream().anyMatch(rejects)) {
+            throw ApplyFailure.stopped(ApplyFailure.Reason.CALL_FAILED, "a step was rejected");
+        }
         super.apply(stage, changes);
+    }
+
+    @Override
+    public ControlStreams control() {
+        return new SimulatedControlStreams(this) {
+            @Override
+            public void saveRecord(SiteName site, String account, String key, String value) throws QueryFault {
+                requireAccepted();
+                super.saveRecord(site, account, key, value);
+            }
+
+            @Override
+            public void saveGuard(SiteName site, StreamSpec guard) throws QueryFault {
+                requireAccepted();
+                super.saveGuard(site, guard);
+            }
+
+            private void requireAccepted() throws QueryFault {
+                if (rejectsControlWrites) {
+                    throw QueryFault.lost("the account has no storage left");
+                }
+            }
+        };
     }
 
     private void requireRunning(SiteName site) throws ApplyFailure {
