@@ -1,34 +1,34 @@
 package io.stretchc.real;
 
-import java.time.Duration;
-import io.stretchc.application.session.ExitCode;
-import java.nio.file.Files;
-import io.nats.client.JetStreamApiException;
-import io.nats.client.JetStreamManagement;
-import java.util.List;
-import io.stretchc.cli.Main;
-import java.util.Map;
-import java.nio.file.Path;
-import io.nats.client.PurgeOptions;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Timeout;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 import static io.stretchc.real.MirroredSequence.EAST;
 import static io.stretchc.real.MirroredSequence.WEST;
 import static io.stretchc.real.Operator.TOPOLOGY;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.nats.client.Connection;
+import io.nats.client.JetStreamApiException;
+import io.nats.client.JetStreamManagement;
+import io.nats.client.PurgeOptions;
 import io.nats.client.api.CompressionOption;
 import io.nats.client.api.KeyValueConfiguration;
 import io.nats.client.api.ObjectStoreConfiguration;
 import io.nats.client.api.StreamConfiguration;
+import io.stretchc.application.session.ExitCode;
+import io.stretchc.cli.Main;
 import io.stretchc.recovery.mirroring.MirroredPlan.Operation;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Applications that create or update their streams at every start, with three real servers in each site. */
 @Tag("slow")
@@ -54,8 +54,11 @@ final class MirroredStartUpIT {
             .duplicateWindow(Duration.ofMinutes(10))
             .metadata(Map.of("owner", "billing"))
             .build();
-    private static final StreamConfiguration AUDIT =
-            StreamConfiguration.builder().name("AUDIT").subjects("AUDIT").replicas(3).build();
+    private static final StreamConfiguration AUDIT = StreamConfiguration.builder()
+            .name("AUDIT")
+            .subjects("AUDIT")
+            .replicas(3)
+            .build();
     private static final KeyValueConfiguration SETTINGS = KeyValueConfiguration.builder()
             .name("SETTINGS")
             .replicas(3)
@@ -92,7 +95,8 @@ final class MirroredStartUpIT {
                 sequence.planAndApply(Operation.FAILBACK);
                 create(west.connection());
                 try (TestClient east = sites.connect(EAST)) {
-                    assertThat(countMessages(east.connection(), "ORDERS_TAIL_1")).isEqualTo(1);
+                    assertThat(countMessages(east.connection(), "ORDERS_TAIL_1"))
+                            .isEqualTo(1);
                     assertThat(countMessages(east.connection(), "AUDIT_TAIL_1")).isEqualTo(1);
                     assertRejectsUpdates(east.connection());
 
@@ -159,19 +163,27 @@ final class MirroredStartUpIT {
         Map<String, String> records = Map.of(
                 "stretchc.epoch", "1",
                 "stretchc.fork_sequence", Integer.toString(MIRRORED),
-                "stretchc.fork_time", management.getMessage("AUDIT", MIRRORED).getTime().toInstant().toString(),
+                "stretchc.fork_time",
+                        management
+                                .getMessage("AUDIT", MIRRORED)
+                                .getTime()
+                                .toInstant()
+                                .toString(),
                 "stretchc.opened_after", Integer.toString(MIRRORED));
-        management.updateStream(StreamConfiguration.builder(AUDIT).metadata(records).build());
+        management.updateStream(
+                StreamConfiguration.builder(AUDIT).metadata(records).build());
     }
 
     /** The stream is declared only after the command has started, and after its file was unusable for a while. */
     private static void assertCheckpointFindsAnOpenedStream(MirroredOnLoopback sites, Connection standby)
             throws Exception {
         standby.jetStreamManagement()
-                .updateStream(StreamConfiguration.builder(AUDIT).subjects("unguarded").build());
+                .updateStream(
+                        StreamConfiguration.builder(AUDIT).subjects("unguarded").build());
         sites.edit(LATE_STREAM, "# late\n");
         String withoutLateStream = Files.readString(sites.file(TOPOLOGY));
-        Process checkpoints = sites.start(Main.class, List.of("checkpoint", TOPOLOGY, "--every", "1"), "checkpoint.log");
+        Process checkpoints =
+                sites.start(Main.class, List.of("checkpoint", TOPOLOGY, "--every", "1"), "checkpoint.log");
         try {
             awaitOutput(sites, "Saved the consumer positions");
             Files.writeString(sites.file(TOPOLOGY), "format: 1\ncluster: {");
@@ -186,6 +198,7 @@ final class MirroredStartUpIT {
 
     private static void awaitOutput(Operator sites, String text) {
         await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(sites.file("checkpoint.log")).content().contains(text));
+                .untilAsserted(
+                        () -> assertThat(sites.file("checkpoint.log")).content().contains(text));
     }
 }

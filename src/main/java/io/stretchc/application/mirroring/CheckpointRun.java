@@ -1,9 +1,5 @@
 package io.stretchc.application.mirroring;
 
-import java.util.stream.Collectors;
-import io.stretchc.recovery.mirroring.SiteStream;
-import java.util.stream.Stream;
-import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.application.session.Connection;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.MirroredFile;
@@ -18,12 +14,16 @@ import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.mirroring.Coordinator;
 import io.stretchc.recovery.mirroring.MirroredPlan;
 import io.stretchc.recovery.mirroring.MirroredState;
+import io.stretchc.recovery.mirroring.SiteStream;
 import io.stretchc.recovery.mirroring.Stage;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.steps.StepId;
+import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Runs {@code stretchc checkpoint}: copies the consumers, deletions and stream settings of the primary to the standby. */
 public record CheckpointRun(Console console, Connection connection, MirroredFile file) {
@@ -70,7 +70,8 @@ public record CheckpointRun(Console console, Connection connection, MirroredFile
                         "the checkpoint is incomplete\n\n%s",
                         String.join("\n", coordinator.warnings()));
             }
-            return Messages.format("Saved the consumer positions and deletions of site `%s` in site `%s`.", roles.primary(), standby);
+            return Messages.format(
+                    "Saved the consumer positions and deletions of site `%s` in site `%s`.", roles.primary(), standby);
         }
     }
 
@@ -78,30 +79,30 @@ public record CheckpointRun(Console console, Connection connection, MirroredFile
         return state.roles()
                 .filter(roles -> state.sites().values().stream()
                         .allMatch(site -> site.roles().equals(Optional.of(roles))))
-                .orElseThrow(() -> ApplyFailure.refused(
-                        ApplyFailure.Reason.ROLES_CHANGED,
-                        """
+                .orElseThrow(() -> ApplyFailure.refused(ApplyFailure.Reason.ROLES_CHANGED, """
                         no checkpoint was taken: the sites do not agree on their roles
 
-                        A deployment, a switchover or a failback has not finished. Plan the rest: stretchc plan %s""",
-                        arguments()));
+                        A deployment, a switchover or a failback has not finished. Plan the rest: stretchc plan %s""", arguments()));
     }
 
     /** An application can open a stream where the standby has no guard, or with subjects that the guard does not hold. */
     private void requireClosed(SiteName standby, MirroredState state, List<String> warnings) throws ApplyFailure {
         List<StreamId> open = file.topology().source().streams().stream()
                 .map(StreamId::of)
-                .filter(stream ->
-                        state.find(standby, stream).filter(SiteStream::acceptsWrites).isPresent())
+                .filter(stream -> state.find(standby, stream)
+                        .filter(SiteStream::acceptsWrites)
+                        .isPresent())
                 .toList();
         if (!open.isEmpty()) {
-            ApplyFailure failure = ApplyFailure.refused(ApplyFailure.Reason.UNMIRRORED_MESSAGES, """
+            ApplyFailure failure =
+                    ApplyFailure.refused(ApplyFailure.Reason.UNMIRRORED_MESSAGES, """
                     %s [accepts|accept] writes in the standby `%s`
 
                     What clients publish there does not reach the primary, and the primary's messages are not mirrored. \
                     An application has sent its stream configuration to that site. Keep clients away from it, and plan \
                     the repair: stretchc plan %s""", open, standby, arguments());
-            throw failure.withMessage(Stream.concat(Stream.of(failure.getMessage()), warnings.stream()).collect(Collectors.joining("\n")));
+            throw failure.withMessage(Stream.concat(Stream.of(failure.getMessage()), warnings.stream())
+                    .collect(Collectors.joining("\n")));
         }
     }
 

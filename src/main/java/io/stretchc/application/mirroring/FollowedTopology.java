@@ -1,14 +1,14 @@
 package io.stretchc.application.mirroring;
 
 import io.stretchc.application.session.Console;
-import io.stretchc.cluster.status.DisplayedArgument;
-import io.stretchc.platform.text.Messages;
 import io.stretchc.application.session.MirroredFile;
-import io.stretchc.compiler.mirroring.MirroredTopology;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import io.stretchc.application.session.SourceText;
 import io.stretchc.application.session.TopologyLoader;
+import io.stretchc.cluster.status.DisplayedArgument;
+import io.stretchc.compiler.mirroring.MirroredTopology;
+import io.stretchc.platform.text.Messages;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The topology file of a command that keeps running. While the file is unusable, its last usable content stays in force. */
 public final class FollowedTopology {

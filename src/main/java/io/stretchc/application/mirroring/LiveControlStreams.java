@@ -1,23 +1,23 @@
 package io.stretchc.application.mirroring;
 
-import io.stretchc.cluster.observe.ClusterQuery;
-import io.stretchc.compiler.mirroring.ControlBucket;
-import io.stretchc.recovery.mirroring.ControlStreams;
-import java.time.Duration;
-import io.stretchc.cluster.observe.ErrorCode;
-import io.stretchc.compiler.mirroring.GuardStream;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.stretchc.platform.json.JsonText;
-import java.util.List;
-import io.stretchc.cluster.observe.MessageReader;
-import io.stretchc.platform.text.Messages;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.Optional;
+import io.stretchc.cluster.observe.ClusterQuery;
+import io.stretchc.cluster.observe.ErrorCode;
+import io.stretchc.cluster.observe.MessageReader;
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.language.topology.SiteName;
-import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.compiler.compile.StreamRequest;
+import io.stretchc.compiler.mirroring.ControlBucket;
+import io.stretchc.compiler.mirroring.GuardStream;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.platform.json.JsonText;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.mirroring.ControlStreams;
+import io.stretchc.recovery.steps.StreamId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 
 /** The control buckets and guards of the live clusters. */
 record LiveControlStreams(LiveStreamHistory.AccountConnections connections) implements ControlStreams {
@@ -65,7 +65,8 @@ record LiveControlStreams(LiveStreamHistory.AccountConnections connections) impl
         var id = StreamId.of(guard);
         String config = StreamRequest.of(guard, List.of());
         ClusterQuery.Reply reply = ask("CREATE", site, id, config);
-        requireSuccess(reply.hasError(ErrorCode.STREAM_NAME_IN_USE) ? ask("UPDATE", site, id, config) : reply, site, id);
+        requireSuccess(
+                reply.hasError(ErrorCode.STREAM_NAME_IN_USE) ? ask("UPDATE", site, id, config) : reply, site, id);
     }
 
     @Override

@@ -1,12 +1,12 @@
 package io.stretchc.change.diff;
 
-import io.stretchc.cluster.snapshot.SiteLink;
 import io.stretchc.change.diff.StreamChange.Kind;
 import io.stretchc.change.diff.StreamChange.Move;
 import io.stretchc.change.diff.StreamChange.Replicas;
 import io.stretchc.change.survival.RaftGroup;
 import io.stretchc.change.survival.RaftGroups;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.SiteLink;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.compile.ConsumerEdit;
 import io.stretchc.compiler.compile.SettingChange;

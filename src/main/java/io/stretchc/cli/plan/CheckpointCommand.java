@@ -1,8 +1,8 @@
 package io.stretchc.cli.plan;
 
-import io.stretchc.application.session.Connection;
-import io.stretchc.application.mirroring.FollowedTopology;
 import io.stretchc.application.mirroring.CheckpointRun;
+import io.stretchc.application.mirroring.FollowedTopology;
+import io.stretchc.application.session.Connection;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.MirroredFile;
@@ -46,7 +46,7 @@ public final class CheckpointCommand extends AbstractCommand {
             names = "--every",
             paramLabel = "SECONDS",
             description = "Repeat at this interval until interrupted, also after failures. Follows changes of the"
- + " topology file. Prints only changes.")
+                    + " topology file. Prints only changes.")
     private @Nullable Integer intervalSeconds;
 
     @Mixin

@@ -1,8 +1,8 @@
 package io.stretchc.cluster.snapshot;
 
-import io.stretchc.compiler.mirroring.GuardStream;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.compiler.mirroring.ControlBucket;
+import io.stretchc.compiler.mirroring.GuardStream;
 import io.stretchc.language.jetstream.JetStreamDomain;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.json.JsonText;

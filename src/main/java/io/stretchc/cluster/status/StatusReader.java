@@ -1,11 +1,11 @@
 package io.stretchc.cluster.status;
 
-import io.stretchc.cluster.snapshot.SiteLink;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.DisplayedGaps;
 import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.snapshot.MetaGroup;
 import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.cluster.snapshot.SiteLink;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.status.Instruction.Stretchc;
 import io.stretchc.compiler.resolve.ResolvedTopology;

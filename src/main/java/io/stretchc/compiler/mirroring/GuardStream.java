@@ -1,20 +1,20 @@
 package io.stretchc.compiler.mirroring;
 
-import io.stretchc.language.topology.AccountName;
-import java.util.Collection;
-import java.util.stream.Collectors;
-import io.stretchc.language.jetstream.DeclaredSettings;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import java.util.List;
-import java.util.Map;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.Optional;
+import io.stretchc.language.jetstream.DeclaredSettings;
+import io.stretchc.language.jetstream.Subjects;
+import io.stretchc.language.topology.AccountName;
 import io.stretchc.language.topology.Presence;
 import io.stretchc.language.topology.SiteName;
-import java.util.stream.Stream;
 import io.stretchc.language.topology.StreamName;
 import io.stretchc.language.topology.StreamSpec;
-import io.stretchc.language.jetstream.Subjects;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The stream that keeps applications from opening streams in the standby. An update without {@code mirror} would promote a

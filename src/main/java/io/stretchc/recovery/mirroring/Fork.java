@@ -1,12 +1,12 @@
 package io.stretchc.recovery.mirroring;
 
-import io.stretchc.platform.text.Messages;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.compiler.mirroring.StreamForms;
 import io.stretchc.language.jetstream.ApiValues;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.platform.text.Messages;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +42,8 @@ record Fork(long sequence, Instant time, long openedAfter) {
                 .isPresent()) {
             return UNKNOWN; // A placeholder was left behind, and says nothing about the origin.
         }
-        if (last.filter(message -> message.sequence() > promoted.stored().lastSequence()).isPresent()) {
+        if (last.filter(message -> message.sequence() > promoted.stored().lastSequence())
+                .isPresent()) {
             throw QueryFault.lost(Messages.format("stream `%s` has changed since it was observed", promoted.id()));
         }
         return new Fork(

@@ -1,11 +1,11 @@
 package io.stretchc.recovery.mirroring;
 
-import io.stretchc.recovery.plan.warning.MirroringWarning;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.recovery.plan.warning.MirroringWarning;
 import java.util.stream.Stream;
 
 /** Adds the stages with which one site hands the work of the primary over to the other. */
@@ -143,8 +143,8 @@ final class Handover {
 
     /** Adds the stages that a plan without a switchover needs for stretchc's own streams and records. */
     void addUpkeep() {
-        boolean addsMirroring = !draft.isEmpty()
-                && topology.source().streams().stream().anyMatch(StreamSpec::isMirrored);
+        boolean addsMirroring =
+                !draft.isEmpty() && topology.source().streams().stream().anyMatch(StreamSpec::isMirrored);
         if (!addsMirroring && !new StandbyGuards(standby).findOutdated().isEmpty()) {
             draft.add(Stage.Kind.CREATE_MIRRORS, standby.view());
             draft.warn(new MirroringWarning.GuardsChange(standby.site()));

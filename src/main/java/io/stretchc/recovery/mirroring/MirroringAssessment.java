@@ -5,9 +5,11 @@ import io.stretchc.cluster.snapshot.StreamEnds;
 import io.stretchc.compiler.compile.ConsumerEdit;
 import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.compiler.mirroring.ControlBucket;
+import io.stretchc.compiler.mirroring.GuardStream;
 import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.compiler.mirroring.SiteView;
+import io.stretchc.language.topology.AccountName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.text.Messages;
@@ -90,6 +92,7 @@ public final class MirroringAssessment {
                         new StageContext(topology, SiteView.of(roles.primary(), roles), state))
                 .findProblems();
         problems.addAll(unsupported);
+        checkGuards();
         return new MirroringStatus(
                 state.time(),
                 topology.mirroring().primary(),
@@ -140,6 +143,21 @@ public final class MirroringAssessment {
 
     private void addOfSites(Kind kind, String text) {
         problems.add(MirroringProblem.ofSites(kind, text));
+    }
+
+    private void checkGuards() {
+        boolean isSettled = state.site(standby)
+                .filter(site -> site.evidence().isYes() && site.roles().equals(Optional.of(roles)))
+                .isPresent();
+        if (!isSettled) {
+            return;
+        }
+        var context = new StageContext(topology, SiteView.of(standby, roles), state);
+        for (AccountName account : new StandbyGuards(context).findUnguarded()) {
+            addOfSites(Kind.UNGUARDED, Messages.format("""
+                    An application could open streams of account `%s` in the standby: `%s` is missing or outdated. The \
+                    next plan updates it, if `max_streams` and `max_ha_assets` leave room.""", account, GuardStream.name(standby)));
+        }
     }
 
     private void checkConsumers(StreamSpec declared) {
@@ -289,10 +307,11 @@ public final class MirroringAssessment {
         }
         try {
             return new Promotions(state, roles.primary(), history).wasEverPromoted(stream)
-                    ? Optional.of(MirroringProblem.ofStream(
-                            Kind.WRITABLE_IN_BOTH,
-                            id,
-                            "The stream accepts writes in both sites, and no plan parks it: the topology does not declare it."))
+                    ? Optional.of(
+                            MirroringProblem.ofStream(
+                                    Kind.WRITABLE_IN_BOTH,
+                                    id,
+                                    "The stream accepts writes in both sites, and no plan parks it: the topology does not declare it."))
                     : Optional.empty();
         } catch (QueryFault e) {
             return Optional.of(MirroringProblem.ofStream(

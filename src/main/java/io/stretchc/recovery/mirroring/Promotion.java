@@ -1,12 +1,12 @@
 package io.stretchc.recovery.mirroring;
 
-import io.stretchc.language.jetstream.ApiValues;
-import io.stretchc.recovery.steps.AssetIdentity;
-import java.time.Instant;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.stretchc.platform.json.JsonText;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.stretchc.language.jetstream.ApiValues;
+import io.stretchc.platform.json.JsonText;
+import io.stretchc.recovery.steps.AssetIdentity;
+import java.time.Instant;
 import java.util.Optional;
 
 /**

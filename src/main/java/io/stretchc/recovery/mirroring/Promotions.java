@@ -1,9 +1,9 @@
 package io.stretchc.recovery.mirroring;
 
-import java.util.Optional;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.steps.StreamId;
+import java.util.Optional;
 
 /**
  * Tells which streams of a site were promoted, and where. It reads their {@link Promotion}s, with one request for each.

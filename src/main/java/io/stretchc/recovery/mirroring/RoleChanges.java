@@ -74,22 +74,23 @@ record RoleChanges(StageContext context) {
     StreamChanges promote(Map<StreamId, SettingOverrides> overrides) {
         StreamChanges.Builder changes = context.newChanges();
         for (StreamSpec declared : context.declaredStreams()) {
-            StreamSpec live = overrides.getOrDefault(StreamId.of(declared), SettingOverrides.NONE).applyTo(declared);
+            StreamSpec live = overrides
+                    .getOrDefault(StreamId.of(declared), SettingOverrides.NONE)
+                    .applyTo(declared);
             context.here(declared)
                     .filter(SiteStream::isMirror)
                     .filter(mirror ->
                             changes.requireLeader(context.site(), mirror) && requireSoleWriter(declared, changes))
-                    .ifPresent(mirror -> changes.edit(
-                            mirror,
-                            withEpoch(StreamForms.promoted(live)),
-                            PROMOTION_SETTINGS));
+                    .ifPresent(
+                            mirror -> changes.edit(mirror, withEpoch(StreamForms.promoted(live)), PROMOTION_SETTINGS));
         }
         return changes.build();
     }
 
     private StreamSpec withEpoch(StreamSpec stream) {
         return StreamForms.withMetadata(
-                stream, Map.of(SiteRoles.EPOCH_KEY, Long.toString(context.roles().epoch())));
+                stream,
+                Map.of(SiteRoles.EPOCH_KEY, Long.toString(context.roles().epoch())));
     }
 
     private boolean requireSoleWriter(StreamSpec declared, StreamChanges.Builder changes) {

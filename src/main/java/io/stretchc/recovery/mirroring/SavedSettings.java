@@ -1,27 +1,27 @@
 package io.stretchc.recovery.mirroring;
 
-import io.stretchc.recovery.run.ApplyFailure;
-import io.stretchc.platform.text.ByteCounts;
-import java.util.stream.Collectors;
-import java.util.function.Consumer;
+import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.compiler.mirroring.ControlBucket;
+import io.stretchc.compiler.mirroring.StreamForms;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.platform.text.ByteCounts;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.run.Recorder.RecorderFault;
+import io.stretchc.recovery.steps.StreamId;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
-import java.util.stream.IntStream;
 import java.util.List;
 import java.util.Map;
-import io.stretchc.platform.text.Messages;
 import java.util.Objects;
 import java.util.Optional;
-import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.recovery.run.Recorder.RecorderFault;
 import java.util.Set;
-import io.stretchc.language.topology.SiteName;
-import java.nio.charset.StandardCharsets;
-import io.stretchc.compiler.mirroring.StreamForms;
-import io.stretchc.recovery.steps.StreamId;
-import io.stretchc.language.topology.StreamSpec;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * The {@link SettingOverrides} in the control buckets of a site. A stream without any has no record.
@@ -33,9 +33,6 @@ record SavedSettings(Sites sites, StageContext context) {
 
     /** Leaves the rest of a bucket to the other records. */
     private static final long MAX_BYTES_PER_ACCOUNT = ControlBucket.MAX_BYTES / 2;
-
-    /** Without these, a mirror neither expires nor replaces the messages that its origin does. */
-    private static final List<String> NEEDED_BY_MIRRORS = List.of("allow_msg_ttl", "allow_rollup_hdrs");
 
     /** Returns the overrides that apply to the declared streams. */
     Map<StreamId, SettingOverrides> read() throws QueryFault {
@@ -89,7 +86,8 @@ record SavedSettings(Sites sites, StageContext context) {
                 .retainAll(context.topology().source().streams().stream()
                         .map(StreamId::of)
                         .collect(Collectors.toSet()));
-        found.forEach((id, overrides) -> wanted.compute(id, (key, old) -> overrides.isEmpty() ? null : overrides.toJson()));
+        found.forEach(
+                (id, overrides) -> wanted.compute(id, (key, old) -> overrides.isEmpty() ? null : overrides.toJson()));
         var changed = new TreeSet<>(wanted.keySet());
         changed.addAll(saved.keySet());
         changed.removeIf(id -> Objects.equals(saved.get(id), wanted.get(id)));
@@ -128,8 +126,8 @@ record SavedSettings(Sites sites, StageContext context) {
 
     private static List<String> findOversizedAccounts(Map<StreamId, String> records) {
         var bytes = new TreeMap<String, Long>();
-        records.forEach((id, record) ->
-                bytes.merge(id.account(), (long) (keyOf(id) + record).getBytes(StandardCharsets.UTF_8).length, Long::sum));
+        records.forEach((id, record) -> bytes.merge(
+                id.account(), (long) (keyOf(id) + record).getBytes(StandardCharsets.UTF_8).length, Long::sum));
         bytes.values().removeIf(size -> size <= MAX_BYTES_PER_ACCOUNT);
         return List.copyOf(bytes.keySet());
     }
@@ -156,13 +154,12 @@ record SavedSettings(Sites sites, StageContext context) {
         StreamChanges.Builder changes = context.newChanges();
         Map<StreamId, SettingOverrides> found = findOverrides(context.otherSite());
         for (StreamSpec declared : context.declaredStreams()) {
-            SettingOverrides flags = found.getOrDefault(StreamId.of(declared), SettingOverrides.NONE)
-                    .only(NEEDED_BY_MIRRORS::contains)
-                    .enabling();
-            context.here(declared)
-                    .filter(mirror -> !flags.isEmpty() && mirror.isMirror() && mirror.hasLeader())
-                    .ifPresent(mirror -> changes.edit(
-                            mirror, StreamForms.mirror(flags.applyTo(declared), context.otherSite()), flags.settings()));
+            SiteStream mirror = context.here(declared).orElse(null);
+            SettingOverrides overrides = found.getOrDefault(StreamId.of(declared), SettingOverrides.NONE);
+            if (mirror != null && mirror.isMirror() && mirror.hasLeader() && !overrides.isEmpty()) {
+                SettingOverrides needed = overrides.neededBy(mirror);
+                changes.edit(mirror, StreamForms.mirror(needed.applyTo(declared), context.otherSite()), needed.settings());
+            }
         }
         return changes.build();
     }

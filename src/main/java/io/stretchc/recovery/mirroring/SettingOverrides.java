@@ -1,29 +1,29 @@
 package io.stretchc.recovery.mirroring;
 
-import io.stretchc.language.jetstream.ApiSetting;
-import io.stretchc.language.jetstream.ApiValues;
-import java.util.Collections;
-import io.stretchc.language.jetstream.DeclaredSettings;
-import java.util.HashMap;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.stretchc.platform.json.JsonText;
-import java.util.List;
-import java.util.Map;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.stretchc.compiler.compile.StreamEdit;
+import io.stretchc.compiler.compile.StreamRequest;
+import io.stretchc.compiler.mirroring.StreamForms;
+import io.stretchc.language.jetstream.ApiSetting;
+import io.stretchc.language.jetstream.ApiValues;
+import io.stretchc.language.jetstream.DeclaredSettings;
+import io.stretchc.language.jetstream.SettingTable;
+import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.platform.json.JsonText;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.Set;
-import io.stretchc.language.jetstream.SettingTable;
 import java.util.SortedMap;
-import java.util.stream.Stream;
-import io.stretchc.compiler.compile.StreamEdit;
-import io.stretchc.compiler.mirroring.StreamForms;
-import io.stretchc.compiler.compile.StreamRequest;
-import io.stretchc.language.topology.StreamSpec;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The settings in which a live stream of the primary differs from its declaration, because an application has sent a
@@ -38,6 +38,7 @@ record SettingOverrides(SortedMap<String, Values> bySetting) {
     private static final String METADATA = "metadata.";
     private static final String DUPLICATE_WINDOW = "duplicate_window";
     private static final String MAX_AGE = "max_age";
+    private static final String MAX_PER_SUBJECT = "max_msgs_per_subject";
     private static final JsonNode ABSENT = MissingNode.getInstance();
 
     /** The topology decides where a stream is, and what it copies. Another retention could discard messages. */
@@ -85,9 +86,8 @@ record SettingOverrides(SortedMap<String, Values> bySetting) {
     }
 
     private static boolean areEqual(String setting, JsonNode first, JsonNode second) {
-        return LITERAL.contains(setting) || setting.startsWith(METADATA)
-                ? first.equals(second)
-                : ApiValues.areEquivalent(setting, first, second);
+        boolean isLiteral = LITERAL.contains(setting) || setting.startsWith(METADATA);
+        return isLiteral ? first.equals(second) : ApiValues.areEquivalent(setting, first, second);
     }
 
     private static Map<String, JsonNode> settingsOf(StreamSpec declared) {
@@ -126,21 +126,30 @@ record SettingOverrides(SortedMap<String, Values> bySetting) {
         return List.copyOf(bySetting.keySet());
     }
 
-    SettingOverrides only(Predicate<String> isKept) {
+    private SettingOverrides only(Predicate<String> isKept) {
         var kept = new TreeMap<>(bySetting);
         kept.keySet().removeIf(isKept.negate());
         return new SettingOverrides(kept);
     }
 
-    /** Returns the one that the registration of message IDs needs. Another {@code max_age} may not allow it yet. */
+    /** Returns those that a promotion sets. Another {@code max_age} may not allow the duplicate window yet. */
     SettingOverrides forPromotion() {
-        return only(setting -> setting.equals(DUPLICATE_WINDOW) && !bySetting.containsKey(MAX_AGE));
+        return only(setting -> setting.equals(MAX_PER_SUBJECT)
+                || (setting.equals(DUPLICATE_WINDOW) && !bySetting.containsKey(MAX_AGE)));
     }
 
-    /** Returns those that switch a flag on. */
-    SettingOverrides enabling() {
-        return only(setting ->
-                Objects.requireNonNull(bySetting.get(setting)).live().asBoolean());
+    /** Returns those without which a mirror cannot keep the same messages as its origin. None makes it discard any. */
+    SettingOverrides neededBy(SiteStream mirror) {
+        JsonNode config = JsonText.parseOrMissing(mirror.config());
+        return only(setting -> {
+            JsonNode live = Objects.requireNonNull(bySetting.get(setting)).live();
+            long limit = config.path(setting).asLong();
+            return switch (setting) {
+                case "allow_msg_ttl", "allow_rollup_hdrs" -> live.asBoolean();
+                case MAX_AGE, MAX_PER_SUBJECT, "max_msg_size" -> limit > 0 && (live.asLong() <= 0 || live.asLong() > limit);
+                default -> false;
+            };
+        });
     }
 
     /** Leaves out the settings whose declarations have changed since, and the flags that the stream cannot give up. */

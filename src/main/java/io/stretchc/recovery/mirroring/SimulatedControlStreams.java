@@ -1,17 +1,17 @@
 package io.stretchc.recovery.mirroring;
 
+import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.compiler.mirroring.ControlBucket;
 import io.stretchc.compiler.mirroring.GuardStream;
+import io.stretchc.language.jetstream.Subjects;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 import java.util.Map;
-import io.stretchc.platform.text.Messages;
 import java.util.Optional;
-import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.language.topology.SiteName;
 import java.util.SortedMap;
-import io.stretchc.recovery.steps.StreamId;
-import io.stretchc.language.topology.StreamSpec;
-import io.stretchc.language.jetstream.Subjects;
 import java.util.TreeMap;
 
 /** The control buckets and guards of {@link SimulatedSites}. */

@@ -1,12 +1,11 @@
 package io.stretchc.recovery.mirroring;
 
-import io.stretchc.recovery.steps.AssetIdentity;
-import java.util.concurrent.atomic.AtomicLong;
 import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.compiler.compile.StreamEdit;
 import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.mirroring.StreamForms;
 import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.recovery.steps.AssetIdentity;
 import io.stretchc.recovery.steps.ConsumerAction;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Instant;
@@ -17,6 +16,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** A stream in the simulator. Its messages have only a sequence and a time. */

@@ -1,15 +1,15 @@
 package io.stretchc.recovery.mirroring;
 
-import io.stretchc.recovery.steps.AssetIdentity;
-import java.util.HashMap;
-import java.util.Map;
 import io.stretchc.cluster.snapshot.CheckResult;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Evidence;
 import io.stretchc.compiler.mirroring.ControlBucket;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.steps.AssetIdentity;
 import io.stretchc.recovery.steps.StreamId;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -23,7 +23,11 @@ import java.util.stream.Collectors;
  * @param identities of the streams of which a replica is reachable
  */
 public record SiteState(
-        SiteName site, boolean hasMetaLeader, SortedMap<StreamId, SiteStream> streams, CheckResult evidence, Map<StreamId, AssetIdentity> identities) {
+        SiteName site,
+        boolean hasMetaLeader,
+        SortedMap<StreamId, SiteStream> streams,
+        CheckResult evidence,
+        Map<StreamId, AssetIdentity> identities) {
     /** Creates the state of a site from which no reply is missing. */
     public SiteState(SiteName site, boolean hasMetaLeader, SortedMap<StreamId, SiteStream> streams) {
         this(site, hasMetaLeader, streams, CheckResult.YES, Map.of());
@@ -40,7 +44,8 @@ public record SiteState(
                 .and(replies.ofListings(accounts::contains));
         var identities = new HashMap<StreamId, AssetIdentity>();
         snapshot.streams()
-                .forEach(stream -> AssetIdentity.of(stream).ifPresent(found -> identities.put(StreamId.of(stream), found)));
+                .forEach(stream ->
+                        AssetIdentity.of(stream).ifPresent(found -> identities.put(StreamId.of(stream), found)));
         return new SiteState(site, hasMetaLeader, streams, evidence, identities);
     }
 

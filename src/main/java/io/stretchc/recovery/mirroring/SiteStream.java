@@ -149,7 +149,7 @@ public record SiteStream(
     /** Returns whether it is not the control bucket or the guard of its site, or a saved tail. */
     public boolean holdsApplicationData(SiteName site) {
         return !id.name().equals(ControlBucket.streamName(site))
- && !id.name().equals(GuardStream.name(site))
+                && !id.name().equals(GuardStream.name(site))
                 && SavedTail.of(site, this).isEmpty();
     }
 

@@ -1,11 +1,11 @@
 package io.stretchc.recovery.mirroring;
 
-import io.stretchc.language.topology.AccountName;
 import io.stretchc.compiler.mirroring.ControlBucket;
 import io.stretchc.compiler.mirroring.GuardStream;
 import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.compiler.mirroring.SiteView;
+import io.stretchc.language.topology.AccountName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.plan.context.Lists;
@@ -79,12 +79,13 @@ record StageContext(MirroredTopology topology, SiteView view, MirroredState stat
     boolean isTakeoverUnfinished() {
         boolean isGuarded = topology.streamAccounts().stream()
                 .anyMatch(account -> guardOf(account).isPresent());
-        return isGuarded || declaredStreams().stream()
-                .anyMatch(declared -> here(declared)
-                        .map(StageContext::isInactive)
-                        .orElseGet(() -> there(declared)
-                                .filter(other -> !other.isMirror())
-                                .isPresent()));
+        return isGuarded
+                || declaredStreams().stream()
+                        .anyMatch(declared -> here(declared)
+                                .map(StageContext::isInactive)
+                                .orElseGet(() -> there(declared)
+                                        .filter(other -> !other.isMirror())
+                                        .isPresent()));
     }
 
     private static boolean isInactive(SiteStream stream) {

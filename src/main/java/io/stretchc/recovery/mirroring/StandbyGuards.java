@@ -1,23 +1,23 @@
 package io.stretchc.recovery.mirroring;
 
-import io.stretchc.language.topology.AccountName;
-import io.stretchc.compiler.resolve.ClusterModel;
-import io.stretchc.compiler.mirroring.GuardStream;
-import java.util.List;
-import io.stretchc.platform.text.Messages;
-import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.function.Predicate;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ServerLimits;
-import java.util.Set;
+import io.stretchc.compiler.mirroring.GuardStream;
 import io.stretchc.compiler.mirroring.SiteView;
-import java.util.SortedSet;
-import java.util.stream.Stream;
-import io.stretchc.recovery.steps.StreamId;
-import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.language.jetstream.Subjects;
+import io.stretchc.language.topology.AccountName;
+import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Finds the {@link GuardStream}s that a site needs while it is not the primary.
@@ -32,6 +32,13 @@ record StandbyGuards(StageContext context) {
     List<AccountName> findOutdated() {
         return context.topology().streamAccounts().stream()
                 .filter(account -> !findSubjects(account).equals(subjectsOfGuard(account)))
+                .toList();
+    }
+
+    /** Returns the accounts in which an application could open a stream, whether or not they have room for a guard. */
+    List<AccountName> findUnguarded() {
+        return context.topology().streamAccounts().stream()
+                .filter(account -> !subjectsOfGuard(account).containsAll(findNeededSubjects(account)))
                 .toList();
     }
 
@@ -65,19 +72,22 @@ record StandbyGuards(StageContext context) {
                 .orElse(Set.of());
     }
 
-    /** An application sends the subjects that the topology declares, or else those that it gave the live stream. */
     private SortedSet<String> findSubjects(AccountName account) {
+        return hasRoom(account) ? findNeededSubjects(account) : new TreeSet<>();
+    }
+
+    /** An application sends the subjects that the topology declares, or else those that it gave the live stream. */
+    private SortedSet<String> findNeededSubjects(AccountName account) {
         var subjects = new TreeSet<String>();
-        if (!hasRoom(account)) {
-            return subjects;
-        }
         for (StreamSpec declared : declaredIn(account)) {
             Optional<String> chosen = GuardStream.chooseSubject(declared.storedSubjects());
             chosen.ifPresent(subjects::add);
             context.there(declared)
                     .filter(SiteStream::acceptsWrites)
                     .map(origin -> origin.form().subjects())
-                    .filter(live -> chosen.isEmpty() || !Subjects.findUncovered(List.of(chosen.get()), live).isEmpty())
+                    .filter(live -> chosen.isEmpty()
+                            || !Subjects.findUncovered(List.of(chosen.get()), live)
+                                    .isEmpty())
                     .flatMap(GuardStream::chooseSubject)
                     .ifPresent(subjects::add);
         }

@@ -1,25 +1,25 @@
 package io.stretchc.recovery.mirroring;
 
+import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.language.topology.AccountName;
+import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.steps.AssetIdentity;
-import java.util.stream.Collectors;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
+import io.stretchc.recovery.steps.StreamId;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import io.stretchc.platform.text.Messages;
 import java.util.Optional;
-import java.util.function.Predicate;
-import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.recovery.run.Recorder.RecorderFault;
 import java.util.Set;
-import java.util.stream.Stream;
-import io.stretchc.recovery.steps.StreamId;
-import io.stretchc.language.topology.StreamSpec;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Does the work of one stage that promotes or opens streams. They get their saved {@link SettingOverrides}, and their
@@ -101,7 +101,8 @@ final class Takeover {
         List<SiteStream> streams = context.streamsHere()
                 .filter(stream -> stream.hasLeader()
                         && stream.wasPromotedIn(context.roles().epoch())
-                        && (stream.isParked() || Fork.fromMetadata(stream.metadata()).isPresent()))
+                        && (stream.isParked()
+                                || Fork.fromMetadata(stream.metadata()).isPresent()))
                 .toList();
         List<Optional<QueryFault>> faults = sites.history().queryEach(streams, stream -> {
             Optional<Fork> inMetadata = Fork.fromMetadata(stream.metadata());
@@ -127,8 +128,8 @@ final class Takeover {
         AssetIdentity identity = context.state()
                 .site(context.site())
                 .flatMap(site -> site.identityOf(stream))
-                .orElseThrow(() -> QueryFault.lost(
-                        Messages.format("no server reports when stream `%s` was created", stream)));
+                .orElseThrow(() ->
+                        QueryFault.lost(Messages.format("no server reports when stream `%s` was created", stream)));
         var promotion = new Promotion(context.roles().epoch(), identity, fork);
         sites.control()
                 .saveRecord(context.site(), stream.account(), Promotion.keyOf(stream.name()), promotion.toJson());
@@ -167,7 +168,8 @@ final class Takeover {
             run.apply(finder.find(
                     context.narrowedTo(declared -> !overrides.containsKey(StreamId.of(declared))), Map.of()));
             for (StreamId stream : new TreeSet<>(overrides.keySet())) {
-                StageContext alone = context.narrowedTo(declared -> StreamId.of(declared).equals(stream));
+                StageContext alone =
+                        context.narrowedTo(declared -> StreamId.of(declared).equals(stream));
                 tryApply(finder.find(alone, overrides)).ifPresent(failure -> dropOverrides(stream, failure));
             }
         }

@@ -1,10 +1,10 @@
 package io.stretchc.recovery.steps;
 
+import io.stretchc.cluster.snapshot.StreamState;
 import java.time.Duration;
 import java.time.Instant;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
-import io.stretchc.cluster.snapshot.StreamState;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What tells a stream or consumer from another of the same name.

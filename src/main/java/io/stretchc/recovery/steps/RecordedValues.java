@@ -7,7 +7,6 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.steps.StreamAction.EditStream;
 import io.stretchc.recovery.steps.StreamCondition.StreamScaled;
 import io.stretchc.recovery.steps.StreamCondition.StreamTagged;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,22 +1,24 @@
 package io.stretchc.recovery.mirroring;
 
-import io.stretchc.language.jetstream.ApiValues;
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import java.util.function.Consumer;
-import com.fasterxml.jackson.databind.JsonNode;
-import io.stretchc.platform.json.JsonText;
-import java.util.List;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.stretchc.language.topology.SiteName;
-import io.stretchc.recovery.steps.StreamId;
-import io.stretchc.language.jetstream.Subjects;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.stretchc.language.jetstream.ApiValues;
+import io.stretchc.language.jetstream.Subjects;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.platform.json.JsonText;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.List;
+import java.util.function.Consumer;
 
 /** An application that sends its stream configuration when it starts. The sites answer as nats-server does. */
 record ModelApplication(ModelSites sites, StreamId stream, String config) {
     /** Returns the application whose configuration is that of a stream in site east, with some changes. */
     static ModelApplication of(ModelSites sites, StreamId stream, Consumer<ObjectNode> editor) {
-        var config = (ObjectNode) JsonText.parseOrMissing(sites.get(ModelSites.EAST, stream).form().config());
+        var config = (ObjectNode) JsonText.parseOrMissing(
+                sites.get(ModelSites.EAST, stream).form().config());
         editor.accept(config);
         return new ModelApplication(sites, stream, JsonText.toLine(config));
     }
@@ -31,7 +33,9 @@ record ModelApplication(ModelSites sites, StreamId stream, String config) {
                 .anyMatch(taken -> subjects.stream().anyMatch(subject -> Subjects.overlap(subject, taken)));
         if (!overlaps) {
             sites.stored(site)
-                    .computeIfAbsent(stream, absent -> SimulatedStream.of(new SiteStream(stream, config, null, false, List.of())))
+                    .computeIfAbsent(
+                            stream,
+                            absent -> SimulatedStream.of(new SiteStream(stream, config, null, false, List.of())))
                     .setConfig(config);
         }
         return !overlaps;

@@ -1,25 +1,24 @@
 package io.stretchc.recovery.mirroring;
 
-import java.util.ArrayList;
-import io.stretchc.recovery.steps.AssetIdentity;
-import java.util.Collection;
-import java.time.Instant;
-import io.stretchc.platform.json.JsonText;
-import java.util.List;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.recovery.steps.StreamId;
-import io.stretchc.language.diag.StretchcException;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
 import static io.stretchc.recovery.mirroring.ModelSites.EAST;
-import static io.stretchc.recovery.mirroring.ModelSites.JOBS;
 import static io.stretchc.recovery.mirroring.ModelSites.ORDERS;
 import static io.stretchc.recovery.mirroring.ModelSites.SETTINGS;
 import static io.stretchc.recovery.mirroring.ModelSites.WEST;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.language.diag.StretchcException;
+import io.stretchc.platform.json.JsonText;
+import io.stretchc.recovery.steps.AssetIdentity;
+import io.stretchc.recovery.steps.StreamId;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The records of promotions survive what applications do to their streams, and end with those streams. */
 class PromotionsTest {
@@ -38,7 +37,8 @@ class PromotionsTest {
         ModelOperator operator = Situation.FAILBACK.arrange();
         assertThat(wasPromoted(operator, 1)).isTrue();
         assertThat(wasPromoted(operator, 2)).isFalse();
-        Collection<Instant> ofFormerPrimary = List.copyOf(operator.sites.get(EAST, ORDERS).messages.values());
+        Collection<Instant> ofFormerPrimary =
+                List.copyOf(operator.sites.get(EAST, ORDERS).messages.values());
 
         SimulatedStream deleted = operator.sites.get(WEST, ORDERS);
         SimulatedStream recreated = SimulatedStream.of(
@@ -55,9 +55,12 @@ class PromotionsTest {
     void streamIsTheSameAfterARestartOrAScaling() {
         var recorded = new AssetIdentity(Instant.EPOCH, "S-R3F-a");
 
-        assertThat(recorded.isSameAs(new AssetIdentity(Instant.ofEpochSecond(60), "S-R3F-a"))).isTrue();
-        assertThat(recorded.isSameAs(new AssetIdentity(Instant.ofEpochMilli(20), "S-R1F-b"))).isTrue();
-        assertThat(recorded.isSameAs(new AssetIdentity(Instant.ofEpochSecond(1), "S-R3F-b"))).isFalse();
+        assertThat(recorded.isSameAs(new AssetIdentity(Instant.ofEpochSecond(60), "S-R3F-a")))
+                .isTrue();
+        assertThat(recorded.isSameAs(new AssetIdentity(Instant.ofEpochMilli(20), "S-R1F-b")))
+                .isTrue();
+        assertThat(recorded.isSameAs(new AssetIdentity(Instant.ofEpochSecond(1), "S-R3F-b")))
+                .isFalse();
         assertThat(new AssetIdentity(Instant.EPOCH, null).isSameAs(new AssetIdentity(Instant.ofEpochSecond(-1), null)))
                 .isFalse();
     }
@@ -125,7 +128,8 @@ class PromotionsTest {
                     .orElseThrow()
                     .fork();
             sites.control().removeRecords(WEST, id.account(), Promotion.ALL_KEYS);
-            var config = (ObjectNode) JsonText.parseOrMissing(sites.get(WEST, id).form().config());
+            var config = (ObjectNode)
+                    JsonText.parseOrMissing(sites.get(WEST, id).form().config());
             config.putObject("metadata")
                     .put("stretchc.epoch", "1")
                     .put("stretchc.fork_sequence", Long.toString(fork.sequence()))
@@ -142,8 +146,10 @@ class PromotionsTest {
     }
 
     private static void assertFailbackSavesOnlyUnmirrored(ModelOperator operator) throws StretchcException {
-        var unmirrored = new ArrayList<>(operator.sites.get(EAST, ORDERS).messages.values());
-        assertThat(unmirrored.removeAll(operator.sites.get(WEST, ORDERS).messages.values()))
+        var unmirrored =
+                new ArrayList<>(operator.sites.get(EAST, ORDERS).messages.values());
+        assertThat(unmirrored.removeAll(
+                        operator.sites.get(WEST, ORDERS).messages.values()))
                 .isTrue();
 
         operator.apply(operator.plan());
@@ -154,6 +160,9 @@ class PromotionsTest {
     }
 
     private static Collection<Instant> savedOrders(ModelOperator operator) {
-        return operator.sites.get(EAST, new StreamId("APP", "ORDERS_TAIL_1")).messages.values();
+        return operator.sites
+                .get(EAST, new StreamId("APP", "ORDERS_TAIL_1"))
+                .messages
+                .values();
     }
 }

@@ -1,21 +1,23 @@
 package io.stretchc.recovery.mirroring;
 
-import java.util.function.Consumer;
-import java.time.Duration;
-import java.util.List;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.stretchc.language.topology.SiteName;
-import io.stretchc.recovery.steps.StreamId;
-import io.stretchc.language.diag.StretchcException;
-import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import java.util.ArrayList;
+import io.stretchc.platform.json.JsonText;
 import static io.stretchc.recovery.mirroring.ModelSites.EAST;
 import static io.stretchc.recovery.mirroring.ModelSites.JOBS;
 import static io.stretchc.recovery.mirroring.ModelSites.ORDERS;
 import static io.stretchc.recovery.mirroring.ModelSites.SETTINGS;
 import static io.stretchc.recovery.mirroring.ModelSites.WEST;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.stretchc.language.diag.StretchcException;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.steps.StreamId;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
 
 /** A stream has the configuration that its application gave it, in whichever site it opens. */
 class SettingOverridesTest {
@@ -66,6 +68,22 @@ class SettingOverridesTest {
     }
 
     @Test
+    void limitsThatAnApplicationHasRaisedNeverApplyWithTheirDeclaredValues() throws StretchcException {
+        ModelOperator operator = Situation.deployed();
+        ModelApplication application = startApplication(operator, SETTINGS, config -> config.put("max_msgs_per_subject", 10));
+        operator.saveCheckpoint();
+        var limits = new ArrayList<Long>();
+        operator.sites.hook = step -> limits.add(JsonText.parseOrMissing(operator.sites.get(WEST, SETTINGS).form().config())
+                .path("max_msgs_per_subject")
+                .asLong());
+
+        failOver(operator);
+
+        assertThat(limits).containsOnly(10L);
+        application.assertCanCreateIn(WEST);
+    }
+
+    @Test
     void settingThatAnApplicationHasRemovedDoesNotReturn() throws StretchcException {
         ModelOperator operator = Situation.deployed();
         ModelApplication plain = ModelApplication.of(operator.sites, ORDERS, config -> {});
@@ -85,7 +103,9 @@ class SettingOverridesTest {
         ModelOperator operator = Situation.SWITCHOVER.arrange();
         ModelOperator.Saved switchover = operator.plan();
         ModelApplication application = startApplication(
-                operator, ORDERS, config -> config.putArray("subjects").add("returns").add("orders.>"));
+                operator,
+                ORDERS,
+                config -> config.putArray("subjects").add("returns").add("orders.>"));
         operator.sites.hook = step -> {
             if (step.startsWith("east")) {
                 operator.sites.lose(WEST);
@@ -117,7 +137,8 @@ class SettingOverridesTest {
         ModelApplication other = startApplication(operator, SETTINGS, SettingOverridesTest::addOwnSettings);
         operator.saveCheckpoint();
         operator.sites.rejects = action -> action.stream().equals(ORDERS)
-                && action.settingChanges().stream().anyMatch(change -> change.setting().equals("compression"));
+                && action.settingChanges().stream()
+                        .anyMatch(change -> change.setting().equals("compression"));
 
         failOver(operator);
 
@@ -147,7 +168,8 @@ class SettingOverridesTest {
     void switchoverRefusesBeforeParkingIfTheyDoNotFitIntoTheBucket() throws StretchcException {
         ModelOperator operator = Situation.SWITCHOVER.arrange();
         ModelOperator.Saved switchover = operator.plan();
-        startApplication(operator, ORDERS, config -> config.putObject("metadata").put("schema", "x".repeat(2 << 20)));
+        startApplication(
+                operator, ORDERS, config -> config.putObject("metadata").put("schema", "x".repeat(2 << 20)));
 
         assertThatThrownBy(() -> operator.apply(switchover)).hasMessageContaining("Declare them");
 

@@ -1,29 +1,30 @@
 package io.stretchc.recovery.mirroring;
 
-import java.util.stream.Collectors;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
-import java.time.Instant;
-import java.util.stream.IntStream;
-import java.util.List;
-import io.stretchc.compiler.mirroring.MirroredTopology;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.stretchc.language.topology.SiteName;
-import io.stretchc.compiler.mirroring.SiteRoles;
-import io.stretchc.compiler.mirroring.SiteView;
-import java.util.stream.Stream;
-import io.stretchc.recovery.steps.StreamId;
-import io.stretchc.language.diag.StretchcException;
-import org.junit.jupiter.api.Test;
-import io.stretchc.Topologies;
-import java.util.TreeMap;
-import static org.assertj.core.api.Assertions.assertThat;
 import static io.stretchc.recovery.mirroring.ModelSites.EAST;
 import static io.stretchc.recovery.mirroring.ModelSites.JOBS;
 import static io.stretchc.recovery.mirroring.ModelSites.ORDERS;
 import static io.stretchc.recovery.mirroring.ModelSites.SETTINGS;
 import static io.stretchc.recovery.mirroring.ModelSites.WEST;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.Topologies;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.compiler.mirroring.MirroredTopology;
+import io.stretchc.compiler.mirroring.SiteRoles;
+import io.stretchc.compiler.mirroring.SiteView;
+import io.stretchc.language.diag.StretchcException;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.steps.StreamId;
+import java.time.Instant;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Start-up code cannot open a stream in the standby. */
 class StandbyGuardsTest {
@@ -50,7 +51,8 @@ class StandbyGuardsTest {
         ModelOperator operator = Situation.SWITCHOVER.arrange();
         ModelApplication application = ModelApplication.of(operator.sites, ORDERS, config -> {});
 
-        assertThat(operator.interrupt(operator.plan(), "move the clients"::equals)).isTrue();
+        assertThat(operator.interrupt(operator.plan(), "move the clients"::equals))
+                .isTrue();
 
         assertThat(application.startIn(EAST)).isFalse();
     }
@@ -80,6 +82,18 @@ class StandbyGuardsTest {
 
         assertThat(operator.sites.find(WEST, GUARD_IN_WEST)).isPresent();
         assertThat(operator.plan().plan().stages()).isEmpty();
+    }
+
+    @Test
+    void statusWarnsOfAMissingGuard() throws QueryFault {
+        StatusFixture sites = StatusFixture.healthy();
+        assertThat(sites.assess().problems()).isEmpty();
+
+        sites.streamsOf(WEST).remove(GUARD_IN_WEST);
+
+        assertThat(sites.assess().problems())
+                .extracting(MirroringProblem::kind)
+                .containsExactly(MirroringProblem.Kind.UNGUARDED);
     }
 
     @ParameterizedTest
