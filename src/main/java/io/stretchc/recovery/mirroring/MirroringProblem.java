@@ -66,6 +66,9 @@ public record MirroringProblem(Kind kind, @Nullable StreamId stream, long messag
         UNSUPPORTED(Health.HEALTHY, null),
         @JsonProperty("deletions_not_mirrored")
         DELETIONS_NOT_MIRRORED(Health.HEALTHY, null),
+        /** Nothing keeps an application from opening a stream in the standby. */
+        @JsonProperty("unguarded")
+        UNGUARDED(Health.HEALTHY, null),
         @JsonProperty("undeclared")
         UNDECLARED(Health.HEALTHY, null),
         /** A stream without a mirror has messages from the time in which its site was the primary. */

@@ -43,6 +43,8 @@ public final class StatusFixture implements StreamHistory {
     static final StreamId ORDERS = new StreamId("APP", "ORDERS");
     static final StreamId JOBS = new StreamId("APP", "JOBS");
 
+    static final StreamId GUARD = new StreamId("APP", "stretchc_guard_west");
+
     private static final String TOPOLOGY = """
             format: 1
             cluster:
@@ -110,6 +112,11 @@ public final class StatusFixture implements StreamHistory {
         var fixture = new StatusFixture();
         Stream.of(EAST, WEST).forEach(site -> fixture.recordRoles(site, SiteRoles.initial(EAST)));
         fixture.stream(EAST, JOBS).listenOn("jobs.>");
+        fixture.stream(WEST, GUARD)
+                .config
+                .putArray("subjects")
+                .add("jobs._stretchc_guard")
+                .add("orders._stretchc_guard");
         Stored origin = fixture.origin();
         origin.listenOn("orders.>");
         origin.append(300, 200, 100);
@@ -130,6 +137,7 @@ public final class StatusFixture implements StreamHistory {
     static StatusFixture failedOver() {
         StatusFixture fixture = healthy();
         fixture.recordRoles(WEST, SiteRoles.initial(EAST).afterFailoverTo(WEST));
+        fixture.streamsOf(WEST).remove(GUARD);
         Stored promoted = fixture.mirror();
         promoted.listenOn("orders.>");
         promoted.consumers.clear();
