@@ -118,10 +118,16 @@ record SavedSettings(Sites sites, StageContext context) {
 
     /** The limits of an origin that was created again must not discard what only the mirror of the earlier one has. */
     private List<StreamId> findReplacedOrigins(Set<StreamId> streams) throws QueryFault {
-        return streams.isEmpty()
-                ? List.of()
-                : MirrorBarrier.findDiverged(
-                        context.narrowedTo(declared -> streams.contains(StreamId.of(declared))), sites.history());
+        List<StageContext.Pair> pairs = context.mirrors().stream()
+                .filter(pair ->
+                        pair.hasLeaders() && streams.contains(pair.origin().id()))
+                .toList();
+        List<Boolean> areContinuous =
+                sites.history().queryEach(pairs, new MirrorLineage(context, sites.history())::isContinuous);
+        return IntStream.range(0, pairs.size())
+                .filter(i -> !areContinuous.get(i))
+                .mapToObj(i -> pairs.get(i).origin().id())
+                .toList();
     }
 
     private static List<String> findOversizedAccounts(Map<StreamId, String> records) {
@@ -158,7 +164,8 @@ record SavedSettings(Sites sites, StageContext context) {
             SettingOverrides overrides = found.getOrDefault(StreamId.of(declared), SettingOverrides.NONE);
             if (mirror != null && mirror.isMirror() && mirror.hasLeader() && !overrides.isEmpty()) {
                 SettingOverrides needed = overrides.neededBy(mirror);
-                changes.edit(mirror, StreamForms.mirror(needed.applyTo(declared), context.otherSite()), needed.settings());
+                changes.edit(
+                        mirror, StreamForms.mirror(needed.applyTo(declared), context.otherSite()), needed.settings());
             }
         }
         return changes.build();

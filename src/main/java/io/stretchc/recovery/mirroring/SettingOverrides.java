@@ -146,7 +146,8 @@ record SettingOverrides(SortedMap<String, Values> bySetting) {
             long limit = config.path(setting).asLong();
             return switch (setting) {
                 case "allow_msg_ttl", "allow_rollup_hdrs" -> live.asBoolean();
-                case MAX_AGE, MAX_PER_SUBJECT, "max_msg_size" -> limit > 0 && (live.asLong() <= 0 || live.asLong() > limit);
+                case MAX_AGE, MAX_PER_SUBJECT, "max_msg_size" ->
+                    limit > 0 && (live.asLong() <= 0 || live.asLong() > limit);
                 default -> false;
             };
         });

@@ -11,7 +11,6 @@ import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The control buckets and guards of {@link SimulatedSites}. */
@@ -23,7 +22,7 @@ class SimulatedControlStreams implements ControlStreams {
     }
 
     /** Returns the records of an account, by key. The map may be changed. */
-    SortedMap<String, String> records(SiteName site, String account) {
+    Map<String, String> records(SiteName site, String account) {
         return sites.find(site, new StreamId(account, ControlBucket.streamName(site)))
                 .map(bucket -> bucket.records)
                 .orElseGet(TreeMap::new);

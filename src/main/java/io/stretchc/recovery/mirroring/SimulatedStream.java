@@ -16,22 +16,19 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** A stream in the simulator. Its messages have only a sequence and a time. */
 final class SimulatedStream {
-    private static final AtomicLong CREATED_STREAMS = new AtomicLong();
-
     final StreamId id;
     final NavigableMap<Long, Instant> messages = new TreeMap<>();
     final SortedMap<String, SiteConsumer> consumers = new TreeMap<>();
     /** The keys and values of a control bucket. */
     final SortedMap<String, String> records = new TreeMap<>();
 
-    AssetIdentity identity = new AssetIdentity(Instant.ofEpochSecond(CREATED_STREAMS.incrementAndGet()), null);
     long lastSequence;
     private SiteStream.Form form;
+    private @Nullable AssetIdentity identity;
 
     private SimulatedStream(StreamId id, String config) {
         this(id, SiteStream.Form.parse(config));
@@ -44,6 +41,14 @@ final class SimulatedStream {
 
     SiteStream.Form form() {
         return form;
+    }
+
+    /** Returns the identity that its first observation gave it. Each millisecond between two counts as a second. */
+    AssetIdentity identifyAt(Instant observed) {
+        if (identity == null) {
+            identity = new AssetIdentity(Instant.ofEpochSecond(observed.toEpochMilli()), null);
+        }
+        return identity;
     }
 
     void setConfig(String config) {

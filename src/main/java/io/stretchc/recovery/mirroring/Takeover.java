@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -96,7 +95,6 @@ final class Takeover {
 
     /** Returns the forks that could not be saved. Their streams keep them in their metadata. */
     private Map<StreamId, Fork> savePromotions(StageContext context) throws QueryFault {
-        var unsaved = new ConcurrentHashMap<StreamId, Fork>();
         // The end of a stream that an application has opened says nothing about its fork.
         List<SiteStream> streams = context.streamsHere()
                 .filter(stream -> stream.hasLeader()
@@ -104,24 +102,28 @@ final class Takeover {
                         && (stream.isParked()
                                 || Fork.fromMetadata(stream.metadata()).isPresent()))
                 .toList();
-        List<Optional<QueryFault>> faults = sites.history().queryEach(streams, stream -> {
-            Optional<Fork> inMetadata = Fork.fromMetadata(stream.metadata());
-            Fork fork = inMetadata.isPresent() ? inMetadata.get() : Fork.find(context.site(), stream, sites.history());
-            try {
-                save(context, stream.id(), fork);
-                return Optional.empty();
-            } catch (QueryFault e) {
-                unsaved.put(stream.id(), fork);
-                return Optional.of(e);
-            }
-        });
-        Optional<QueryFault> fault = faults.stream().flatMap(Optional::stream).findFirst();
-        if (fault.isPresent()) {
-            retryOrWarn(fault.get(), Messages.joinLines("""
+        List<Unsaved> unsaved = sites.history().queryEach(streams, stream -> trySave(context, stream)).stream()
+                .flatMap(Optional::stream)
+                .toList();
+        if (!unsaved.isEmpty()) {
+            retryOrWarn(unsaved.get(0).fault(), Messages.joinLines("""
                     Until you run `plan` and `apply` again, streams have records of stretchc in their metadata, and \
                     requests to create them fail"""));
         }
-        return unsaved;
+        return unsaved.stream().collect(Collectors.toMap(Unsaved::stream, Unsaved::fork));
+    }
+
+    private record Unsaved(StreamId stream, Fork fork, QueryFault fault) {}
+
+    private Optional<Unsaved> trySave(StageContext context, SiteStream stream) throws QueryFault {
+        Optional<Fork> inMetadata = Fork.fromMetadata(stream.metadata());
+        Fork fork = inMetadata.isPresent() ? inMetadata.get() : Fork.find(context.site(), stream, sites.history());
+        try {
+            save(context, stream.id(), fork);
+            return Optional.empty();
+        } catch (QueryFault e) {
+            return Optional.of(new Unsaved(stream.id(), fork, e));
+        }
     }
 
     private void save(StageContext context, StreamId stream, Fork fork) throws QueryFault {

@@ -1,7 +1,5 @@
 package io.stretchc.recovery.mirroring;
 
-import java.util.ArrayList;
-import io.stretchc.platform.json.JsonText;
 import static io.stretchc.recovery.mirroring.ModelSites.EAST;
 import static io.stretchc.recovery.mirroring.ModelSites.JOBS;
 import static io.stretchc.recovery.mirroring.ModelSites.ORDERS;
@@ -13,8 +11,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.language.diag.StretchcException;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.platform.json.JsonText;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -70,10 +70,12 @@ class SettingOverridesTest {
     @Test
     void limitsThatAnApplicationHasRaisedNeverApplyWithTheirDeclaredValues() throws StretchcException {
         ModelOperator operator = Situation.deployed();
-        ModelApplication application = startApplication(operator, SETTINGS, config -> config.put("max_msgs_per_subject", 10));
+        ModelApplication application =
+                startApplication(operator, SETTINGS, config -> config.put("max_msgs_per_subject", 10));
         operator.saveCheckpoint();
         var limits = new ArrayList<Long>();
-        operator.sites.hook = step -> limits.add(JsonText.parseOrMissing(operator.sites.get(WEST, SETTINGS).form().config())
+        operator.sites.hook = step -> limits.add(JsonText.parseOrMissing(
+                        operator.sites.get(WEST, SETTINGS).form().config())
                 .path("max_msgs_per_subject")
                 .asLong());
 
@@ -115,6 +117,18 @@ class SettingOverridesTest {
         assertThatThrownBy(() -> operator.apply(switchover)).hasMessageContaining("The switchover was undone");
 
         application.assertCanCreateIn(EAST);
+    }
+
+    @Test
+    void limitOfARecreatedOriginIsNotSaved() throws StretchcException {
+        ModelOperator operator = Situation.deployed();
+        ModelApplication application = ModelApplication.of(operator.sites, ORDERS, config -> config.put("max_msgs", 1));
+        operator.sites.stored(EAST).remove(ORDERS);
+        application.startIn(EAST);
+
+        operator.saveCheckpoint();
+
+        assertThat(operator.sites.listRecords(WEST, "APP", ">")).isEmpty();
     }
 
     @Test
