@@ -94,7 +94,7 @@ abstract class SimulatedSites implements Sites, StreamHistory, Clock {
                 var streams = new TreeMap<StreamId, SiteStream>();
                 streamsOf(site).forEach((id, stream) -> streams.put(id, stream.describe(catchUp(site, stream))));
                 var identities = new HashMap<StreamId, AssetIdentity>();
-                streamsOf(site).forEach((id, stream) -> identities.put(id, stream.identity));
+                streamsOf(site).forEach((id, stream) -> identities.put(id, stream.identifyAt(now)));
                 observed.put(
                         site, new SiteState(site, /* hasMetaLeader= */ true, streams, CheckResult.YES, identities));
             } else {

@@ -59,7 +59,13 @@ public record SiteStream(
      *
      * @param lowestLastSequence the last sequence of the reachable replica that is furthest behind
      */
-    public record Contents(long firstSequence, long lastSequence, long messages, long bytes, long lowestLastSequence, ReplicaAgreement replicas) {
+    public record Contents(
+            long firstSequence,
+            long lastSequence,
+            long messages,
+            long bytes,
+            long lowestLastSequence,
+            ReplicaAgreement replicas) {
         /** Creates contents that all replicas have. */
         public Contents(long firstSequence, long lastSequence, long messages, long bytes) {
             this(firstSequence, lastSequence, messages, bytes, lastSequence, ReplicaAgreement.COMPLETE);
@@ -89,7 +95,9 @@ public record SiteStream(
                                 leader.firstSequence(),
                                 leader.lastSequence(),
                                 leader.messages(),
-                                leader.bytes(), lowestLastSequence, ReplicaAgreement.of(snapshot, stream)))
+                                leader.bytes(),
+                                lowestLastSequence,
+                                ReplicaAgreement.of(snapshot, stream)))
                         .orElse(null),
                 stream.live().origins().stream().anyMatch(origin -> !origin.missesHeartbeats()),
                 stream.consumers().stream()

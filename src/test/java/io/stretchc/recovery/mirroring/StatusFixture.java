@@ -302,7 +302,10 @@ public final class StatusFixture implements StreamHistory {
     @Override
     public StoredSequences readSequences(SiteName site, StreamId stream) throws QueryFault {
         return new StoredSequences(
-                SequenceSet.of(read(site, stream).mapToLong(StoredMessage::sequence)), SequenceSet.EMPTY, readLastSequence(site, stream), NOW);
+                SequenceSet.of(read(site, stream).mapToLong(StoredMessage::sequence)),
+                SequenceSet.EMPTY,
+                readLastSequence(site, stream),
+                NOW);
     }
 
     @Override
