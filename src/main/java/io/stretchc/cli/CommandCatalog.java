@@ -1,5 +1,6 @@
 package io.stretchc.cli;
 
+import io.stretchc.cli.plan.ReplayCommand;
 import io.stretchc.cli.backup.BackupCommand;
 import io.stretchc.cli.backup.RestoreStreamCommand;
 import io.stretchc.cli.backup.SalvageCommand;
@@ -76,6 +77,7 @@ final class CommandCatalog {
             group(
                     "Recover (to fail over, use status, plan --lost and apply)",
                     new Entry(CheckpointCommand.class, "Save consumer positions in a mirrored standby", "Saving"),
+                    new Entry(ReplayCommand.class, "Replay the messages that a failback has saved", "Replaying"),
                     new Entry(BackupCommand.class, "Back up streams and their consumers", "Backing up"),
                     new Entry(RestoreStreamCommand.class, "Restore streams from backups", "Verifying the backups"),
                     new Entry(SalvageCommand.class, "Extract a stream from the store of a lost server", "Salvaging"),

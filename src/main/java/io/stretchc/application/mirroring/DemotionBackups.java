@@ -1,5 +1,11 @@
 package io.stretchc.application.mirroring;
 
+import io.stretchc.language.jetstream.ApiValues;
+import java.nio.file.Files;
+import io.stretchc.recovery.mirroring.KeptBackups;
+import io.stretchc.platform.system.OwnerOnly;
+import java.nio.file.Path;
+import java.util.Set;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.application.apply.ApplyBackups;
 import io.stretchc.backups.codec.BackupFile;
@@ -31,8 +37,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** The backups from which former origins are restored as mirrors. They are deleted once they are restored. */
-final class DemotionBackups implements AutoCloseable {
+/** The backups from which former origins are restored as mirrors. Each is kept until it is restored. */
+final class DemotionBackups implements KeptBackups, AutoCloseable {
     private static final StreamBackups.Settings SETTINGS =
             new StreamBackups.Settings(128 << 10, 8 << 20, Duration.ofSeconds(30));
 
@@ -40,6 +46,7 @@ final class DemotionBackups implements AutoCloseable {
     private final Clock clock;
     private final String directoryName;
     private final Map<StreamId, StoredBackup.Verified> verified = new ConcurrentHashMap<>();
+    private final Set<StreamId> restored = ConcurrentHashMap.newKeySet();
     private @Nullable BackupDirectory directory;
 
     DemotionBackups(SiteConnections connections, Clock clock, String directoryName) {
@@ -60,21 +67,103 @@ final class DemotionBackups implements AutoCloseable {
             if (outcome instanceof BackupManifest.Outcome.Failed failed) {
                 throw QueryFault.lost(Messages.format("cannot back up stream `%s`: %s", stream, failed.reason()));
             }
-            StoredBackup.Verified backup =
-                    opened.backupOf(stream.account(), stream.name()).verify();
-            verified.put(stream, backup);
-            BackupManifest.State state = backup.file().counts();
-            return new Backup(
-                    stream.path(),
-                    backup.sha256(),
-                    "",
-                    state.bytes(),
-                    backup.file().replicas(),
-                    state.messages(),
-                    state.lastSequence());
+            return verifyStored(stream);
         } catch (BackupException e) {
             throw QueryFault.lost(e.getMessage());
         }
+    }
+
+    private Backup verifyStored(StreamId stream) throws BackupException {
+        StoredBackup.Verified backup = storedOf(stream).verify();
+        verified.put(stream, backup);
+        BackupManifest.State state = backup.file().counts();
+        return new Backup(
+                stream.path(),
+                backup.sha256(),
+                "",
+                state.bytes(),
+                backup.file().replicas(),
+                state.messages(),
+                state.lastSequence());
+    }
+
+    private StoredBackup storedOf(StreamId stream) throws BackupException {
+        return open().backupOf(stream.account(), stream.name());
+    }
+
+    /** Commands that never demote have no directory. */
+    private boolean hasDirectory() {
+        return !directoryName.isEmpty() && Files.isDirectory(Path.of(directoryName));
+    }
+
+    @Override
+    public Optional<End> findEnd(SiteName site, StreamId stream) {
+        try {
+            if (!hasDirectory() || !storedOf(stream).exists()) {
+                return Optional.empty();
+            }
+            StoredBackup stored = storedOf(stream);
+            String cluster = connections.topologyOf(site).backbone().name();
+            BackupFile file = stored.file();
+            return stored.manifest()
+                    .filter(manifest -> manifest.cluster().equals(cluster))
+                    .flatMap(manifest ->
+                            ApiValues.parseTime(file.state().path("last_ts").asText()))
+                    .map(time -> new End(file.counts().lastSequence(), time));
+        } catch (BackupException e) {
+            return Optional.empty(); // The primary has the messages too.
+        }
+    }
+
+    @Override
+    public Optional<Backup> verify(StreamId stream) {
+        try {
+            return Optional.of(verifyStored(stream));
+        } catch (BackupException e) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public String setAside(StreamId stream) throws QueryFault {
+        try {
+            Path backup = storedOf(stream).directory();
+            Path kept = Path.of(directoryName + ".kept-" + clock.now().getEpochSecond())
+                    .resolve(open().root().relativize(backup));
+            Files.createDirectories(Objects.requireNonNull(kept.getParent()), OwnerOnly.directory());
+            AtomicFile.rename(backup, kept);
+            return kept.toString();
+        } catch (BackupException | IOException e) {
+            throw cannotChange();
+        }
+    }
+
+    @Override
+    public void discard(StreamId stream) throws QueryFault {
+        try {
+            if (hasDirectory()) {
+                AtomicFile.delete(storedOf(stream).directory());
+            }
+        } catch (BackupException | IOException e) {
+            throw cannotChange();
+        }
+    }
+
+    @Override
+    public synchronized void discardAll() throws QueryFault {
+        close();
+        try {
+            if (hasDirectory()) {
+                AtomicFile.delete(Path.of(directoryName));
+            }
+        } catch (IOException e) {
+            throw cannotChange();
+        }
+    }
+
+    private QueryFault cannotChange() {
+        return QueryFault.lost(
+                Messages.format("cannot change the backups in `%s`: check its permissions", directoryName));
     }
 
     private synchronized BackupDirectory open() throws BackupException {
@@ -98,24 +187,29 @@ final class DemotionBackups implements AutoCloseable {
                 Optional.empty(),
                 backup.contents(),
                 backup.sha256());
-        return ApplyBackups.restore(
-                asMirror,
-                action,
-                connections.accounts(site).transfer(action.stream().account()),
-                sending);
+        Call.Reply reply = ApplyBackups.restore(
+                asMirror, action, connections.accounts(site).transfer(action.stream().account()), sending);
+        if (reply.mayHaveSucceeded()) {
+            restored.add(action.stream());
+        }
+        return reply;
     }
 
-    /** Deletes all backups. The primary has every message that they have. */
+    /** Deletes the backups that were restored, and unlocks the directory. The others stay for a resumed run. */
     @Override
     public synchronized void close() {
         if (directory != null) {
-            directory.close();
-            try {
-                AtomicFile.delete(directory.root());
-            } catch (IOException e) {
-                // The next run replaces what is left.
+            for (StreamId stream : restored) {
+                try {
+                    AtomicFile.delete(
+                            directory.backupOf(stream.account(), stream.name()).directory());
+                } catch (IOException e) {
+                    // The end of the demotion deletes it, or reports the failure.
+                }
             }
+            directory.close();
             directory = null;
+            restored.clear();
             verified.clear();
         }
     }

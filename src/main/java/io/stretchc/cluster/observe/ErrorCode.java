@@ -19,6 +19,7 @@ public enum ErrorCode {
     SERVER_NOT_MEMBER(10044),
     STREAM_NAME_IN_USE(10058),
     STREAM_NOT_FOUND(10059),
+    WRONG_LAST_SEQUENCE(10071),
     REPLICAS_NOT_SUPPORTED(10074),
     /** No server can replace the peer that was removed from a stream. */
     PEER_REMAP_FAILED(10075),
@@ -32,6 +33,8 @@ public enum ErrorCode {
     CONSUMER_DOES_NOT_EXIST(10149),
     /** The {@code inactive_threshold} of a consumer is above the one in the {@code consumer_limits} of its stream. */
     INACTIVE_THRESHOLD_EXCEEDS_LIMIT(10153),
+    DUPLICATE_IN_PROGRESS(10158),
+    LAST_SEQUENCE_IN_PROGRESS(10164),
 
     /** The servers have the stream but refuse to serve it, for example after a downgrade (2.12.15). */
     STREAM_OFFLINE(10194),

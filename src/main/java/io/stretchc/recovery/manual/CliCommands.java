@@ -96,9 +96,12 @@ public final class CliCommands {
                 + ShellWord.joinQuoted(contextOption(stream.account()), "--", stream.name(), directory);
     }
 
-    /** Gives a stream a source by a raw request. The CLI has no option for that, and edits a bucket only in a terminal. */
+    /**
+     * Gives a stream a source by a raw request, because the CLI has no option for that. Without a start, the source would
+     * skip what is older than the last message of a stream whose first sequence is above 1 (2.14.11, 2.15.4).
+     */
     public String addSource(StreamId stream, String source) {
-        String filter = ShellWord.joinQuoted("-c", "--arg", "name", source, ".config | .sources += [{name: $name}]");
+        String filter = ShellWord.joinQuoted("-c", "--arg", "name", source, ".config | .sources += [{name: $name, opt_start_seq: 1}]");
         return "nats request --no-templates "
                 + ShellWord.joinQuoted(contextOption(stream.account()), "$JS.API.STREAM.UPDATE." + stream.name())
                 + " \"$(" + forStream(stream, "info", List.of("--json")) + " | jq " + filter + ")\"";

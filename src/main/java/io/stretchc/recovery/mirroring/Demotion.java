@@ -1,5 +1,10 @@
 package io.stretchc.recovery.mirroring;
 
+import java.util.Comparator;
+import java.util.function.Function;
+import java.util.HashMap;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.cluster.observe.QueryFault;
@@ -31,105 +36,87 @@ import java.util.stream.Collectors;
  * Turns the streams of a former primary into mirrors. No update can do that, so each is deleted. One whose messages the
  * primary has too is restored from a backup as a mirror, and then fetches only newer ones. Any other is copied in full,
  * once the messages that only it has are saved in a stream of their own, and have been compared there.
+ *
+ * <p>A stream has no mirror until its turn is over, so the small ones come first, and none waits for one that is not ready.
  */
 final class Demotion {
-    /** A batch bounds the disk space for backups, and the number of streams that have no mirror at a time. */
+    /** A batch bounds the disk space for backups, and the number of streams that are deleted at a time. */
     private static final int MAX_BATCH_STREAMS = 32;
 
     private static final long MAX_BATCH_BYTES = 1L << 30;
 
+    /** The streams of a batch wait for each other's backups, so their sizes differ by at most this factor. */
+    private static final int MAX_SIZE_RATIO = 4;
+
+    /** Below this size, the time of a backup hardly depends on the size. */
+    private static final long SMALL_STREAM_BYTES = 1L << 20;
+
     /** Further batches may rely on an observation of this age. One for each batch would take quadratic time. */
     private static final Duration MAX_OBSERVATION_AGE = Duration.ofSeconds(2);
 
+    /** How long the other streams wait for a tail to elect a leader, as each new one must. */
+    private static final Duration ELECTION_TIME = Duration.ofSeconds(10);
+
+    private final MirroredPlan plan;
     private final Sites sites;
     private final Clock clock;
-    private final ProgressListener listener;
-    private final Set<Comparison> verified = new HashSet<>();
+    private final TailSaving saving;
+    private final InterruptedDemotion interrupted;
+    private final Map<StreamId, Long> leaderlessSinceNanos = new HashMap<>();
 
-    /** A stream and its tail at the time at which they were compared. */
-    private record Comparison(
-            StreamId stream, long firstSequence, SiteStream.Contents contents, SiteStream.Contents tailContents) {}
+    /** The streams that were not ready when it was their turn. They come last from then on. */
+    private final Set<StreamId> delayed = new HashSet<>();
+
+    /** The streams that must not be deleted. The first of these failures ends the stage, after the other streams. */
+    private final SortedMap<StreamId, ApplyFailure> refused = new TreeMap<>();
 
     Demotion(Coordinator.Setup setup) {
+        this.plan = setup.plan();
         this.sites = setup.sites();
         this.clock = setup.clock();
-        this.listener = setup.listener();
+        this.saving = new TailSaving(sites, setup.listener());
+        this.interrupted = new InterruptedDemotion(sites, setup.listener());
     }
 
-    /** Saves the unmirrored messages with a local mirror, which keeps their sequences and times, then detaches it. */
+    /** Saves and verifies the unmirrored messages. {@link #replaceStreams} does so for streams that have no leader now. */
     StreamChanges findChangesToSaveTails(StageContext context) throws ApplyFailure, QueryFault {
         StreamChanges.Builder changes = context.newChanges();
+        var names = new TailNames(context);
         Map<StreamId, StreamSpec> declarations = indexDeclarations(context);
-        List<FormerOrigin> withTails = compare(context, context.formerOrigins(), changes).stream()
-                .filter(former -> former.firstUnmirrored().isPresent())
+        List<SiteStream> ready = withLeaders(context, context.newChanges()).stream()
+                .filter(stream -> !stream.acceptsWrites())
+                .filter(stream -> names.findExisting(stream.id()).stream().noneMatch(this::hasFailedToElect))
                 .toList();
-        for (FormerOrigin former : withTails) {
-            StreamSpec tail = declareTail(
-                    declarationOf(former, declarations), former, context.roles().epoch());
-            SiteStream existing = context.here(tail).orElse(null);
-            if (existing == null) {
-                changes.create(followFrom(tail, former));
-            } else if (!existing.isParked() && changes.requireLeader(context.site(), existing)) {
-                if (MirrorLag.findFirstMissing(context.site(), former.stream(), existing, sites.history())
-                        .isEmpty()) {
-                    changes.edit(existing, StreamForms.parked(tail), List.of("subjects", "mirror", "mirror_direct"));
-                } else {
-                    changes.waitFor(Messages.format(
-                            "stream `%s` is at sequence %s",
-                            existing.id(), existing.stored().lastSequence()));
-                }
+        for (FormerOrigin former : sites.history().queryEach(ready, stream -> compare(context, stream))) {
+            if (!saving.isSaved(context.site(), former, names.findExisting(former.stream().id()))) {
+                saving.addNextChange(context, names, former, declarationOf(former, declarations), changes);
             }
         }
-        StreamChanges left = changes.build();
-        if (left.actions().isEmpty() && left.waitingFor().isEmpty()) {
-            for (FormerOrigin former : withTails) {
-                checkMayBeDeleted(context, former); // All tails are verified before the first stream is deleted.
-            }
-        }
-        return left;
+        return changes.build();
     }
 
-    private List<FormerOrigin> compare(StageContext context, List<SiteStream> streams, StreamChanges.Builder changes)
-            throws QueryFault {
-        List<SiteStream> ready = streams.stream()
+    private boolean hasFailedToElect(SiteStream tail) {
+        if (tail.hasLeader()) {
+            leaderlessSinceNanos.remove(tail.id());
+            return false;
+        }
+        long now = clock.nanos();
+        return now - leaderlessSinceNanos.computeIfAbsent(tail.id(), id -> now) > ELECTION_TIME.toNanos();
+    }
+
+    /** Returns the former origins that have a leader in both sites. The changes wait for the others. */
+    private static List<SiteStream> withLeaders(StageContext context, StreamChanges.Builder changes) {
+        return context.formerOrigins().stream()
                 .filter(stream -> changes.requireLeader(context.site(), stream))
                 .filter(stream -> context.state()
                         .find(context.otherSite(), stream.id())
                         .filter(successor -> changes.requireLeader(context.otherSite(), successor))
                         .isPresent())
                 .toList();
-        return sites.history()
-                .queryEach(
-                        ready,
-                        stream -> FormerOrigin.compare(
-                                context.site(), stream, context.state(), context.roles(), sites.history()));
     }
 
-    /** The tail has no limits, except for a size that an account may require. Nothing in it expires. */
-    private static StreamSpec declareTail(StreamSpec declared, FormerOrigin former, long epoch) {
-        StreamId id = former.stream().id();
-        StreamId tail = SavedTail.idOf(id, epoch);
-        ObjectNode settings = JsonNodeFactory.instance
-                .objectNode()
-                .put("description", "Messages of " + id.name() + " that were not mirrored before a failover.");
-        if (former.stream().parsedConfig().maxBytes() > 0) {
-            // A message takes more bytes in a file than in memory.
-            settings.put(
-                    "max_bytes",
-                    (former.stream().isInMemory() ? 4 : 1)
-                            * former.stream().stored().bytes());
-        }
-        return declared.withoutConsumers()
-                .withId(new AccountName(tail.account()), new StreamName(tail.name()))
-                .withSettings(new DeclaredSettings(settings, Map.of()));
-    }
-
-    private static StreamSpec followFrom(StreamSpec tail, FormerOrigin former) {
-        return tail.withSettings(tail.config()
-                .settings()
-                .edit(settings -> settings.putObject("mirror")
-                        .put("name", former.stream().id().name())
-                        .put("opt_start_seq", former.firstUnmirrored().orElseThrow())));
+    private FormerOrigin compare(StageContext context, SiteStream stream) throws QueryFault {
+        return FormerOrigin.compare(context.site(), stream, context.state(), context.roles(), sites.history());
     }
 
     private static Map<StreamId, StreamSpec> indexDeclarations(StageContext context) {
@@ -140,67 +127,59 @@ final class Demotion {
         return Objects.requireNonNull(declarations.get(former.stream().id()));
     }
 
-    /** Replaces batches of streams for as long as the observation is recent, and returns what was left to do in it. */
-    List<String> replaceStreams(StageRun run, StageContext context) throws ApplyFailure, QueryFault, RecorderFault {
-        List<SiteStream> streams = context.formerOrigins();
-        Map<StreamId, StreamSpec> declarations = indexDeclarations(context);
-        var unmet = new ArrayList<String>();
-        long deadline = clock.nanos() + MAX_OBSERVATION_AGE.toNanos();
-        int done = 0;
-        while (done < streams.size() && (done == 0 || clock.nanos() - deadline < 0)) {
-            List<SiteStream> batch = firstBatch(streams.subList(done, streams.size()));
-            StreamChanges replacement = prepareReplacement(context, batch, declarations);
-            run.apply(replacement);
-            unmet.addAll(replacement.waitingFor());
-            done += batch.size();
-        }
-        if (!streams.isEmpty()) {
-            unmet.add(Messages.format("%s [stream is|streams are] not yet a mirror", streams.size()));
+    /** Restores what an interrupted run has deleted, and returns what was left to do. The last round deletes all backups. */
+    List<String> finishInterruptedRun(StageRun run, StageContext context)
+            throws ApplyFailure, QueryFault, RecorderFault {
+        List<String> unmet = interrupted.restore(run, context);
+        if (unmet.isEmpty() && context.formerOrigins().isEmpty()) {
+            sites.keptBackups().discardAll();
         }
         return unmet;
     }
 
-    /** Checks and backs up the streams, and returns the changes that replace them. */
-    private StreamChanges prepareReplacement(
-            StageContext context, List<SiteStream> streams, Map<StreamId, StreamSpec> declarations)
-            throws ApplyFailure, QueryFault {
-        StreamChanges.Builder changes = context.newChanges();
-        List<FormerOrigin> batch = compare(context, streams, changes);
-        for (FormerOrigin former : batch) {
-            checkMayBeDeleted(context, former);
+    /** Replaces batches of streams for as long as the observation is recent, and returns what was left to do in it. */
+    List<String> replaceStreams(StageRun run, StageContext context) throws ApplyFailure, QueryFault, RecorderFault {
+        long deadline = clock.nanos() + MAX_OBSERVATION_AGE.toNanos();
+        var unmet = new ArrayList<>(finishInterruptedRun(run, context));
+        StreamChanges.Builder elections = context.newChanges();
+        List<SiteStream> streams = withLeaders(context, elections).stream()
+                .filter(stream -> !refused.containsKey(stream.id()))
+                .sorted(Comparator.comparing((SiteStream stream) -> delayed.contains(stream.id()))
+                        .thenComparingLong(stream -> stream.stored().bytes()))
+                .toList();
+        unmet.addAll(elections.build().waitingFor());
+        if (streams.isEmpty() && !refused.isEmpty()) {
+            throw Objects.requireNonNull(refused.get(refused.firstKey()));
         }
-        List<Optional<Backup>> backups =
-                sites.history().queryEach(batch, former -> backUpIfKept(context.site(), former));
-        sites.history().queryEach(batch, former -> requireUnchanged(context.site(), former.stream()));
-        batch.forEach(former -> changes.delete(former.stream()));
-        for (int i = 0; i < batch.size(); i++) {
-            StreamSpec mirror = StreamForms.mirror(declarationOf(batch.get(i), declarations), context.otherSite());
-            backups.get(i).ifPresentOrElse(backup -> changes.restore(mirror, backup), () -> changes.create(mirror));
+        var batches = new Batches(run, context, unmet);
+        int done = 0;
+        while (done < streams.size() && (done == 0 || clock.nanos() - deadline < 0)) {
+            List<SiteStream> next = firstBatch(streams.subList(done, streams.size()));
+            batches.replace(next);
+            done += next.size();
         }
-        return changes.build();
+        if (!streams.isEmpty() && batches.faults.size() == done) {
+            throw batches.faults.get(0); // Failures differ in their details, which must not count as progress.
+        }
+        int left = context.formerOrigins().size();
+        if (left > 0) {
+            unmet.add(Messages.format("%s [stream is|streams are] not yet a mirror", left));
+        }
+        return unmet;
     }
 
-    private Optional<Backup> backUpIfKept(SiteName site, FormerOrigin former) throws QueryFault {
-        return former.keepsMessages()
-                ? Optional.of(sites.backUp(site, former.stream().id()))
-                : Optional.empty();
-    }
-
-    /** A stream that has changed since it was compared may have a message that the primary lacks. */
-    private SiteStream requireUnchanged(SiteName site, SiteStream stream) throws QueryFault {
-        if (sites.history().readLastSequence(site, stream.id())
-                != stream.stored().lastSequence()) {
-            throw QueryFault.lost(Messages.format("stream `%s` has changed since it was compared", stream.id()));
-        }
-        return stream;
-    }
-
-    private static List<SiteStream> firstBatch(List<SiteStream> streams) {
+    private List<SiteStream> firstBatch(List<SiteStream> streams) {
+        SiteStream first = streams.get(0);
+        long maxSize = MAX_SIZE_RATIO * Math.max(SMALL_STREAM_BYTES, first.stored().bytes());
         var batch = new ArrayList<SiteStream>();
         long bytes = 0;
         for (SiteStream stream : streams) {
-            bytes += stream.hasLeader() ? stream.stored().bytes() : 0;
-            if (!batch.isEmpty() && (batch.size() == MAX_BATCH_STREAMS || bytes > MAX_BATCH_BYTES)) {
+            bytes += stream.stored().bytes();
+            boolean fits = batch.size() < MAX_BATCH_STREAMS
+                    && bytes <= MAX_BATCH_BYTES
+                    && stream.stored().bytes() <= maxSize
+                    && delayed.contains(stream.id()) == delayed.contains(first.id());
+            if (!batch.isEmpty() && !fits) {
                 break;
             }
             batch.add(stream);
@@ -208,47 +187,127 @@ final class Demotion {
         return batch;
     }
 
-    /** Stops unless every message of the stream is in the primary or in its tail. */
-    private void checkMayBeDeleted(StageContext context, FormerOrigin former) throws ApplyFailure, QueryFault {
-        StreamId id = former.stream().id();
-        if (former.stream().acceptsWrites()) {
-            throw unsaved(context, id, "Somebody has given it its subjects again.");
+    /** A stream that may be deleted, and the backup that then becomes its mirror. */
+    private record Replacement(FormerOrigin former, Optional<Backup> backup) {
+        SiteStream stream() {
+            return former.stream();
         }
-        if (former.firstUnmirrored().isEmpty()) {
-            return;
-        }
-        StreamId tail = SavedTail.idOf(id, context.roles().epoch());
-
-        SiteStream saved = context.state()
-                .find(context.site(), tail)
-                .filter(SiteStream::isParked)
-                .orElseThrow(() -> unsaved(context, id, "They are not saved yet."));
-        if (!saved.hasLeader()) {
-            throw QueryFault.lost(Messages.format("stream `%s` has no leader in site `%s`", tail, context.site()));
-        }
-        var comparison = new Comparison(
-                id, former.firstUnmirrored().getAsLong(), former.stream().stored(), saved.stored());
-        if (verified.contains(comparison)) {
-            return;
-        }
-        OptionalLong messages = sites.countIfSaved(context.site(), id, comparison.firstSequence(), tail);
-        if (messages.isEmpty()) {
-            throw unsaved(
-                    context,
-                    id,
-                    Messages.format(
-                            "Stream `%s` does not have all of them. Delete it, so that they are saved again.", tail));
-        }
-        verified.add(comparison);
-        listener.say("  "
-                + Messages.format(
-                        "Verified %s saved [message|messages] of `%s` in `%s`.", messages.getAsLong(), id, tail));
     }
 
-    private static ApplyFailure unsaved(StageContext context, StreamId stream, String cause) {
-        return ApplyFailure.refused(ApplyFailure.Reason.UNMIRRORED_MESSAGES, """
-                stream `%s` in site `%s` may have messages that the primary lacks
+    private record Attempt<R>(Optional<R> result, Optional<QueryFault> fault) {}
 
-                The stream was not deleted. %s Create a new plan, which saves them.""", stream, context.site(), cause);
+    /** The batches of one observation. */
+    private final class Batches {
+        private final StageRun run;
+        private final StageContext context;
+        private final List<String> unmet;
+        private final List<QueryFault> faults = new ArrayList<>();
+        private final TailNames names;
+        private final Map<StreamId, StreamSpec> declarations;
+
+        /** Adds what keeps a stream from being replaced to {@code unmet}. */
+        Batches(StageRun run, StageContext context, List<String> unmet) {
+            this.run = run;
+            this.context = context;
+            this.unmet = unmet;
+            this.names = new TailNames(context);
+            this.declarations = indexDeclarations(context);
+        }
+
+        void replace(List<SiteStream> streams) throws ApplyFailure, QueryFault, RecorderFault {
+            StreamChanges.Builder tailChanges = context.newChanges();
+            var deletable = new ArrayList<FormerOrigin>();
+            for (FormerOrigin former : queryEach(streams, stream -> stream, stream -> compare(context, stream))) {
+                try {
+                    if (mayBeDeleted(former, tailChanges)) {
+                        deletable.add(former);
+                    } else {
+                        delayed.add(former.stream().id());
+                    }
+                } catch (ApplyFailure e) {
+                    refused.put(former.stream().id(), e);
+                } catch (QueryFault e) {
+                    delay(former.stream(), e);
+                }
+            }
+            StreamChanges.Builder changes = context.newChanges();
+            List<Replacement> backedUp = queryEach(deletable, FormerOrigin::stream, this::backUp);
+            for (Replacement replacement : queryEach(backedUp, Replacement::stream, this::requireUnchanged)) {
+                StreamSpec mirror =
+                        StreamForms.mirror(declarationOf(replacement.former(), declarations), context.otherSite());
+                changes.delete(replacement.stream());
+                replacement
+                        .backup()
+                        .ifPresentOrElse(backup -> changes.restore(mirror, backup), () -> changes.create(mirror));
+            }
+            run.apply(changes.build());
+            StreamChanges ofTails = tailChanges.build();
+            run.apply(ofTails);
+            unmet.addAll(ofTails.waitingFor());
+        }
+
+        /** Returns whether every message of the stream is in the primary or in a tail. If not, it continues to save them. */
+        private boolean mayBeDeleted(FormerOrigin former, StreamChanges.Builder tailChanges)
+                throws ApplyFailure, QueryFault {
+            StreamId id = former.stream().id();
+            if (former.stream().acceptsWrites()) {
+                throw TailSaving.unsaved(context, id, "Somebody has given it its subjects again.");
+            }
+            if (saving.isSaved(context.site(), former, names.findExisting(id))) {
+                return true;
+            }
+            if (plan.stages().stream().noneMatch(this::savesTails)) {
+                throw TailSaving.unsaved(context, id, "No saved stream has all of them.");
+            }
+            saving.addNextChange(context, names, former, declarationOf(former, declarations), tailChanges);
+            return false;
+        }
+
+        private boolean savesTails(Stage stage) {
+            return stage.kind() == Stage.Kind.SAVE_UNMIRRORED
+                    && stage.site().equals(context.site())
+                    && stage.roles().epoch() == context.roles().epoch();
+        }
+
+        private Replacement backUp(FormerOrigin former) throws QueryFault {
+            StreamId id = former.stream().id();
+            if (former.keepsMessages()) {
+                return new Replacement(former, Optional.of(sites.backUp(context.site(), id)));
+            }
+            sites.keptBackups().discard(id); // A resumed run must not restore an earlier one.
+            return new Replacement(former, Optional.empty());
+        }
+
+        /** A stream that has changed since it was compared may have a message that the primary lacks. */
+        private Replacement requireUnchanged(Replacement replacement) throws QueryFault {
+            SiteStream stream = replacement.stream();
+            if (sites.history().readLastSequence(context.site(), stream.id())
+                    != stream.stored().lastSequence()) {
+                throw QueryFault.lost(Messages.format("stream `%s` has changed since it was compared", stream.id()));
+            }
+            return replacement;
+        }
+
+        /** Runs a query for several streams at a time, and leaves out those for which it fails. */
+        private <T, R> List<R> queryEach(
+                List<T> items, Function<T, SiteStream> streamOf, StreamHistory.Query<T, R> query) throws QueryFault {
+            List<Attempt<R>> attempts = sites.history().queryEach(items, item -> {
+                try {
+                    return new Attempt<>(Optional.of(query.run(item)), Optional.empty());
+                } catch (QueryFault e) {
+                    return new Attempt<R>(Optional.empty(), Optional.of(e));
+                }
+            });
+            for (int i = 0; i < items.size(); i++) {
+                SiteStream stream = streamOf.apply(items.get(i));
+                attempts.get(i).fault().ifPresent(fault -> delay(stream, fault));
+            }
+            return attempts.stream().flatMap(attempt -> attempt.result().stream()).toList();
+        }
+
+        private void delay(SiteStream stream, QueryFault cause) {
+            delayed.add(stream.id());
+            faults.add(cause);
+        }
     }
 }

@@ -43,10 +43,7 @@ public record MirroringAdvisor(
         }
         var steps = new ArrayList<>(
                 state.site(standby).isEmpty() ? forUnreachableStandby(roles, standby) : forBothSites(roles, standby));
-        SavedTail.findAll(state).stream()
-                .findFirst()
-                .map(new TailReplay(topology, state, roles.primary(), arguments)::findSteps)
-                .ifPresent(steps::addAll);
+        steps.addAll(new TailReplay(topology, state, roles.primary(), arguments).findSteps(SavedTail.findAll(state)));
         return steps;
     }
 

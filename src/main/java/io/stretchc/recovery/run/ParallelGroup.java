@@ -1,5 +1,8 @@
 package io.stretchc.recovery.run;
 
+import java.util.HashSet;
+import org.jspecify.annotations.Nullable;
+import io.stretchc.recovery.steps.Trait;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ConsumerAction;
 import io.stretchc.recovery.steps.Step;
@@ -37,12 +40,13 @@ record ParallelGroup(List<List<Step>> chains) {
         var chains = new LinkedHashMap<ChainKey, List<Step>>();
         var origins = new HashMap<StreamId, StreamId>();
         steps.forEach(s -> s.action().sourcingStreams().forEach(c -> origins.put(c, s.action().stream())));
+        var replaced = new HashSet<@Nullable StreamId>(
+                consumerOrder == Engine.ConsumerOrder.INDEPENDENT ? findReplaced(steps) : List.of());
         var phase = Action.Phase.CLUSTER;
         for (Step step : steps) {
             StreamId stream = step.action().stream();
-            Action.Phase next = step.action().phase() == Action.Phase.ANY
-                    ? phase
-                    : step.action().phase();
+            boolean hasOwnPhase = step.action().phase() != Action.Phase.ANY && !replaced.contains(stream);
+            Action.Phase next = hasOwnPhase ? step.action().phase() : phase;
             if (stream == null || next != phase) {
                 closeGroup(groups, chains);
             }
@@ -61,6 +65,24 @@ record ParallelGroup(List<List<Step>> chains) {
         }
         closeGroup(groups, chains);
         return groups;
+    }
+
+    /** Returns the streams that the steps delete, and then create or restore. None waits for the deletion of another. */
+    private static List<StreamId> findReplaced(List<Step> steps) {
+        var deleted = new HashSet<StreamId>();
+        var replaced = new ArrayList<StreamId>();
+        for (Step step : steps) {
+            Action action = step.action();
+            StreamId stream = action.stream();
+            if (stream != null && (action.backup() != null || action.is(Trait.CREATES_STREAM))) {
+                if (deleted.contains(stream)) {
+                    replaced.add(stream);
+                }
+            } else if (stream != null && action.is(Trait.DELETES_STREAM)) {
+                deleted.add(stream);
+            }
+        }
+        return replaced;
     }
 
     /**

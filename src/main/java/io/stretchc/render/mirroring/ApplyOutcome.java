@@ -1,5 +1,6 @@
 package io.stretchc.render.mirroring;
 
+import io.stretchc.cluster.status.NextStep;
 import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.language.topology.SiteName;
@@ -38,20 +39,40 @@ public record ApplyOutcome(MirroredPlan plan, MirroredTopology topology, Mirrore
                                 ", and has no standby. When site `%s` is back, run: stretchc plan %s",
                                 standby, commandArguments));
         if (plan.stages().stream().anyMatch(stage -> stage.kind() == Stage.Kind.SAVE_UNMIRRORED)) {
-            List<SavedTail> tails = SavedTail.findAll(state);
-            text.append(tails.isEmpty() ? "\nNo unmirrored messages were found." : "");
-            var replay = new TailReplay(topology, state, roles.primary(), commandArguments);
-            tails.forEach(tail -> text.append("\n\n").append(describeReplay(tail, replay)));
+            text.append(describeTails(new TailReplay(topology, state, roles.primary(), commandArguments)));
         }
         return text.toString();
     }
 
-    private static String describeReplay(SavedTail tail, TailReplay replay) {
-        return Messages.format(
-                        "Saved %s unmirrored [message|messages] of `%s` in stream `%s` in site `%s`. Nothing was replayed.",
-                        tail.messages(), tail.stream(), tail.tail().name(), tail.site())
-                + replay.findSteps(tail).stream()
-                        .map(step -> "\n  " + step.text() + "\n    " + step.command())
-                        .collect(Collectors.joining());
+    private String describeTails(TailReplay replay) {
+        List<SavedTail> tails = SavedTail.findAll(state);
+        if (tails.isEmpty()) {
+            return "\nNo unmirrored messages were found.";
+        }
+        var text = new StringBuilder("\n");
+        for (SavedTail tail : tails) {
+            text.append('\n')
+                    .append(Messages.format(
+                            "Saved %s unmirrored [message|messages] of `%s` in stream `%s` in site `%s`. %s",
+                            tail.messages(), tail.stream(), tail.tail().name(), tail.site(), tail.describeReplay()));
+        }
+        text.append(format(replay.findSteps(tails)));
+        for (SavedTail tail : tails) {
+            List<NextStep> steps = replay.findManualSteps(tail);
+            if (!steps.isEmpty()) {
+                text.append("\n\n")
+                        .append(Messages.format("""
+                                Instead, a source can append all of `%s` to `%s`, also what publishers have sent again \
+                                before the duplicate window:""", tail.tail().name(), tail.stream()))
+                        .append(format(steps));
+            }
+        }
+        return text.toString();
+    }
+
+    private static String format(List<NextStep> steps) {
+        return steps.stream()
+                .map(step -> "\n  " + step.text() + "\n    " + step.command())
+                .collect(Collectors.joining());
     }
 }

@@ -142,9 +142,9 @@ class FailbackTest {
                 .noneMatch(stream -> stream.describe().isMirror());
 
         operator.sites.hook = step -> {};
-        operator.sites.stored(EAST).remove(tail);
         operator.settle();
-        assertThat(operator.sites.get(EAST, tail).messages).hasSize(3);
+        assertThat(operator.sites.get(EAST, tail).messages).hasSize(2);
+        assertThat(operator.sites.get(EAST, SavedTail.idOf(last, 1, 2)).messages).hasSize(3);
     }
 
     @Test
@@ -156,7 +156,7 @@ class FailbackTest {
         operator.sites.get(EAST, ORDERS_TAIL).messages.pollFirstEntry();
 
         assertThatThrownBy(() -> operator.apply(failback.without(Stage.Kind.SAVE_UNMIRRORED)))
-                .hasMessageContaining("does not have all of them");
+                .hasMessageContaining("No saved stream has all of them");
 
         assertThat(operator.sites.get(EAST, ORDERS).describe().isParked()).isTrue();
     }

@@ -24,7 +24,6 @@ import io.stretchc.recovery.mirroring.MirroringProblem.Kind;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -302,6 +301,7 @@ final class MirroringAssessmentTest {
         sites.stream(WEST, JOBS).append(9, 8);
         StatusFixture.Stored tail = sites.stream(WEST, SavedTail.idOf(ORDERS, 1));
         tail.listenOn(StreamForms.parkedSubject("ORDERS_TAIL_1"));
+        tail.config.setAll(SavedTail.settingsFor(ORDERS));
         tail.append(7, 6, 5);
 
         assertThat(sites.assess().problems())
@@ -331,46 +331,6 @@ final class MirroringAssessmentTest {
         assertThat(sites.assess().problemsOf(Kind.WRITABLE_IN_BOTH))
                 .extracting(MirroringProblem::stream)
                 .containsExactly(events);
-    }
-
-    @Test
-    void savedTailInTheStandbyIsReplayedThroughACopyInThePrimary() throws QueryFault {
-        StatusFixture.Stored tail = sites.stream(WEST, SavedTail.idOf(ORDERS, 1));
-        tail.listenOn(StreamForms.parkedSubject("ORDERS_TAIL_1"));
-        tail.append(7);
-
-        assertThat(new MirroringAdvisor(sites.topology(), sites.state(), sites.assess(), "t.yaml").findSteps())
-                .extracting(step -> Objects.requireNonNull(step.command()).replaceFirst(" (--|t[.]yaml).*", ""))
-                .containsExactly(
-                        "nats stream view",
-                        "nats stream backup",
-                        "nats stream restore",
-                        "nats request",
-                        "nats stream info",
-                        "stretchc apply",
-                        "nats stream rm");
-    }
-
-    @Test
-    void sourceOfARunningReplayIsNotAddedAgain() {
-        sites.origin().config.putArray("sources").addObject().put("name", "ORDERS_TAIL_1");
-
-        assertThat(findReplaySteps(ORDERS))
-                .extracting(NextStep::command)
-                .contains("stretchc apply t.yaml")
-                .noneMatch(command -> command.startsWith("nats request"));
-    }
-
-    @Test
-    void onlyTheReplayOfABucketWarnsOfOverwrittenValues() {
-        assertThat(findReplaySteps(new StreamId("APP", "KV_SETTINGS")))
-                .anyMatch(step -> step.text().contains("overwrites"));
-        assertThat(findReplaySteps(ORDERS)).noneMatch(step -> step.text().contains("overwrites"));
-    }
-
-    private List<NextStep> findReplaySteps(StreamId stream) {
-        return new TailReplay(sites.topology(), sites.state(), EAST, "t.yaml")
-                .findSteps(new SavedTail(EAST, stream, SavedTail.idOf(stream, 1), 1));
     }
 
     @ParameterizedTest

@@ -1,0 +1,249 @@
+package io.stretchc.application.mirroring;
+
+import io.stretchc.application.apply.ApplyCluster;
+import io.stretchc.recovery.run.ApplyFailure;
+import java.util.ArrayList;
+import io.stretchc.application.session.CommandExitException;
+import io.stretchc.application.session.Connection;
+import io.stretchc.application.session.Console;
+import io.stretchc.cluster.status.DisplayedArgument;
+import io.stretchc.application.session.ExitCode;
+import io.stretchc.nats.JnatsRawStream;
+import java.util.List;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.application.session.MirroredFile;
+import io.stretchc.recovery.mirroring.MirroredState;
+import io.stretchc.cluster.status.NextStep;
+import java.util.Optional;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.observe.RawStream;
+import io.stretchc.recovery.replay.Replay;
+import io.stretchc.recovery.mirroring.ReplayOutcome;
+import io.stretchc.recovery.mirroring.ReplayReport;
+import io.stretchc.recovery.mirroring.SavedTail;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.compiler.mirroring.SiteRoles;
+import io.stretchc.recovery.mirroring.SiteState;
+import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.recovery.mirroring.TailReplay;
+import io.stretchc.render.mirroring.TextReplay;
+import java.util.TreeSet;
+
+/**
+ * Runs {@code stretchc replay}. It holds the lock of the primary, which keeps out a switchover and a second replay, but
+ * not {@code checkpoint}.
+ */
+public record ReplayRun(Console console, Connection connection, MirroredFile file, Request request) {
+    /**
+     * The options of the command.
+     *
+     * @param streams the streams whose saved messages to replay, or saved streams, as {@code ACCOUNT/STREAM}; empty for all
+     */
+    public record Request(List<String> streams, Replay.Choices choices, Mode mode, boolean noLock) {}
+
+    public enum Mode {
+        DRY_RUN,
+        ASK,
+        APPROVED
+    }
+
+    public ExitCode run() throws ApplyFailure, QueryFault {
+        try (var connections = new SiteConnections(console, connection, file.topology(), "")) {
+            console.showActivity("Querying the clusters");
+            MirroredState state = connections.observe(file.topology().sites());
+            SiteName primary = findPrimary(state);
+            if (request.mode() != Mode.DRY_RUN && !request.noLock()) {
+                connections.cluster(primary).lock();
+                state = connections.observe(file.topology().sites()); // The previous holder may have changed them.
+                if (!findPrimary(state).equals(primary)) {
+                    throw ApplyFailure.refused(
+                            ApplyFailure.Reason.ROLES_CHANGED,
+                            "nothing was replayed: the primary has just changed\n\nRun this command again.");
+                }
+            }
+            return replayAll(connections, new TailReplay(file.topology(), state, primary, arguments()));
+        }
+    }
+
+    private String arguments() {
+        return DisplayedArgument.quote(file.name()) + connection.toArguments();
+    }
+
+    /** A site that is unreachable may have taken over, unless the other one has recorded its loss. */
+    private SiteName findPrimary(MirroredState state) throws ApplyFailure, QueryFault {
+        Optional<SiteRoles> roles = state.roles();
+        for (var site : state.unreachable().entrySet()) {
+            if (roles.filter(found -> found.isStandbyLost() && !found.primary().equals(site.getKey()))
+                    .isEmpty()) {
+                throw QueryFault.unreachable(Messages.format(
+                        "nothing was replayed: site `%s` is unreachable\n\n%s", site.getKey(), site.getValue()));
+            }
+        }
+        return roles.map(SiteRoles::primary)
+                .orElseThrow(() -> ApplyFailure.refused(ApplyFailure.Reason.ROLES_CHANGED, """
+                        nothing was replayed: it is unknown which site is the primary
+
+                        No site has recorded the roles. Check the sites: stretchc status %s""", arguments()));
+    }
+
+    private ExitCode replayAll(SiteConnections connections, TailReplay advice) throws ApplyFailure, QueryFault {
+        boolean isIncomplete = warnOfUnseenStreams(advice.state());
+        var replayable = new ArrayList<SavedTail>();
+        long toPublish = 0;
+        for (SavedTail tail : select(SavedTail.findAll(advice.state()))) {
+            Optional<String> obstacle = advice.findObstacle(tail);
+            if (tail.state() == SavedTail.ReplayState.COMPLETE) {
+                print(advice.deletionOf(tail));
+            } else if (obstacle.isPresent()) {
+                console.printError(Messages.format("cannot replay `%s`\n\n%s", tail.tail(), obstacle.get()));
+                isIncomplete = true;
+            } else {
+                ReplayReport preview = prepare(connections, advice.primary(), tail).preview();
+                console.print(new TextReplay(tail, preview).describePreview(advice.primary()));
+                toPublish += preview.count(ReplayOutcome.REPLAYED);
+                replayable.add(tail);
+            }
+        }
+        if (replayable.isEmpty()) {
+            console.say(isIncomplete ? "Nothing was replayed." : "Nothing to do: no saved messages await a replay.");
+            return isIncomplete ? ExitCode.REFUSED : ExitCode.OK;
+        }
+        if (request.mode() == Mode.DRY_RUN) {
+            console.say("Dry run complete. No changes were made.");
+            return ExitCode.OK;
+        }
+        obtainApproval(toPublish, advice.primary());
+        return replay(connections, advice, replayable) && !isIncomplete ? ExitCode.OK : ExitCode.DIFFERENT;
+    }
+
+    /** Returns whether a reachable site may have saved streams that were not listed. */
+    private boolean warnOfUnseenStreams(MirroredState state) {
+        state.unreachable()
+                .keySet()
+                .forEach(site -> console.say(Messages.format(
+                        "Warning: site `%s` is lost, so any saved messages that it has are not replayed.", site)));
+        List<SiteName> incomplete = state.sites().values().stream()
+                .filter(site -> !site.hasMetaLeader())
+                .map(SiteState::site)
+                .toList();
+        if (!incomplete.isEmpty()) {
+            console.say(Messages.format(
+                    "Warning: %s [has|have] no meta leader, so saved streams may be missing.", incomplete));
+        }
+        return !incomplete.isEmpty();
+    }
+
+    private List<SavedTail> select(List<SavedTail> tails) {
+        for (String wanted : request.streams()) {
+            if (tails.stream().noneMatch(tail -> isNamed(tail, wanted))
+                    && file.topology().source().streams().stream()
+                            .noneMatch(declared -> StreamId.of(declared).path().equals(wanted))) {
+                throw new CommandExitException(
+                        ExitCode.USAGE,
+                        Messages.format(
+                                """
+                                `--stream` names no declared or saved stream: `%s`
+
+                                Use the form ACCOUNT/STREAM. Streams with saved messages: %s.""",
+                                wanted,
+                                tails.stream().map(SavedTail::stream).distinct().toList()));
+            }
+        }
+        return tails.stream()
+                .filter(tail -> request.streams().isEmpty()
+                        || request.streams().stream().anyMatch(wanted -> isNamed(tail, wanted)))
+                .toList();
+    }
+
+    private static boolean isNamed(SavedTail tail, String path) {
+        return tail.stream().path().equals(path) || tail.tail().path().equals(path);
+    }
+
+    private Replay prepare(SiteConnections connections, SiteName primary, SavedTail tail) throws QueryFault {
+        console.showActivity(Messages.format("Comparing `%s` with the primary", tail.tail()));
+        return new Replay(
+                open(connections, tail.site(), tail.tail()),
+                open(connections, primary, tail.stream()),
+                request.choices(),
+                console.clock());
+    }
+
+    private static RawStream open(SiteConnections connections, SiteName site, StreamId stream) throws QueryFault {
+        return new JnatsRawStream(connections.accounts(site).client(stream.account()), stream.name());
+    }
+
+    private void obtainApproval(long messages, SiteName primary) throws ApplyFailure {
+        if (request.mode() == Mode.APPROVED) {
+            return;
+        }
+        if (!console.isInteractive()) {
+            throw ApplyFailure.refused(ApplyFailure.Reason.CONSENT_MISSING, """
+                    the replay needs your approval, and there is no terminal to ask for it
+
+                    No changes were made. To approve it, run this command again with `--yes`.""");
+        }
+        String question = Messages.format(
+                "Publish %s [message|messages] in site `%s`, and record the replay? Type `yes` to approve.",
+                messages, primary);
+        if (!console.ask(question, "Answer").equals("yes")) {
+            throw ApplyFailure.refused(
+                    ApplyFailure.Reason.WRONG_ANSWER,
+                    "replay cancelled: you did not type `yes`\n\nNo changes were made.");
+        }
+    }
+
+    /**
+     * Returns whether nothing is missing. Each tail is compared again: an earlier one may have the same messages, and
+     * publishers may have repeated some while the question was open. A stream that fails does not hold up the others.
+     */
+    private boolean replay(SiteConnections connections, TailReplay advice, List<SavedTail> tails) throws ApplyFailure {
+        boolean isComplete = true;
+        var stopped = new TreeSet<StreamId>();
+        for (SavedTail tail : tails) {
+            try {
+                if (!stopped.contains(tail.stream())) {
+                    isComplete &= !replay(connections, advice, tail).has(ReplayOutcome::isFailure);
+                }
+            } catch (ApplyFailure | QueryFault e) {
+                console.printError(e.getMessage());
+                stopped.add(tail.stream());
+            }
+        }
+        if (!stopped.isEmpty()) {
+            throw ApplyFailure.stopped(ApplyFailure.Reason.CALL_FAILED, """
+                    the replay to %s has not finished
+
+                    The saved streams are kept. Run this command again to resume; it stores no message twice.""", stopped);
+        }
+        return isComplete;
+    }
+
+    private ReplayReport replay(SiteConnections connections, TailReplay advice, SavedTail tail)
+            throws ApplyFailure, QueryFault {
+        ReplayReport report = prepare(connections, advice.primary(), tail).run(pending -> {
+            requireLock(connections.cluster(advice.primary()));
+            console.showActivity(Messages.format("Replaying `%s`: %s [message|messages] left", tail.tail(), pending));
+        });
+        console.print(new TextReplay(tail, report).describeResult());
+        if (report.has(ReplayOutcome::isLeftOut)) {
+            console.say(Messages.format("Stream `%s` keeps the messages that were left out.", tail.tail()));
+        } else {
+            print(advice.deletionOf(tail));
+        }
+        return report;
+    }
+
+    private static void requireLock(ApplyCluster cluster) throws ApplyFailure, QueryFault {
+        Optional<String> other = cluster.otherRun();
+        if (other.isPresent()) {
+            throw ApplyFailure.stopped(
+                    ApplyFailure.Reason.LOCK_HELD,
+                    "the replay stopped: another run holds the cluster lock\n\nLock holder: %s.",
+                    Messages.sanitizeSentence(other.get()));
+        }
+    }
+
+    private void print(NextStep step) {
+        console.say(step.text() + "\n    " + step.command());
+    }
+}

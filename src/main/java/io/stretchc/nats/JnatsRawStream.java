@@ -1,0 +1,250 @@
+package io.stretchc.nats;
+
+import java.util.ArrayList;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import java.util.concurrent.CancellationException;
+import java.time.Duration;
+import io.stretchc.cluster.observe.ErrorCode;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.time.Instant;
+import io.stretchc.cluster.observe.JetStreamApiError;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.stretchc.platform.json.JsonText;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import io.stretchc.platform.text.Messages;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Optional;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.observe.RawHeaders;
+import io.stretchc.cluster.observe.RawMessage;
+import io.stretchc.cluster.observe.RawStream;
+import java.nio.charset.StandardCharsets;
+import io.stretchc.platform.system.Threads;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import io.nats.client.JetStreamStatusException;
+import io.nats.client.Message;
+import io.nats.client.impl.Headers;
+import io.stretchc.cluster.observe.ClusterQuery.Reply;
+
+/**
+ * Implements {@link RawStream} with requests to the JetStream API, whose responses have the headers in Base64. A consumer
+ * would be faster, but the client library drops its connection when it receives a header that is not ASCII (jnats 2.26.4).
+ */
+public record JnatsRawStream(JetStreamClient account, String name) implements RawStream {
+    private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(10);
+
+    /** Longer than an election. */
+    private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(25);
+
+    private static final long RETRY_PAUSE_MILLIS = 300;
+
+    /** The replies to a batch arrive one after the other, so each gets its timeout only when its turn has come. */
+    private static final Duration BATCH_TIMEOUT = Duration.ofMinutes(15);
+
+    /** nats-server disconnects a client that has more than {@code max_pending} to read, which is 64 MiB by default. */
+    private static final long BYTES_IN_FLIGHT = 32 << 20;
+
+    private static final int MAX_BATCH_MESSAGES = 64;
+
+    @Override
+    public JsonNode readInfo() throws QueryFault {
+        return request("INFO", newBody());
+    }
+
+    @Override
+    public long maxPayload() {
+        return account.connection().getMaxPayload();
+    }
+
+    @Override
+    public Optional<RawMessage> find(long sequence) throws QueryFault {
+        return get(newBody().put("seq", sequence));
+    }
+
+    @Override
+    public Optional<RawMessage> findLast(String subject) throws QueryFault {
+        return get(newBody().put("last_by_subj", subject));
+    }
+
+    @Override
+    public Optional<RawMessage> findSince(Instant time) throws QueryFault {
+        return get(newBody().put("start_time", time.toString()));
+    }
+
+    @Override
+    public long count(String subject) throws QueryFault {
+        return request("INFO", newBody().put("subjects_filter", subject))
+                .path("state")
+                .path("subjects")
+                .path(subject)
+                .asLong();
+    }
+
+    /** The first request skips deleted sequences. Without a filter, the following ones are then requested at once. */
+    @Override
+    public List<RawMessage> readNext(String filter, long sequence) throws QueryFault {
+        RawMessage first =
+                get(newBody().put("seq", sequence).put("next_by_subj", filter)).orElse(null);
+        if (first == null) {
+            return List.of();
+        }
+        long count = filter.equals(ALL_SUBJECTS) ? Math.min(MAX_BATCH_MESSAGES, BYTES_IN_FLIGHT / maxPayload()) : 1;
+        var replies = new LinkedHashMap<ObjectNode, Future<Message>>();
+        for (long next = first.sequence() + 1; next < first.sequence() + count; next++) {
+            ObjectNode body = newBody().put("seq", next);
+            replies.put(body, send("MSG.GET", body));
+        }
+        var messages = new ArrayList<>(List.of(first));
+        for (var reply : replies.entrySet()) {
+            toMessage(complete("MSG.GET", reply.getKey(), reply.getValue())).ifPresent(messages::add);
+        }
+        return messages;
+    }
+
+    private Optional<RawMessage> get(ObjectNode body) throws QueryFault {
+        return toMessage(request("MSG.GET", body));
+    }
+
+    private Optional<RawMessage> toMessage(JsonNode response) throws QueryFault {
+        Optional<RawMessage> message = RawMessage.fromResponse(response);
+        if (message.isEmpty() && !response.has("error")) {
+            throw QueryFault.lost(Messages.format("cannot read the messages of stream `%s`", name));
+        }
+        return message;
+    }
+
+    @Override
+    public Reply publish(String subject, RawHeaders headers, byte[] payload) throws QueryFault {
+        try {
+            return await(
+                    account.connection().requestWithTimeout(subject, new HeaderBlock(headers), payload, BATCH_TIMEOUT));
+        } catch (IllegalArgumentException | IllegalStateException e) {
+            throw cannotSend(e);
+        }
+    }
+
+    @Override
+    public void publishWithoutReply(String subject, RawHeaders headers, byte[] payload) throws QueryFault {
+        try {
+            account.connection().publish(subject, new HeaderBlock(headers), payload);
+        } catch (IllegalArgumentException | IllegalStateException e) {
+            throw cannotSend(e);
+        }
+    }
+
+    @Override
+    public void purge(String subject, long lastSequence) throws QueryFault {
+        request("PURGE", newBody().put("filter", subject).put("seq", lastSequence + 1));
+    }
+
+    @Override
+    public void updateMetadata(Map<String, String> entries) throws QueryFault {
+        ObjectNode config = readInfo().path("config").deepCopy();
+        entries.forEach(config.withObjectProperty("metadata")::put);
+        request("UPDATE", config);
+    }
+
+    private static ObjectNode newBody() {
+        return JsonNodeFactory.instance.objectNode();
+    }
+
+    @CanIgnoreReturnValue
+    private JsonNode request(String operation, ObjectNode body) throws QueryFault {
+        return complete(operation, body, send(operation, body));
+    }
+
+    /** Returns the response, and repeats the request while the stream has no leader. A missing message is no failure. */
+    private JsonNode complete(String operation, ObjectNode body, Future<Message> firstAttempt) throws QueryFault {
+        long deadline = System.nanoTime() + RETRY_TIMEOUT.toNanos();
+        for (Future<Message> attempt = firstAttempt; ; attempt = send(operation, body)) {
+            JsonNode response = await(attempt).tree();
+            JetStreamApiError error = response.isObject()
+                    ? JetStreamApiError.from(response).orElse(null)
+                    : JetStreamApiError.unavailable("no response");
+            if (error == null || error.is(ErrorCode.NO_MESSAGE_FOUND)) {
+                return response;
+            }
+            if (!error.isUnavailable() || System.nanoTime() - deadline > 0) {
+                throw QueryFault.lost(Messages.format(
+                        "the request STREAM.%s for stream `%s` failed: %s",
+                        operation, name, Messages.sanitizeSentence(error.description())));
+            }
+            JetStreamClient.sleep(RETRY_PAUSE_MILLIS, JnatsRawStream::interrupted);
+        }
+    }
+
+    private Future<Message> send(String operation, ObjectNode body) throws QueryFault {
+        try {
+            return account.connection()
+                    .requestWithTimeout(
+                            account.apiSubject("STREAM." + operation + "." + name),
+                            JsonText.toLine(body).getBytes(StandardCharsets.UTF_8),
+                            BATCH_TIMEOUT);
+        } catch (IllegalStateException e) {
+            throw cannotSend(e);
+        }
+    }
+
+    private static Reply await(Future<Message> reply) throws QueryFault {
+        try {
+            Message message = reply.get(REPLY_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            return message.isStatusMessage()
+                    ? new Reply.NobodyThere()
+                    : new Reply.Answer(JetStreamClient.payloadText(message));
+        } catch (ExecutionException e) {
+            return e.getCause() instanceof JetStreamStatusException ? new Reply.NobodyThere() : new Reply.Lost();
+        } catch (CancellationException e) {
+            return new Reply.Lost();
+        } catch (TimeoutException e) {
+            reply.cancel(false);
+            return new Reply.TimedOut();
+        } catch (InterruptedException e) {
+            throw Threads.restoreInterrupt(interrupted());
+        }
+    }
+
+    private QueryFault cannotSend(RuntimeException cause) {
+        return QueryFault.lost(Messages.format(
+                "cannot send to stream `%s`: %s", name, Messages.sanitizeSentence(String.valueOf(cause.getMessage()))));
+    }
+
+    private static QueryFault interrupted() {
+        return QueryFault.lost("Interrupted while querying the cluster.");
+    }
+
+    /** Headers that are sent as they are. The library's own would reorder them, and reject all but ASCII. */
+    private static final class HeaderBlock extends Headers {
+        private final byte[] block;
+
+        HeaderBlock(RawHeaders headers) {
+            block = headers.toBytes();
+        }
+
+        @Override
+        public boolean isEmpty() {
+            return block.length == 0;
+        }
+
+        /** The library would otherwise make a copy, which has none of the headers. */
+        @Override
+        public boolean isReadOnly() {
+            return true;
+        }
+
+        @Override
+        public int serializedLength() {
+            return block.length;
+        }
+
+        @Override
+        public int serializeToArray(int position, byte[] destination) {
+            System.arraycopy(block, 0, destination, position, block.length);
+            return block.length;
+        }
+    }
+}

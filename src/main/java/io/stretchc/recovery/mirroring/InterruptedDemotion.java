@@ -1,0 +1,76 @@
+package io.stretchc.recovery.mirroring;
+
+import io.stretchc.recovery.run.ApplyFailure;
+import java.util.List;
+import io.stretchc.platform.text.Messages;
+import java.util.Optional;
+import io.stretchc.recovery.run.ProgressListener;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.recovery.run.Recorder.RecorderFault;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.compiler.mirroring.StreamForms;
+import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.language.topology.StreamSpec;
+
+/** Restores the streams that an interrupted demotion has deleted, so that they need not be copied between the sites. */
+record InterruptedDemotion(Sites sites, ProgressListener listener) {
+    /** Restores the backups that still fit the primary, and returns what is left to do, as clauses. */
+    List<String> restore(StageRun run, StageContext context) throws ApplyFailure, QueryFault, RecorderFault {
+        StreamChanges.Builder changes = context.newChanges();
+        for (StreamSpec declared : context.declaredStreams()) {
+            Optional<SiteStream> origin = context.there(declared).filter(stream -> !stream.isMirror());
+            if (declared.isMirrored()
+                    && origin.isPresent()
+                    && context.here(declared).filter(stream -> !stream.isMirror()).isEmpty()) {
+                addChange(context, declared, origin.get(), changes);
+            }
+        }
+        StreamChanges restores = changes.build();
+        run.apply(restores);
+        return restores.waitingFor();
+    }
+
+    private void addChange(StageContext context, StreamSpec declared, SiteStream origin, StreamChanges.Builder changes)
+            throws QueryFault {
+        KeptBackups backups = sites.keptBackups();
+        StreamId id = origin.id();
+        KeptBackups.End end = backups.findEnd(context.site(), id).orElse(null);
+        SiteStream mirror = context.here(declared).orElse(null);
+        if (end == null
+                || (mirror != null && mirror.hasLeader() && mirror.stored().lastSequence() >= end.sequence())
+                || !changes.requireLeader(context.otherSite(), origin)) {
+            return;
+        }
+        if (!fits(context.otherSite(), origin, end)) {
+            listener.say("  "
+                    + Messages.format(
+                            """
+                            Warning: the primary has lost messages of `%s` since the interrupted run, so its backup cannot \
+                            become the mirror. That backup may be their last copy, and is kept in %s.""",
+                            id, Messages.escapeControls(backups.setAside(id))));
+        } else if (mirror == null) {
+            backups.verify(id)
+                    .ifPresentOrElse(
+                            backup -> changes.restore(StreamForms.mirror(declared, context.otherSite()), backup),
+                            () -> listener.say("  "
+                                    + Messages.format(
+                                            "The backup of `%s` is damaged, so the stream is copied from the primary.",
+                                            id)));
+        } else if (changes.requireLeader(context.site(), mirror) && !mirror.hasOriginContact()) {
+            // A server deletes the stream of an unfinished restore after some seconds.
+            changes.waitFor(Messages.format("the interrupted restore of `%s` has not ended", id));
+        }
+    }
+
+    /**
+     * The backup was compared with the primary before it was taken. That still holds unless the primary has lost its
+     * sequences or used them again. What it has deleted since is deleted in the mirror like any other deletion.
+     */
+    private boolean fits(SiteName primary, SiteStream origin, KeptBackups.End end) throws QueryFault {
+        StreamHistory history = sites.history();
+        return origin.stored().lastSequence() >= end.sequence()
+                && history.findAfter(primary, origin.id(), end.time())
+                        .filter(message -> message.sequence() <= end.sequence())
+                        .isEmpty();
+    }
+}

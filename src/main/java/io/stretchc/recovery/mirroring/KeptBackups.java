@@ -1,0 +1,51 @@
+package io.stretchc.recovery.mirroring;
+
+import io.stretchc.recovery.steps.Backup;
+import java.time.Instant;
+import java.util.Optional;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.steps.StreamId;
+
+/** The backups that a demotion has taken and not restored, also those of an interrupted run. */
+public interface KeptBackups {
+    /** For sites that keep nothing between runs. */
+    KeptBackups NONE = new KeptBackups() {
+        @Override
+        public Optional<End> findEnd(SiteName site, StreamId stream) {
+            return Optional.empty();
+        }
+
+        @Override
+        public Optional<Backup> verify(StreamId stream) {
+            return Optional.empty();
+        }
+
+        @Override
+        public String setAside(StreamId stream) {
+            throw new IllegalStateException("there is no backup of " + stream);
+        }
+
+        @Override
+        public void discard(StreamId stream) {}
+
+        @Override
+        public void discardAll() {}
+    };
+
+    /** The last sequence in a backup, and when the message with that sequence was stored. */
+    record End(long sequence, Instant time) {}
+
+    /** Returns empty if no backup of the stream was taken in that site. */
+    Optional<End> findEnd(SiteName site, StreamId stream);
+
+    /** Reads a backup to its end, for a later {@link Sites#apply} that restores it. Returns empty if it is damaged. */
+    Optional<Backup> verify(StreamId stream);
+
+    /** Moves a backup to where no run deletes it, and returns that path. */
+    String setAside(StreamId stream) throws QueryFault;
+
+    void discard(StreamId stream) throws QueryFault;
+
+    void discardAll() throws QueryFault;
+}

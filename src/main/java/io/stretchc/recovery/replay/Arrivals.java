@@ -1,0 +1,162 @@
+package io.stretchc.recovery.replay;
+
+import java.util.ArrayList;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.observe.RawMessage;
+import io.stretchc.cluster.observe.RawStream;
+import io.stretchc.recovery.mirroring.ReplayProgress;
+import java.util.Set;
+import java.nio.charset.StandardCharsets;
+import io.stretchc.cluster.snapshot.StoredMessage;
+
+/**
+ * Finds out from the messages of the primary which saved ones it has: because they were mirrored after all, an earlier run
+ * or a source has replayed them, or their publishers have sent them again.
+ */
+final class Arrivals {
+    private final Destination destination;
+    private final String savedStream;
+    private final @Nullable ReplayProgress earlierRun;
+    private final Map<Long, MessageOutline> bySequence = new HashMap<>();
+    private final Map<String, MessageOutline> byIdentity = new HashMap<>();
+    private final Map<String, List<MessageOutline>> byId = new HashMap<>();
+    private final Set<Long> arrived = new HashSet<>();
+    private final Map<String, Instant> subjectRollups = new HashMap<>();
+    private Instant streamRollup = Instant.MIN;
+    private Instant newest = Instant.MIN;
+    private long mirroredThrough;
+    private long publishedThrough;
+
+    Arrivals(
+            Destination destination,
+            String savedStream,
+            List<MessageOutline> saved,
+            @Nullable ReplayProgress earlierRun) {
+        this.destination = destination;
+        this.savedStream = savedStream;
+        this.earlierRun = earlierRun;
+        for (MessageOutline message : saved) {
+            bySequence.put(message.sequence(), message);
+            byIdentity.put(message.identity(), message);
+            message.id()
+                    .ifPresent(id -> byId.computeIfAbsent(id, absent -> new ArrayList<>())
+                            .add(message));
+        }
+    }
+
+    /** Reads everything that the primary has stored since the time of the first saved message. */
+    void readSince(MessageOutline first) throws QueryFault {
+        long byTime = destination
+                .stream()
+                .findSince(first.originalTime().minus(duplicateWindow()))
+                .map(RawMessage::sequence)
+                .orElse(Long.MAX_VALUE);
+        // The sequence covers a primary whose clock is behind.
+        read(RawStream.ALL_SUBJECTS, Math.min(byTime, first.sequence()));
+    }
+
+    void read(String filter, long firstSequence) throws QueryFault {
+        destination
+                .stream()
+                .read(filter, firstSequence, destination.lastSequence())
+                .forEachRemaining(message -> note(MessageOutline.of(message)));
+    }
+
+    private void note(MessageOutline stored) {
+        MessageOutline same = byIdentity.get(stored.identity());
+        if (same != null && same.digest() == stored.digest()) {
+            noteCopy(same, stored);
+            return;
+        }
+        Optional<MessageOutline> original =
+                findSourced(stored).or(() -> findUnmarked(stored)).or(() -> findRepeated(stored));
+        original.ifPresent(message -> arrived.add(message.sequence()));
+        Instant time = stored.originalTime();
+        newest = latest(newest, time);
+        if (stored.rollsUpStream()) {
+            streamRollup = latest(streamRollup, time);
+        } else if (stored.rollsUpSubject() && !stored.isExpiryMarker()) {
+            subjectRollups.merge(stored.subject(), time, Arrivals::latest);
+        }
+    }
+
+    private static Instant latest(Instant first, Instant second) {
+        return first.isAfter(second) ? first : second;
+    }
+
+    private void noteCopy(MessageOutline saved, MessageOutline stored) {
+        arrived.add(saved.sequence());
+        if (stored.sequence() == saved.sequence() && stored.time().equals(saved.time())) {
+            mirroredThrough = Math.max(mirroredThrough, saved.sequence());
+        } else if (earlierRun != null && stored.sequence() > earlierRun.primarySequence()) {
+            publishedThrough = Math.max(publishedThrough, saved.sequence());
+        }
+    }
+
+    private Optional<MessageOutline> findSourced(MessageOutline stored) {
+        return stored.headers()
+                .find(MessageOutline.SOURCE)
+                .flatMap(header -> StoredMessage.Provenance.parse(
+                        new String(stored.headers().toBytes(), StandardCharsets.UTF_8)))
+                .filter(provenance -> provenance.source().origin().equals(savedStream))
+                .map(provenance -> bySequence.get(provenance.sequence()))
+                .filter(saved -> saved.digest() == stored.digest());
+    }
+
+    private Optional<MessageOutline> findUnmarked(MessageOutline stored) {
+        return Optional.ofNullable(earlierRun)
+                .filter(run -> stored.sequence() > run.primarySequence() && !stored.isMarked())
+                .map(run -> bySequence.get(run.unmarked()))
+                .filter(saved -> saved.digest() == stored.digest());
+    }
+
+    private Optional<MessageOutline> findRepeated(MessageOutline stored) {
+        return stored.id().map(byId::get).stream()
+                .flatMap(List::stream)
+                .filter(saved -> !arrived.contains(saved.sequence()) && isRepetition(stored, saved))
+                .findFirst();
+    }
+
+    /**
+     * Returns whether a message with the ID of a saved one is that message, sent again. A publisher may also use an ID
+     * for another message once the duplicate window has passed.
+     */
+    boolean isRepetition(MessageOutline stored, MessageOutline saved) {
+        Duration distance =
+                Duration.between(saved.originalTime(), stored.originalTime()).abs();
+        return !byIdentity.containsKey(stored.identity())
+                && (stored.digest() == saved.digest() || distance.compareTo(duplicateWindow()) <= 0);
+    }
+
+    private Duration duplicateWindow() {
+        return Duration.ofNanos(destination.config().duplicateWindowNanos());
+    }
+
+    /** A mirror copies in order, so it also had the messages before one that it still has. */
+    boolean has(MessageOutline saved) {
+        return arrived.contains(saved.sequence()) || saved.sequence() <= mirroredThrough;
+    }
+
+    /** Returns whether an interrupted run has published a later message, and so was done with this one. */
+    boolean wasPassed(MessageOutline saved) {
+        return earlierRun != null && saved.sequence() > earlierRun.through() && saved.sequence() <= publishedThrough;
+    }
+
+    /** Returns whether a newer rollup would have removed the message. */
+    boolean wasRolledUp(MessageOutline saved) {
+        return latest(streamRollup, subjectRollups.getOrDefault(saved.subject(), Instant.MIN))
+                .isAfter(saved.originalTime());
+    }
+
+    boolean hasNewerThan(MessageOutline saved) {
+        return newest.isAfter(saved.originalTime());
+    }
+}

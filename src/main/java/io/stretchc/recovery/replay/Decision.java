@@ -1,0 +1,28 @@
+package io.stretchc.recovery.replay;
+
+import io.stretchc.cluster.observe.RawHeaders;
+import io.stretchc.recovery.mirroring.ReplayOutcome;
+
+/** What is to be done with a saved message. */
+sealed interface Decision {
+    ReplayOutcome outcome();
+
+    record Skip(ReplayOutcome outcome) implements Decision {}
+
+    /**
+     * The message is published.
+     *
+     * @param subject the one to publish to, before any transform
+     * @param overwrites whether it replaces a newer value
+     */
+    record Publish(String subject, RawHeaders headers, boolean overwrites) implements Decision {
+        @Override
+        public ReplayOutcome outcome() {
+            return ReplayOutcome.REPLAYED;
+        }
+
+        boolean isMarked() {
+            return headers.find(MessageOutline.MARK).isPresent();
+        }
+    }
+}

@@ -1,0 +1,219 @@
+package io.stretchc.real;
+
+import org.junit.jupiter.api.AfterEach;
+import java.util.ArrayList;
+import org.junit.jupiter.api.BeforeEach;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.stretchc.application.session.ExitCode;
+import java.nio.file.Files;
+import java.io.IOException;
+import io.stretchc.nats.JetStreamClient;
+import io.nats.client.JetStreamManagement;
+import io.stretchc.nats.JnatsRawStream;
+import java.util.List;
+import io.stretchc.recovery.plan.context.Lists;
+import java.util.Map;
+import java.util.Objects;
+import java.nio.file.Path;
+import io.stretchc.cluster.observe.QueryFault;
+import io.nats.client.api.StreamConfiguration;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
+import java.util.TreeMap;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import io.nats.client.Options;
+import org.junit.jupiter.api.Tag;
+
+/** Runs a failback, its replay and a resumed demotion with the commands, on two sites of one server each. */
+@Tag("slow")
+final class ReplayCommandIT {
+    private static final int EAST_PORT = 27_387;
+    private static final int WEST_PORT = 27_388;
+    private static final int LINK_PORT = 27_389;
+    private static final String PASSWORD = "test-password";
+    private static final String TOPOLOGY = """
+            format: 1
+            cluster:
+              name: SHOP
+              server_version: 2.15.4
+              mirroring:
+                primary: %s
+                authorization: { user: link, password: { env: PASSWORD } }
+            defaults: { host: 127.0.0.1, listen: 127.0.0.1, store_dir: "./data/{server}" }
+            sites:
+              - { name: east, servers: [{ name: east_1, ports: { client: %d, leaf: %d } }] }
+              - { name: west, servers: [{ name: west_1, ports: { client: %d } }] }
+            accounts:
+              - { name: SYS, system: true, users: [{ user: admin, password: { env: PASSWORD }, context: { name: admin } }] }
+              - { name: APP, users: [{ user: app, password: { env: PASSWORD }, context: { name: app } }] }
+            streams:
+              - { name: ORDERS, account: APP, subjects: ["orders.>"], replicas: 1 }
+              - { kv: SETTINGS, account: APP, replicas: 1 }
+            """;
+
+    private final Map<String, RealServer> servers = new TreeMap<>();
+    private final Map<String, String> environment = new TreeMap<>();
+
+    @TempDir
+    private Path home = Path.of("");
+
+    @BeforeEach
+    void deploy() throws Exception {
+        environment.put("PASSWORD", PASSWORD);
+        environment.put("PASSWORD_APP", "[\"nats-leaf://link-APP:%s@127.0.0.1:%d\"]".formatted(PASSWORD, LINK_PORT));
+        environment.put("STRETCHC_STATE", path("state"));
+        declarePrimary("east");
+        succeed("compile", path("shop.yaml"), "--out", path("out"));
+        start("east");
+        start("west");
+        planAndApply();
+        try (TestClient east = connect("east");
+                TestClient west = connect("west")) {
+            east.connection().jetStream().publish("orders.new", "mirrored".getBytes(UTF_8));
+            await().until(() -> orders(west).size() == 1);
+        }
+    }
+
+    @AfterEach
+    void stopServers() {
+        servers.values().forEach(RealServer::close);
+    }
+
+    @Test
+    void savedMessagesReachThePrimaryOnceAndOnlyThenMayBeDeleted() throws Exception {
+        stop("west");
+        try (TestClient east = connect("east")) {
+            east.connection().jetStream().publish("orders.new", "unmirrored".getBytes(UTF_8));
+            east.connection().keyValue("SETTINGS").put("colour", "saved");
+            east.connection().keyValue("SETTINGS").put("size", "saved");
+        }
+        stop("east");
+        start("west");
+        succeed("plan", path("shop.yaml"), "--lost", "east", "-o", path("plan.yaml"));
+        succeed(apply("--attest-lost", "east", "--reason", "stopped"));
+        start("east");
+        declarePrimary("west");
+        try (TestClient east = connect("east");
+                TestClient west = connect("west")) {
+            west.connection().keyValue("SETTINGS").put("colour", "newer");
+            assertThat(planAndApply().err())
+                    .contains("stretchc replay " + path("shop.yaml"))
+                    .doesNotContain("nats stream rm");
+            removeMetadata(east, "ORDERS_TAIL_1");
+
+            CommandRun unapproved = run("replay", path("shop.yaml"));
+            assertThat(unapproved.code()).isEqualTo(ExitCode.REFUSED.number());
+            assertThat(unapproved.out()).contains("colour");
+            assertThat(run("replay", path("shop.yaml"), "--stream", "ORDERS").code())
+                    .isEqualTo(ExitCode.USAGE.number());
+            assertThat(orders(west)).containsExactly("mirrored");
+
+            succeed("replay", path("shop.yaml"), "--stream", "APP/ORDERS", "--yes");
+            assertThat(west.connection().keyValue("SETTINGS").keys()).containsExactly("colour");
+            CommandRun all = succeed("replay", path("shop.yaml"), "--yes");
+
+            assertThat(orders(west)).containsExactly("mirrored", "unmirrored");
+            assertThat(List.of(value(west, "colour"), value(west, "size"))).containsExactly("newer", "saved");
+            for (String output : List.of(all.err(), run("status", path("shop.yaml")).out())) {
+                assertThat(output.lines().filter(line -> line.contains("nats stream rm")))
+                        .singleElement()
+                        .asString()
+                        .endsWith(" ORDERS_TAIL_1");
+            }
+        }
+    }
+
+    /** Gives a tail the form that earlier versions have saved. */
+    private static void removeMetadata(TestClient site, String stream) throws Exception {
+        JetStreamManagement streams = site.connection().jetStreamManagement();
+        streams.updateStream(StreamConfiguration.builder(
+                        streams.getStreamInfo(stream).getConfiguration())
+                .metadata(Map.of())
+                .build());
+    }
+
+    /** The test leaves what a run leaves that is killed between a deletion and its restore. */
+    @Test
+    void aResumedDemotionRestoresItsBackupAndDeletesIt() throws Exception {
+        declarePrimary("west");
+        succeed("plan", path("shop.yaml"), "-o", path("plan.yaml"));
+        assertThat(run(apply("--pause-after", "move-clients-west")).code()).isEqualTo(ExitCode.STOPPED.number());
+        String journal = path("plan.yaml.journal.jsonl");
+        succeed("backup", path("shop.yaml"), "--in-site", "east", "--out", journal + ".backups", "--stream", "ORDERS");
+        try (TestClient east = connect("east");
+                TestClient west = connect("west")) {
+            east.connection().jetStreamManagement().deleteStream("ORDERS");
+            west.connection().jetStream().publish("orders.new", "newer".getBytes(UTF_8));
+
+            succeed(apply());
+
+            assertThat(Files.readString(Path.of(journal))).contains("restored from `APP/ORDERS`");
+            assertThat(Path.of(journal + ".backups")).doesNotExist();
+            assertThat(orders(east)).containsExactly("mirrored", "newer");
+        }
+    }
+
+    private String path(String name) {
+        return home.resolve(name).toString();
+    }
+
+    private void declarePrimary(String site) throws IOException {
+        Files.writeString(home.resolve("shop.yaml"), TOPOLOGY.formatted(site, EAST_PORT, LINK_PORT, WEST_PORT));
+    }
+
+    private void start(String site) throws Exception {
+        Path compiled = home.resolve("out/SHOP/" + site);
+        servers.put(
+                site,
+                RealServer.start(Binaries.of("2.15.4"), compiled, "servers/" + site + "_1.conf", home, environment));
+        connect(site).close();
+    }
+
+    private void stop(String site) {
+        Objects.requireNonNull(servers.remove(site)).shutDown();
+    }
+
+    private static TestClient connect(String site) {
+        return TestClient.connect(Options.builder()
+                .server("nats://127.0.0.1:" + (site.equals("east") ? EAST_PORT : WEST_PORT))
+                .userInfo("app", PASSWORD)
+                .build());
+    }
+
+    private static List<String> orders(TestClient site) throws QueryFault {
+        var payloads = new ArrayList<String>();
+        new JnatsRawStream(new JetStreamClient(site.connection(), "$JS.API"), "ORDERS")
+                .read(">", 1, 100)
+                .forEachRemaining(message -> payloads.add(new String(message.payloadBytes(), UTF_8)));
+        return payloads;
+    }
+
+    private static String value(TestClient site, String key) throws Exception {
+        return site.connection().keyValue("SETTINGS").get(key).getValueAsString();
+    }
+
+    @CanIgnoreReturnValue
+    private CommandRun planAndApply() throws IOException {
+        succeed("plan", path("shop.yaml"), "-o", path("plan.yaml"));
+        return succeed(apply());
+    }
+
+    private String[] apply(String... options) throws IOException {
+        List<String> command =
+                List.of("apply", path("plan.yaml"), "--approve", PlanFiles.readId(home.resolve("plan.yaml")));
+        return Lists.concat(command, List.of(options)).toArray(String[]::new);
+    }
+
+    private CommandRun run(String... arguments) {
+        return CommandRun.run(environment, arguments);
+    }
+
+    @CanIgnoreReturnValue
+    private CommandRun succeed(String... arguments) {
+        CommandRun run = run(arguments);
+        assertThat(run.code()).as("%s", run).isZero();
+        return run;
+    }
+}

@@ -1,0 +1,224 @@
+package io.stretchc.recovery.mirroring;
+
+import io.stretchc.recovery.run.ApplyFailure;
+import java.util.ArrayList;
+import io.stretchc.recovery.steps.Backup;
+import java.util.HashMap;
+import java.time.Instant;
+import java.util.List;
+import io.stretchc.recovery.plan.context.Lists;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.steps.StreamAction;
+import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.language.diag.StretchcException;
+import org.junit.jupiter.api.Test;
+import java.util.TreeMap;
+import org.junit.jupiter.params.provider.ValueSource;
+import static org.assertj.core.api.Assertions.assertThat;
+import static io.stretchc.recovery.mirroring.ModelSites.EAST;
+import static io.stretchc.recovery.mirroring.ModelSites.ORDERS;
+import static io.stretchc.recovery.mirroring.ModelSites.SETTINGS;
+import static io.stretchc.recovery.mirroring.ModelSites.WEST;
+
+class DemotionTest {
+    private static final StreamId ORDERS_TAIL = SavedTail.idOf(ORDERS, 1);
+
+    @Test
+    void aSecondRejoinInOneEpochKeepsTheFirstTail() throws StretchcException {
+        ModelOperator operator = Situation.FAILBACK.arrange();
+        String origin = operator.sites.get(EAST, ORDERS).form().config();
+        operator.settle();
+        var first = new TreeMap<>(operator.sites.get(EAST, ORDERS_TAIL).messages);
+        operator.sites.get(EAST, ORDERS).setConfig(origin);
+        operator.sites.rules().noteSplitStreams();
+        operator.sites.publish(EAST, ORDERS);
+        Instant split = operator.sites.get(EAST, ORDERS).messages.lastEntry().getValue();
+
+        operator.settle();
+
+        assertThat(operator.sites.get(EAST, ORDERS_TAIL).messages).isEqualTo(first);
+        assertThat(operator.sites.get(EAST, SavedTail.idOf(ORDERS, 1, 2)).messages)
+                .containsValue(split);
+    }
+
+    @Test
+    void aDeclaredStreamWithTheNameOfATailIsNoTail() throws StretchcException {
+        ModelOperator operator = Situation.FAILBACK.arrange();
+        operator.entries = Lists.concat(ModelOperator.ENTRIES, List.of("{ name: ORDERS_TAIL_1, account: APP }"));
+
+        operator.settle();
+
+        assertThat(operator.sites.get(EAST, ORDERS_TAIL).describe().isMirror()).isTrue();
+        assertThat(operator.sites.get(EAST, SavedTail.idOf(ORDERS, 1, 2)).messages)
+                .hasSize(2);
+    }
+
+    @Test
+    void aStreamWithoutALeaderHoldsUpNoOtherAndIsSavedWhenItHasOne() throws StretchcException {
+        ModelOperator operator = Situation.FAILBACK.arrange();
+        ModelOperator.Saved failback = operator.plan();
+        operator.interrupt(failback, step -> step.contains("_TAIL_"));
+        operator.sites.stored(EAST).remove(ORDERS_TAIL);
+        operator.sites.leaderless.add(ORDERS);
+        operator.sites.hook = step -> {
+            if (operator.sites
+                    .find(EAST, SETTINGS)
+                    .filter(stream -> stream.describe().isMirror())
+                    .isPresent()) {
+                operator.sites.leaderless.clear();
+            }
+        };
+
+        operator.apply(failback.without(Stage.Kind.PARK));
+
+        assertThat(operator.sites.get(EAST, ORDERS_TAIL).messages).hasSize(2);
+        operator.settleAndCheck();
+    }
+
+    @Test
+    void aSmallStreamIsAMirrorBeforeALargeOneIsBackedUp() throws StretchcException {
+        ModelOperator original = Situation.SWITCHOVER.arrange();
+        var mirroredBefore = new ArrayList<Boolean>();
+        ModelOperator operator = original.on(new ModelSites(original.sites) {
+            @Override
+            public MirroredState observe(List<SiteName> sites) throws QueryFault {
+                MirroredState state = super.observe(sites);
+                state.site(EAST)
+                        .ifPresent(site -> site.streams().computeIfPresent(ORDERS, (id, stream) -> enlarge(stream)));
+                return state;
+            }
+
+            @Override
+            public Backup backUp(SiteName site, StreamId stream) {
+                if (stream.equals(ORDERS)) {
+                    mirroredBefore.add(get(EAST, SETTINGS).describe().isMirror());
+                }
+                return super.backUp(site, stream);
+            }
+        });
+
+        operator.settleAndCheck();
+
+        assertThat(mirroredBefore).containsExactly(true);
+    }
+
+    private static SiteStream enlarge(SiteStream stream) {
+        SiteStream.Contents stored = stream.stored();
+        return new SiteStream(
+                stream.id(),
+                stream.form(),
+                new SiteStream.Contents(stored.firstSequence(), stored.lastSequence(), stored.messages(), 100 << 20),
+                stream.hasOriginContact(),
+                stream.consumers());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anInterruptedDemotionRestoresItsBackups(boolean isPlannedAgain) throws StretchcException {
+        ModelOperator original = Situation.SWITCHOVER.arrange();
+        var sites = new SitesWithBackups(original.sites);
+        ModelOperator operator = original.on(sites);
+        ModelOperator.Saved switchover = interruptAfterDeletions(operator);
+
+        operator.apply(isPlannedAgain ? operator.plan() : switchover);
+
+        assertThat(sites.restored).containsExactlyInAnyOrder(ORDERS, SETTINGS);
+        assertThat(sites.kept).isEmpty();
+        operator.settleAndCheck();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 20})
+    void aBackupWithMessagesThatThePrimaryHasLostIsKeptButNotRestored(int published) throws StretchcException {
+        ModelOperator original = Situation.SWITCHOVER.arrange();
+        var sites = new SitesWithBackups(original.sites);
+        ModelOperator operator = original.on(sites);
+        ModelOperator.Saved switchover = interruptAfterDeletions(operator);
+        sites.rollBack(WEST, SETTINGS, 2);
+        sites.publish(WEST, SETTINGS, published);
+
+        operator.apply(switchover);
+
+        assertThat(sites.restored).containsExactly(ORDERS);
+        assertThat(sites.setAside).containsExactly(SETTINGS);
+        assertThat(sites.get(EAST, SETTINGS).messages).isEqualTo(sites.get(WEST, SETTINGS).messages);
+    }
+
+    private static ModelOperator.Saved interruptAfterDeletions(ModelOperator operator) throws StretchcException {
+        ModelOperator.Saved switchover = operator.plan();
+        assertThat(operator.interrupt(
+                        switchover,
+                        step -> operator.sites.find(EAST, ORDERS).isEmpty()
+                                && operator.sites.find(EAST, SETTINGS).isEmpty()))
+                .isTrue();
+        return switchover;
+    }
+
+    /** Sites whose backups outlast a run. */
+    private static final class SitesWithBackups extends ModelSites implements KeptBackups {
+        final Map<StreamId, Backup> kept = new HashMap<>();
+        final Map<StreamId, End> ends = new HashMap<>();
+        final List<StreamId> restored = new ArrayList<>();
+        final List<StreamId> setAside = new ArrayList<>();
+
+        SitesWithBackups(ModelSites original) {
+            super(original);
+        }
+
+        @Override
+        public Backup backUp(SiteName site, StreamId stream) {
+            Backup backup = super.backUp(site, stream);
+            kept.put(stream, backup);
+            ends.put(
+                    stream,
+                    new End(
+                            backup.lastSequence(),
+                            get(site, stream).messages.lastEntry().getValue()));
+            return backup;
+        }
+
+        @Override
+        void afterStep(SiteName site, StreamAction action) throws ApplyFailure {
+            if (action.backup() != null) {
+                restored.add(action.stream());
+            }
+            super.afterStep(site, action);
+        }
+
+        @Override
+        public KeptBackups keptBackups() {
+            return this;
+        }
+
+        @Override
+        public Optional<End> findEnd(SiteName site, StreamId stream) {
+            return verify(stream).map(backup -> ends.get(stream));
+        }
+
+        @Override
+        public Optional<Backup> verify(StreamId stream) {
+            return Optional.ofNullable(kept.get(stream));
+        }
+
+        @Override
+        public String setAside(StreamId stream) {
+            setAside.add(stream);
+            discard(stream);
+            return "elsewhere";
+        }
+
+        @Override
+        public void discard(StreamId stream) {
+            kept.remove(stream);
+        }
+
+        @Override
+        public void discardAll() {
+            kept.clear();
+        }
+    }
+}

@@ -1,0 +1,116 @@
+package io.stretchc.recovery.mirroring;
+
+import org.junit.jupiter.params.provider.CsvSource;
+import io.stretchc.platform.json.JsonText;
+import java.util.List;
+import io.stretchc.cluster.status.NextStep;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.stretchc.cluster.observe.QueryFault;
+import java.nio.charset.StandardCharsets;
+import java.util.stream.Stream;
+import io.stretchc.compiler.mirroring.StreamForms;
+import io.stretchc.recovery.steps.StreamId;
+import org.junit.jupiter.api.Test;
+import java.util.TreeMap;
+import org.junit.jupiter.params.provider.ValueSource;
+import static org.assertj.core.api.Assertions.assertThat;
+import static io.stretchc.recovery.mirroring.StatusFixture.EAST;
+import static io.stretchc.recovery.mirroring.StatusFixture.ORDERS;
+import static io.stretchc.recovery.mirroring.StatusFixture.WEST;
+
+class TailReplayTest {
+    private static final StreamId TAIL = SavedTail.idOf(ORDERS, 1);
+
+    private final StatusFixture sites = StatusFixture.healthy();
+    private final StatusFixture.Stored tail = sites.stream(WEST, TAIL);
+
+    TailReplayTest() {
+        tail.listenOn(StreamForms.parkedSubject(TAIL.name()));
+        tail.config.setAll(SavedTail.settingsFor(ORDERS));
+        tail.append(7, 6);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1, 0, stretchc replay t.yaml",
+        "2, 1, stretchc replay t.yaml --stream APP/ORDERS --dry-run",
+        "2, 0, nats stream rm --context app-west ORDERS_TAIL_1"
+    })
+    void statusAdvisesTheDeletionOnlyAfterEveryMessageWasReplayed(long through, long leftOut, String command)
+            throws QueryFault {
+        assertThat(advice()).containsExactly("stretchc replay t.yaml");
+
+        new ReplayProgress(through, leftOut, new TreeMap<>(), 3, 0)
+                .toMetadata()
+                .forEach(tail.config.withObjectProperty("metadata")::put);
+
+        assertThat(advice()).containsExactly(command);
+        assertThat(manualCommands()).isEmpty();
+    }
+
+    @Test
+    void aTailOfAnEarlierVersionIsFoundButNoOtherStreamWithSuchAName() {
+        tail.config.remove("metadata");
+        assertThat(SavedTail.findAll(sites.state())).extracting(SavedTail::stream).containsExactly(ORDERS);
+
+        tail.config.remove("description");
+        assertThat(SavedTail.findAll(sites.state())).isEmpty();
+    }
+
+    @Test
+    void theSourceOfAManualReplayStartsAtTheFirstMessage() {
+        assertThat(manualCommands())
+                .map(command -> command.replaceFirst(" (--|t[.]yaml).*", ""))
+                .containsExactly(
+                        "nats stream backup", "nats stream restore", "nats request", "stretchc apply", "stretchc replay");
+        assertThat(manualCommands().get(2)).contains("opt_start_seq: 1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{\"max_msgs_per_subject\": 1}",
+                "{\"allow_rollup_hdrs\": true}",
+                "{\"allow_msg_ttl\": true}",
+                "{\"subject_transform\": {\"dest\": \"x.>\"}}"
+            })
+    void noSourceIsOfferedWhereItWouldDoHarm(String settings) {
+        sites.origin().config.setAll((ObjectNode) JsonText.parseOrMissing(settings));
+
+        assertThat(manualCommands()).isEmpty();
+    }
+
+    @Test
+    void aSourceIsRemovedBeforeTheReplay() throws QueryFault {
+        sites.origin().config.putArray("sources").addObject().put("name", TAIL.name());
+
+        assertThat(advice()).containsExactly("stretchc apply t.yaml", "stretchc replay t.yaml --stream APP/ORDERS");
+    }
+
+    @Test
+    void longNamesStayWithinTheLimitAndApart() {
+        List<String> names = Stream.of("a", "b")
+                .map(end -> new StreamId("APP", "ü".repeat(127) + end))
+                .flatMap(stream -> Stream.of(SavedTail.idOf(stream, 1), SavedTail.idOf(stream, 1, 2)))
+                .map(StreamId::name)
+                .toList();
+
+        assertThat(names)
+                .doesNotHaveDuplicates()
+                .allMatch(name -> name.getBytes(StandardCharsets.UTF_8).length <= 255);
+    }
+
+    private List<String> advice() throws QueryFault {
+        return commandsOf(new MirroringAdvisor(sites.topology(), sites.state(), sites.assess(), "t.yaml").findSteps());
+    }
+
+    private List<String> manualCommands() {
+        return commandsOf(new TailReplay(sites.topology(), sites.state(), EAST, "t.yaml")
+                .findManualSteps(SavedTail.findAll(sites.state()).get(0)));
+    }
+
+    private static List<String> commandsOf(List<NextStep> steps) {
+        return steps.stream().map(step -> String.valueOf(step.command())).toList();
+    }
+}
