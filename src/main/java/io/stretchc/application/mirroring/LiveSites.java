@@ -32,6 +32,7 @@ import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.mirroring.Checkpoint;
 import io.stretchc.recovery.mirroring.ControlStreams;
+import io.stretchc.recovery.mirroring.KeptBackups;
 import io.stretchc.recovery.mirroring.MirroredState;
 import io.stretchc.recovery.mirroring.SiteStream;
 import io.stretchc.recovery.mirroring.Sites;
@@ -259,6 +260,11 @@ final class LiveSites implements Sites {
     @Override
     public Backup backUp(SiteName site, StreamId stream) throws QueryFault {
         return backups.take(site, stream);
+    }
+
+    @Override
+    public KeptBackups keptBackups() {
+        return backups;
     }
 
     @Override

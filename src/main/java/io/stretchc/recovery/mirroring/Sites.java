@@ -62,6 +62,11 @@ public interface Sites {
     /** Takes and verifies a backup of the messages of a stream, for a later {@link #apply} that restores it. */
     Backup backUp(SiteName site, StreamId stream) throws QueryFault;
 
+    /** Returns the backups that were taken and not restored, also by an earlier run. */
+    default KeptBackups keptBackups() {
+        return KeptBackups.NONE;
+    }
+
     /** Runs the command that moves the clients, or tells the operator to move them. */
     void moveClients(SiteName site) throws ApplyFailure;
 

@@ -69,7 +69,10 @@ final class StageWork {
                 }
                 run.repeat(context -> demotion.replaceStreams(run, context));
             }
-            case CREATE_MIRRORS -> new StandbyStages(sites, run, warnings).createMirrors();
+            case CREATE_MIRRORS -> {
+                run.repeat(context -> demotion.finishInterruptedRun(run, context));
+                new StandbyStages(sites, run, warnings).createMirrors();
+            }
         }
     }
 
