@@ -97,18 +97,13 @@ final class DemotionBackups implements KeptBackups, AutoCloseable {
     }
 
     @Override
-    public Optional<End> findEnd(SiteName site, StreamId stream) {
+    public Optional<End> findEnd(StreamId stream) {
         try {
             if (!hasDirectory() || !storedOf(stream).exists()) {
                 return Optional.empty();
             }
-            StoredBackup stored = storedOf(stream);
-            String cluster = connections.topologyOf(site).backbone().name();
-            BackupFile file = stored.file();
-            return stored.manifest()
-                    .filter(manifest -> manifest.cluster().equals(cluster))
-                    .flatMap(manifest ->
-                            ApiValues.parseTime(file.state().path("last_ts").asText()))
+            BackupFile file = storedOf(stream).file();
+            return ApiValues.parseTime(file.state().path("last_ts").asText())
                     .map(time -> new End(file.counts().lastSequence(), time));
         } catch (BackupException e) {
             return Optional.empty(); // The primary has the messages too.

@@ -34,7 +34,7 @@ record InterruptedDemotion(Sites sites, ProgressListener listener) {
             throws QueryFault {
         KeptBackups backups = sites.keptBackups();
         StreamId id = origin.id();
-        KeptBackups.End end = backups.findEnd(context.site(), id).orElse(null);
+        KeptBackups.End end = backups.findEnd(id).orElse(null);
         SiteStream mirror = context.here(declared).orElse(null);
         if (end == null
                 || (mirror != null && mirror.hasLeader() && mirror.stored().lastSequence() >= end.sequence())

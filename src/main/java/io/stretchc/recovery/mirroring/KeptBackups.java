@@ -12,7 +12,7 @@ public interface KeptBackups {
     /** For sites that keep nothing between runs. */
     KeptBackups NONE = new KeptBackups() {
         @Override
-        public Optional<End> findEnd(SiteName site, StreamId stream) {
+        public Optional<End> findEnd(StreamId stream) {
             return Optional.empty();
         }
 
@@ -36,8 +36,8 @@ public interface KeptBackups {
     /** The last sequence in a backup, and when the message with that sequence was stored. */
     record End(long sequence, Instant time) {}
 
-    /** Returns empty if no backup of the stream was taken in that site. */
-    Optional<End> findEnd(SiteName site, StreamId stream);
+    /** Returns empty if there is no backup of the stream. */
+    Optional<End> findEnd(StreamId stream);
 
     /** Reads a backup to its end, for a later {@link Sites#apply} that restores it. Returns empty if it is damaged. */
     Optional<Backup> verify(StreamId stream);

@@ -65,7 +65,7 @@ final class Delivery {
     }
 
     /** A message whose acknowledgement is missing is looked for, and only sent again if it is not there. */
-    Result deliver(RawMessage saved, Decision.Publish publish) throws ApplyFailure, QueryFault {
+    Result deliver(RawMessage saved, ReplayDecision.Publish publish) throws ApplyFailure, QueryFault {
         boolean isAcknowledged = !destination.config().isNoAck();
         if (!isAcknowledged) {
             stream.publishWithoutReply(publish.subject(), publish.headers(), saved.payloadBytes());
@@ -97,7 +97,7 @@ final class Delivery {
     }
 
     /** Returns empty if the reply is not an answer of the stream. An application may subscribe to the subject too. */
-    private Optional<Result> interpret(ClusterQuery.Reply reply, RawMessage saved, Decision.Publish publish)
+    private Optional<Result> interpret(ClusterQuery.Reply reply, RawMessage saved, ReplayDecision.Publish publish)
             throws ApplyFailure, QueryFault {
         JsonNode ack = reply.tree();
         if (!ack.path("stream").asText().equals(destination.name())) {
@@ -127,7 +127,7 @@ final class Delivery {
         return Optional.of(stored.isPresent() ? new Result.Verified() : new Result.Removed());
     }
 
-    private boolean findSinceLastSequence(RawMessage saved, Decision.Publish publish) throws QueryFault {
+    private boolean findSinceLastSequence(RawMessage saved, ReplayDecision.Publish publish) throws QueryFault {
         RawStream.Cursor cursor =
                 stream.read(saved.subject(), lastSequence + 1, Destination.lastSequenceIn(stream.readInfo()));
         for (Optional<RawMessage> stored = cursor.next(); stored.isPresent(); stored = cursor.next()) {
@@ -139,7 +139,7 @@ final class Delivery {
         return false;
     }
 
-    private static boolean isCopy(RawMessage stored, RawMessage saved, Decision.Publish publish) {
+    private static boolean isCopy(RawMessage stored, RawMessage saved, ReplayDecision.Publish publish) {
         return stored.subject().equals(saved.subject())
                 && stored.payload().equals(saved.payload())
                 && lastingHeaders(stored.headers()).equals(lastingHeaders(publish.headers()));

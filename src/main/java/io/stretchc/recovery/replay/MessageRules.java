@@ -48,24 +48,24 @@ final class MessageRules {
         }
     }
 
-    Decision decide(MessageOutline message) throws QueryFault {
+    ReplayDecision decide(MessageOutline message) throws QueryFault {
         if (destination.isValue(message)) {
             return decideForValue(message, headersOf(message));
         }
         if (hasExpired(message)) {
-            return new Decision.Skip(ReplayOutcome.EXPIRED);
+            return new ReplayDecision.Skip(ReplayOutcome.EXPIRED);
         }
         if (arrivals.wasRolledUp(message) && !choices.overwritesNewerValues()) {
-            return new Decision.Skip(ReplayOutcome.SUPERSEDED);
+            return new ReplayDecision.Skip(ReplayOutcome.SUPERSEDED);
         }
         if (arrivals.wasPassed(message) && !arrivals.wasRolledUp(message)) {
-            return new Decision.Skip(ReplayOutcome.PRESENT);
+            return new ReplayDecision.Skip(ReplayOutcome.PRESENT);
         }
         return message.rollsUpStream() ? decideForRollup(message) : publish(message);
     }
 
     /** The rollup of a whole stream must not remove newer messages. */
-    private Decision decideForRollup(MessageOutline message) throws QueryFault {
+    private ReplayDecision decideForRollup(MessageOutline message) throws QueryFault {
         long last = Destination.lastSequenceIn(destination.stream().readInfo());
         boolean isSafe = !arrivals.hasNewerThan(message)
                 && last == destination.lastSequence()
@@ -76,7 +76,7 @@ final class MessageRules {
     }
 
     /** The last writer wins. The condition makes the server refuse the message if an application is faster. */
-    Decision decideForValue(MessageOutline message, RawHeaders headers) throws QueryFault {
+    ReplayDecision decideForValue(MessageOutline message, RawHeaders headers) throws QueryFault {
         Optional<MessageOutline> current = destination.findLast(message.subject());
         boolean isSuperseded = arrivals.wasRolledUp(message)
                 || current.filter(value -> isNewerValue(value, message)).isPresent();
@@ -89,14 +89,14 @@ final class MessageRules {
                 return publish(message, asRemoval(message, headers), condition);
             }
             boolean hasNoEffect = message.isExpiryMarker() || (message.isMarker() && !hasOlderValue);
-            return new Decision.Skip(hasNoEffect ? ReplayOutcome.PRESENT : ReplayOutcome.EXPIRED);
+            return new ReplayDecision.Skip(hasNoEffect ? ReplayOutcome.PRESENT : ReplayOutcome.EXPIRED);
         }
         if (isSuperseded && !choices.overwritesNewerValues()) {
-            return new Decision.Skip(ReplayOutcome.SUPERSEDED);
+            return new ReplayDecision.Skip(ReplayOutcome.SUPERSEDED);
         }
-        Decision decision = publish(message, headers, condition);
-        return decision instanceof Decision.Publish publish
-                ? new Decision.Publish(publish.subject(), publish.headers(), isSuperseded)
+        ReplayDecision decision = publish(message, headers, condition);
+        return decision instanceof ReplayDecision.Publish publish
+                ? new ReplayDecision.Publish(publish.subject(), publish.headers(), isSuperseded)
                 : decision;
     }
 
@@ -147,12 +147,12 @@ final class MessageRules {
     }
 
     /** Publishes a message that replaces nothing. */
-    Decision publish(MessageOutline message) {
+    ReplayDecision publish(MessageOutline message) {
         return publish(message, headersOf(message), UnaryOperator.identity());
     }
 
     /** A message near the limit of its size keeps the condition rather than the mark, if it has room for either. */
-    private Decision publish(MessageOutline message, RawHeaders headers, UnaryOperator<RawHeaders> condition) {
+    private ReplayDecision publish(MessageOutline message, RawHeaders headers, UnaryOperator<RawHeaders> condition) {
         RawHeaders marked = marked(message, headers);
         Stream<RawHeaders> candidates = destination.fitsWithCondition(marked, message.payloadSize())
                 ? Stream.of(condition.apply(marked))
@@ -162,8 +162,8 @@ final class MessageRules {
                 .findFirst();
         Optional<String> subject = destination.findInputSubject(message.subject());
         return fitting.isPresent() && subject.isPresent()
-                ? new Decision.Publish(subject.get(), fitting.get(), /* overwrites= */ false)
-                : new Decision.Skip(ReplayOutcome.UNACCEPTABLE);
+                ? new ReplayDecision.Publish(subject.get(), fitting.get(), /* overwrites= */ false)
+                : new ReplayDecision.Skip(ReplayOutcome.UNACCEPTABLE);
     }
 
     /** The mark lets a later run find the message. With an ID, the server rejects a copy that overtakes it. */
@@ -173,10 +173,10 @@ final class MessageRules {
     }
 
     /** Returns the publication for a message whose ID the primary remembers for another one. */
-    Decision.Publish withOtherId(MessageOutline message, Decision.Publish publish) {
+    ReplayDecision.Publish withOtherId(MessageOutline message, ReplayDecision.Publish publish) {
         RawHeaders withoutId = publish.headers().without(ID);
         RawHeaders replaced = withoutId.plus(ID, generateId(message));
-        return new Decision.Publish(
+        return new ReplayDecision.Publish(
                 publish.subject(),
                 destination.fits(replaced, message.payloadSize()) ? replaced : withoutId,
                 publish.overwrites());

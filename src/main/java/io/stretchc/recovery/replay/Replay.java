@@ -101,9 +101,9 @@ public final class Replay {
         var countBySubject = new TreeMap<String, Long>();
         long bytes = 0;
         for (MessageOutline message : messages) {
-            Decision decision = decide(message);
+            ReplayDecision decision = decide(message);
             count(report, message, decision);
-            if (decision instanceof Decision.Publish publish) {
+            if (decision instanceof ReplayDecision.Publish publish) {
                 countBySubject.merge(message.subject(), 1L, Long::sum);
                 bytes += STORAGE_OVERHEAD_BYTES
                         + message.subject().length()
@@ -137,16 +137,16 @@ public final class Replay {
         }
     }
 
-    private Decision decide(MessageOutline message) throws QueryFault {
+    private ReplayDecision decide(MessageOutline message) throws QueryFault {
         if (!isPending(message) || arrivals.has(message)) {
-            return new Decision.Skip(ReplayOutcome.PRESENT);
+            return new ReplayDecision.Skip(ReplayOutcome.PRESENT);
         }
         return destination.isObjectStore() ? objects.decide(message) : rules.decide(message);
     }
 
-    private void count(ReplayReport report, MessageOutline message, Decision decision) {
+    private void count(ReplayReport report, MessageOutline message, ReplayDecision decision) {
         report.add(decision.outcome(), nameOf(message));
-        if (decision instanceof Decision.Publish publish && publish.overwrites()) {
+        if (decision instanceof ReplayDecision.Publish publish && publish.overwrites()) {
             report.addOverwritten(nameOf(message));
         }
     }
@@ -166,11 +166,11 @@ public final class Replay {
                 RawStream.ALL_SUBJECTS, pending.isEmpty() ? lastSavedSequence + 1 : pending.first(), lastSavedSequence);
         boolean hasRecorded = false;
         for (MessageOutline message : messages) {
-            Decision decision = decide(message);
-            if (decision instanceof Decision.Publish && !objects.hasContent(message)) {
-                decision = new Decision.Skip(ReplayOutcome.INCOMPLETE);
+            ReplayDecision decision = decide(message);
+            if (decision instanceof ReplayDecision.Publish && !objects.hasContent(message)) {
+                decision = new ReplayDecision.Skip(ReplayOutcome.INCOMPLETE);
             }
-            if (decision instanceof Decision.Publish publish) {
+            if (decision instanceof ReplayDecision.Publish publish) {
                 if (!hasRecorded || clock.nanos() - recordedNanos > RECORD_INTERVAL.toNanos()) {
                     record(listener, 0);
                     hasRecorded = true;
@@ -200,12 +200,12 @@ public final class Replay {
     }
 
     /** Returns the decision that took effect: the primary can change between a decision and its publication. */
-    private Decision publish(
-            RawMessage content, MessageOutline message, Decision.Publish first, ReplayReport report, Listener listener)
+    private ReplayDecision publish(
+            RawMessage content, MessageOutline message, ReplayDecision.Publish first, ReplayReport report, Listener listener)
             throws ApplyFailure, QueryFault {
-        Decision decision = first;
+        ReplayDecision decision = first;
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-            if (!(decision instanceof Decision.Publish publish)) {
+            if (!(decision instanceof ReplayDecision.Publish publish)) {
                 return decision;
             }
             if (!publish.isMarked()) {
@@ -219,10 +219,10 @@ public final class Replay {
             } else if (result instanceof Delivery.Result.Duplicate duplicate) {
                 decision = isIdOfOther(duplicate.holder(), message)
                         ? rules.withOtherId(message, publish)
-                        : new Decision.Skip(ReplayOutcome.PRESENT);
+                        : new ReplayDecision.Skip(ReplayOutcome.PRESENT);
             } else if (result instanceof Delivery.Result.Conflict) {
                 delivery.pause();
-                decision = hasArrived(message) ? new Decision.Skip(ReplayOutcome.PRESENT) : decide(message);
+                decision = hasArrived(message) ? new ReplayDecision.Skip(ReplayOutcome.PRESENT) : decide(message);
             } else {
                 if (result instanceof Delivery.Result.Removed) {
                     report.addRemovedAtOnce();

@@ -77,16 +77,16 @@ final class SavedObjects {
                 .map(ObjectMetadata::name);
     }
 
-    Decision decide(MessageOutline message) throws QueryFault {
+    ReplayDecision decide(MessageOutline message) throws QueryFault {
         ObjectMetadata described = bySequence.get(message.sequence());
         if (described != null) {
             ReplayOutcome ofChunks =
                     described.isDeleted() ? ReplayOutcome.REPLAYED : decideForChunks(described);
-            return ofChunks.isLeftOut() ? new Decision.Skip(ofChunks) : decideForMetadata(described);
+            return ofChunks.isLeftOut() ? new ReplayDecision.Skip(ofChunks) : decideForMetadata(described);
         }
         ObjectMetadata owner = byChunkSubject.get(message.subject());
         ReplayOutcome outcome = owner == null ? ReplayOutcome.ABANDONED : decideForChunks(owner);
-        return outcome.isLeftOut() ? new Decision.Skip(outcome) : rules.publish(message);
+        return outcome.isLeftOut() ? new ReplayDecision.Skip(outcome) : rules.publish(message);
     }
 
     private ReplayOutcome decideForChunks(ObjectMetadata object) throws QueryFault {
@@ -102,7 +102,7 @@ final class SavedObjects {
         return outcome;
     }
 
-    private Decision decideForMetadata(ObjectMetadata object) throws QueryFault {
+    private ReplayDecision decideForMetadata(ObjectMetadata object) throws QueryFault {
         MessageOutline message = object.message();
         Optional<ObjectMetadata> previous = destination
                 .stream()
@@ -112,7 +112,7 @@ final class SavedObjects {
         List<ObjectMetadata> otherNames = findOtherNames(object, previous);
         if (!choices.overwritesNewerValues()
                 && otherNames.stream().anyMatch(other -> other.message().isNewerThan(message))) {
-            return new Decision.Skip(ReplayOutcome.SUPERSEDED);
+            return new ReplayDecision.Skip(ReplayOutcome.SUPERSEDED);
         }
         RawHeaders headers = rules.headersOf(message);
         for (ObjectMetadata other : otherNames) {

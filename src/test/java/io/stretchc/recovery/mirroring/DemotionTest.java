@@ -195,7 +195,7 @@ class DemotionTest {
         }
 
         @Override
-        public Optional<End> findEnd(SiteName site, StreamId stream) {
+        public Optional<End> findEnd(StreamId stream) {
             return verify(stream).map(backup -> ends.get(stream));
         }
 

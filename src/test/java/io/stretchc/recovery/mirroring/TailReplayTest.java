@@ -35,7 +35,7 @@ class TailReplayTest {
     @CsvSource({
         "1, 0, stretchc replay t.yaml",
         "2, 1, stretchc replay t.yaml --stream APP/ORDERS --dry-run",
-        "2, 0, nats stream rm --context app-west ORDERS_TAIL_1"
+        "2, 0, nats stream rm --context=app-west ORDERS_TAIL_1"
     })
     void statusAdvisesTheDeletionOnlyAfterEveryMessageWasReplayed(long through, long leftOut, String command)
             throws QueryFault {

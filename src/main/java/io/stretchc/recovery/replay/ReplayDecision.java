@@ -4,10 +4,10 @@ import io.stretchc.cluster.observe.RawHeaders;
 import io.stretchc.recovery.mirroring.ReplayOutcome;
 
 /** What is to be done with a saved message. */
-sealed interface Decision {
+sealed interface ReplayDecision {
     ReplayOutcome outcome();
 
-    record Skip(ReplayOutcome outcome) implements Decision {}
+    record Skip(ReplayOutcome outcome) implements ReplayDecision {}
 
     /**
      * The message is published.
@@ -15,7 +15,7 @@ sealed interface Decision {
      * @param subject the one to publish to, before any transform
      * @param overwrites whether it replaces a newer value
      */
-    record Publish(String subject, RawHeaders headers, boolean overwrites) implements Decision {
+    record Publish(String subject, RawHeaders headers, boolean overwrites) implements ReplayDecision {
         @Override
         public ReplayOutcome outcome() {
             return ReplayOutcome.REPLAYED;
