@@ -80,16 +80,9 @@ record FailoverOutlooks(StageContext context, StreamHistory history, PlanDraft d
 
     /** A failback that was interrupted may have left a tail that still follows its stream. */
     private void warnOfUnfinishedTails() {
-        List<StreamId> tails = context.streamsHere()
-                .flatMap(stream ->
-                        context
-                                .state()
-                                .find(
-                                        context.site(),
-                                        SavedTail.idOf(
-                                                stream.id(), context.roles().epoch() - 1))
-                                .stream())
-                .filter(tail -> tail.form().mirror() != null)
+        List<StreamId> tails = context.state().site(context.site()).stream()
+                .flatMap(site -> site.streams().values().stream())
+                .filter(stream -> !stream.isParked() && SavedTail.findOrigin(stream).isPresent())
                 .map(SiteStream::id)
                 .toList();
         if (!tails.isEmpty()) {

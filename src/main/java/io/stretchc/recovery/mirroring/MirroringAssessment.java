@@ -285,8 +285,8 @@ public final class MirroringAssessment {
                     tail.tail(),
                     tail.messages(),
                     Messages.format(
-                            "This stream in site `%s` keeps %s [message|messages] of `%s` that a failover left behind.",
-                            tail.site(), tail.messages(), tail.stream().name())));
+                            "This stream in site `%s` keeps %s [message|messages] of `%s` that a failover left behind. %s",
+                            tail.site(), tail.messages(), tail.stream().name(), tail.describeReplay())));
         }
     }
 

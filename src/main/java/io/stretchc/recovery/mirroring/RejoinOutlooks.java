@@ -1,5 +1,6 @@
 package io.stretchc.recovery.mirroring;
 
+import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.plan.warning.MirroringWarning;
@@ -22,11 +23,12 @@ record RejoinOutlooks(StageContext context, StreamHistory history, PlanDraft dra
                             .name()));
             return;
         }
-        history.queryEach(context.declaredStreams(), this::predict)
+        var names = new TailNames(context);
+        history.queryEach(context.declaredStreams(), declared -> predict(declared, names))
                 .forEach(outlook -> draft.addOutlooks(outlook.stream().toList()));
     }
 
-    private Optional<StreamOutlook> predict(StreamSpec declared) throws QueryFault {
+    private Optional<StreamOutlook> predict(StreamSpec declared, TailNames names) throws QueryFault {
         SiteStream stream = context.here(declared)
                 .filter(found -> found.hasLeader() && !found.isMirror())
                 .orElse(null);
@@ -43,6 +45,7 @@ record RejoinOutlooks(StageContext context, StreamHistory history, PlanDraft dra
         }
         var former = FormerOrigin.compare(context.site(), stream, context.state(), context.roles(), history);
         if (former.firstUnmirrored().isPresent()) {
+            StreamId tail = predictTail(former, names);
             return Optional.of(new StreamOutlook(
                     stream.id(),
                     StreamOutlook.Phase.REJOIN,
@@ -51,11 +54,24 @@ record RejoinOutlooks(StageContext context, StreamHistory history, PlanDraft dra
                     null,
                     former.countUnmirrored(),
                     successor.map(found -> found.stored().bytes()).orElse(0L),
-                    List.of()));
+                    List.of(),
+                    tail.equals(SavedTail.idOf(stream.id(), context.roles().epoch())) ? null : tail.name()));
         }
         return successor
                 .filter(found -> !former.keepsMessages() && found.stored().messages() > 0)
                 .map(found -> StreamOutlook.of(found, StreamOutlook.Phase.REJOIN, StreamOutlook.Outcome.COPIED_AGAIN));
+    }
+
+    /** An interrupted failback may have begun to save the same messages. */
+    private StreamId predictTail(FormerOrigin former, TailNames names) throws QueryFault {
+        StreamId id = former.stream().id();
+        Optional<StoredMessage> last = history.findLast(context.site(), id);
+        for (SiteStream tail : names.findExisting(id)) {
+            if (!tail.isParked() || (tail.hasLeader() && history.findLast(context.site(), tail.id()).equals(last))) {
+                return tail.id();
+            }
+        }
+        return names.findUnused(id);
     }
 
     private boolean hasNoForkYet(SiteStream successor) {

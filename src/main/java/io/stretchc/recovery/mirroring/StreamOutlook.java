@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param time when the message with that sequence was stored; null if it is unknown
  * @param messages a number of messages; see {@link Outcome}
  * @param bytes the size of the stream
+ * @param savedIn the name of the stream that saves the messages; null unless the usual name is taken
  */
 public record StreamOutlook(
         StreamId stream,
@@ -26,7 +27,20 @@ public record StreamOutlook(
 
         @JsonProperty("messages") @Stored(optional = true) long messages,
         @JsonProperty("bytes") @Stored(optional = true) long bytes,
-        @JsonProperty("consumers") @Stored(optional = true) List<ConsumerOutlook> consumers) {
+        @JsonProperty("consumers") @Stored(optional = true) List<ConsumerOutlook> consumers,
+        @JsonProperty("saved_in") @Stored(optional = true) @Nullable String savedIn) {
+    public StreamOutlook(
+            StreamId stream,
+            Phase phase,
+            Outcome outcome,
+            long sequence,
+            @Nullable Instant time,
+            long messages,
+            long bytes,
+            List<ConsumerOutlook> consumers) {
+        this(stream, phase, outcome, sequence, time, messages, bytes, consumers, null);
+    }
+
 
     /** The parts of a plan that have outlooks. A failback can have a rejoin and then a switchover. */
     public enum Phase {

@@ -1,5 +1,6 @@
 package io.stretchc.render.mirroring;
 
+import java.util.Objects;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.mirroring.MirroredPlan;
@@ -87,7 +88,7 @@ record OutlookTable(String heading, List<String> columns, List<List<String>> row
             return List.of(
                     stream,
                     "up to " + number + ", from sequence " + outlook.sequence(),
-                    SavedTail.idOf(outlook.stream(), epoch).name(),
+                    Objects.requireNonNullElse(outlook.savedIn(), SavedTail.idOf(outlook.stream(), epoch).name()),
                     copy);
         }
         return outlook.outcome() == StreamOutlook.Outcome.COPIED_AGAIN

@@ -38,6 +38,7 @@ class DemotionTest {
         operator.sites.publish(EAST, ORDERS);
         Instant split = operator.sites.get(EAST, ORDERS).messages.lastEntry().getValue();
 
+        assertThat(operator.plan().plan().outlooks()).extracting(StreamOutlook::savedIn).containsExactly("ORDERS_TAIL_1_2");
         operator.settle();
 
         assertThat(operator.sites.get(EAST, ORDERS_TAIL).messages).isEqualTo(first);
