@@ -1,5 +1,8 @@
 package io.stretchc.recovery.run;
 
+import io.stretchc.recovery.steps.Backup;
+import io.stretchc.recovery.steps.DeleteStream;
+import io.stretchc.recovery.steps.StreamAction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.recovery.simulate.BarePlans;
@@ -23,6 +26,20 @@ class ParallelGroupTest {
     void streamsThatSourceFromEachOtherInACycleShareAChain() {
         assertThat(chains(move("a"), move("b"), resume("a", "b"), resume("b", "a")))
                 .containsExactly(List.of("a", "b", "a", "b"));
+    }
+
+    @Test
+    void aStageCreatesAStreamAgainWithoutWaitingForOtherDeletions() {
+        List<Step> steps = BarePlans.steps(List.of(
+                new DeleteStream(id("a"), List.of()),
+                new DeleteStream(id("b"), List.of()),
+                new StreamAction.CreateStream(id("a"), 1, List.of()),
+                new StreamAction.RestoreStream(id("b"), 1, List.of(), new Backup("APP/b", "", "", 1, 1, 1, 1))));
+
+        assertThat(ParallelGroup.partition(steps, Engine.ConsumerOrder.INDEPENDENT))
+                .map(group -> names(group.chains()))
+                .containsExactly(List.of(List.of("a", "a"), List.of("b", "b")));
+        assertThat(ParallelGroup.partition(steps)).hasSize(3);
     }
 
     private static StreamId id(String stream) {
