@@ -1,5 +1,6 @@
 package io.stretchc.recovery.mirroring;
 
+import io.stretchc.recovery.plan.context.SuggestedCommands;
 import java.util.Comparator;
 import java.util.function.Function;
 import java.util.HashMap;
@@ -253,6 +254,8 @@ final class Demotion {
             if (former.stream().acceptsWrites()) {
                 throw TailSaving.unsaved(context, id, "Somebody has given it its subjects again.");
             }
+            requireCompleteLeader(context.site(), id);
+            requireCompleteLeader(context.otherSite(), id);
             if (saving.isSaved(context.site(), former, names.findExisting(id))) {
                 return true;
             }
@@ -261,6 +264,22 @@ final class Demotion {
             }
             saving.addNextChange(context, names, former, declarationOf(former, declarations), tailChanges);
             return false;
+        }
+
+        /** The comparison reads from the leaders, so it misses what only a follower has. */
+        private void requireCompleteLeader(SiteName site, StreamId id) throws ApplyFailure, QueryFault {
+            ReplicaAgreement replicas = context.state().find(site, id).orElseThrow().stored().replicas();
+            if (replicas == ReplicaAgreement.UNKNOWN) {
+                throw QueryFault.lost(
+                        new MirrorObstacle(id, MirrorObstacle.Kind.REPLICAS_NOT_COMPARED, site.text()).describe());
+            }
+            if (replicas == ReplicaAgreement.LEADER_INCOMPLETE) {
+                throw ApplyFailure.refused(ApplyFailure.Reason.REPLICA_DAMAGED, """
+                        stream `%s` was not replaced with a mirror: its leader in site `%s` lacks messages
+
+                        Repair that replica with %s, and apply that plan. Then run this command again.""",
+                        id, site, SuggestedCommands.plan("--in-site", List.of(site)));
+            }
         }
 
         private boolean savesTails(Stage stage) {

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.mirroring;
 
+import org.junit.jupiter.params.provider.ValueSource;
 import io.stretchc.recovery.run.ApplyFailure;
 import org.junit.jupiter.api.BeforeEach;
 import java.time.Duration;
@@ -140,6 +141,22 @@ class DeletionsTest {
         operator.settle();
 
         assertThat(sequencesIn(EAST)).isEqualTo(sequencesIn(WEST)).contains(3L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"east", "west"})
+    void failbackKeepsAStreamWhileALeaderLacksMessages(String damagedSite) throws StretchcException {
+        sites.lose(EAST);
+        operator.apply(operator.planWithout(EAST));
+        sites.bringBack(EAST);
+        operator.primary = WEST;
+        sites.replicas.put(new SiteName(damagedSite), ReplicaAgreement.LEADER_INCOMPLETE);
+
+        assertThatThrownBy(operator::settle).hasMessageContaining("--in-site " + damagedSite);
+        assertThat(sites.get(EAST, ORDERS).describe().isParked()).isTrue();
+
+        sites.replicas.clear();
+        operator.settleAndCheck();
     }
 
     /** The mirror never notices, and fetches the messages after its own. */
