@@ -325,16 +325,16 @@ groups:
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "The consumer positions of {{ $value }} accounts of {{ $labels.cluster }} are not being saved"
-          description: After a failover, consumers receive again what they have acknowledged since. Check that `stretchc checkpoint --every` is running.
+          summary: "No checkpoints are saved for {{ $value }} accounts of {{ $labels.cluster }}"
+          description: A failover repeats what was acknowledged since, and brings back what was deleted. Check that `stretchc checkpoint --every` is running.
 
       - alert: JetStreamDeletionsNotMirrored
-        expr: stretchc_mirroring_problems{problem="deletions_not_mirrored"} > 0
+        expr: stretchc_mirroring_problems{problem="deletions_not_mirrored"} > 0 and ignoring (problem) stretchc_mirroring_problems{problem="checkpoint_stale"} > 0
         for: 15m
         labels: { severity: warning }
         annotations:
           summary: "{{ $value }} mirrors of {{ $labels.cluster }} keep messages that were deleted in the primary"
-          description: Repeat the deletion or the purge in the standby, or a switchover brings the messages back.
+          description: They grow without a limit, and a failover can bring the messages back. Run `stretchc checkpoint`, which says why it fails.
 
   # Based on the metrics of prometheus-nats-exporter, run with the flags -varz -healthz -jsz=all.
   - name: nats-exporter

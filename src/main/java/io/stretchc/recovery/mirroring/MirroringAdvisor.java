@@ -167,7 +167,7 @@ public record MirroringAdvisor(
         if (status.has(Kind.CONSUMER_DIFFERS, Kind.CONSUMER_NOT_SAVED, Kind.CHECKPOINT_STALE)) {
             steps.add(NextStep.run(
                     NextStep.Kind.MANUAL,
-                    "Save the consumer positions. With `--every SECONDS`, this command keeps them current:",
+                    "Save the consumer positions and the deletions. With `--every SECONDS`, this command keeps them current:",
                     new Stretchc("checkpoint", List.of(), null),
                     arguments));
         }

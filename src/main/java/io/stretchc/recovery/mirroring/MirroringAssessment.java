@@ -220,8 +220,8 @@ public final class MirroringAssessment {
                 .toList();
         List<String> accounts =
                 mirrored.stream().map(StreamId::account).distinct().sorted().toList();
-        Set<String> withConsumers = mirrored.stream()
-                .filter(this::hasPositions)
+        Set<String> needingCheckpoints = mirrored.stream()
+                .filter(id -> hasPositions(id) || hasUncopiedDeletions(id))
                 .map(StreamId::account)
                 .collect(Collectors.toSet());
         var saved = new ArrayList<MirroringStatus.SavedPositions>();
@@ -236,15 +236,19 @@ public final class MirroringAssessment {
             }
             Instant time = reading.checkpoint().map(Checkpoint::time).orElse(null);
             saved.add(new MirroringStatus.SavedPositions(reading.account(), time));
-            if (withConsumers.contains(reading.account())
+            if (needingCheckpoints.contains(reading.account())
                     && (time == null || time.plus(MAX_CHECKPOINT_AGE).isBefore(state.time()))) {
                 addOfSites(
                         Kind.CHECKPOINT_STALE, Messages.format("""
-                        The consumer positions of account `%s` were not saved in the last %s minutes. After a failover,
-                        consumers receive again what they have acknowledged since.""", reading.account(), MAX_CHECKPOINT_AGE.toMinutes()));
+                        The consumer positions and deletions of account `%s` were not saved in the last %s minutes. A failover
+                        repeats what was acknowledged since, and brings back what was deleted.""", reading.account(), MAX_CHECKPOINT_AGE.toMinutes()));
             }
         }
         return saved;
+    }
+
+    private boolean hasUncopiedDeletions(StreamId id) {
+        return problems.stream().anyMatch(problem -> problem.kind() == Kind.DELETIONS_NOT_MIRRORED && id.equals(problem.stream()));
     }
 
     private boolean hasPositions(StreamId id) {

@@ -69,7 +69,7 @@ public record StreamOutlook(
         /** The mirror has no leader, so the failover leaves it alone. */
         @JsonProperty("unavailable")
         UNAVAILABLE,
-        /** About {@code messages} were deleted or purged in the origin only, and reappear. */
+        /** About {@code messages} were deleted or purged in the origin only. Only plans of earlier versions have it. */
         @JsonProperty("deletions_undone")
         DELETIONS_UNDONE,
         /** Up to {@code messages} from {@code sequence} on are saved, and the stream is copied again. */

@@ -51,22 +51,6 @@ record SwitchoverOutlooks(StageContext context, PlanDraft draft) {
     }
 
     private void addForOrigin(SiteStream origin) {
-        long surplus = context.state()
-                .find(context.site(), origin.id())
-                .filter(mirror -> mirror.isMirror() && mirror.hasLeader())
-                .map(mirror -> mirror.countDeletedOnlyIn(origin))
-                .orElse(0L);
-        if (surplus > 0) {
-            draft.addOutlooks(List.of(new StreamOutlook(
-                    origin.id(),
-                    StreamOutlook.Phase.SWITCHOVER,
-                    StreamOutlook.Outcome.DELETIONS_UNDONE,
-                    0,
-                    null,
-                    surplus,
-                    origin.stored().bytes(),
-                    List.of())));
-        }
         if (origin.isInMemory()) {
             add(origin, StreamOutlook.Outcome.COPIED_AGAIN);
         }
