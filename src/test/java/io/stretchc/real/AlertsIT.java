@@ -166,11 +166,19 @@ final class AlertsIT {
         "consumer_differs, A mirror or a copy of a consumer is missing",
         "consumer_not_saved, A mirror or a copy of a consumer is missing",
         "not_compared, The lag of a mirror is unknown",
-        "checkpoint_stale, Consumer positions are not being saved",
-        "deletions_not_mirrored, Messages were deleted in the primary only"
+        "checkpoint_stale, Consumer positions are not being saved"
     })
     void eachProblemOfMirroredClustersFiresItsAlert(String problem, String state) throws Exception {
         assertAlerts(state, "stretchc_mirroring_problems{cluster=\"SHOP\",problem=\"" + problem + "\"} 1");
+    }
+
+    @Test
+    void deletionsFireAnAlertOnlyWithoutCheckpoints() throws Exception {
+        String problem = "stretchc_mirroring_problems{cluster=\"SHOP\",problem=\"%s\"} %d\n";
+        String deletions = problem.formatted("deletions_not_mirrored", 1);
+
+        assertAlerts("Healthy", deletions + problem.formatted("checkpoint_stale", 0));
+        assertAlerts("Mirrors keep deleted messages, because checkpoints fail", deletions + problem.formatted("checkpoint_stale", 1));
     }
 
     @Test
