@@ -49,7 +49,7 @@ final class MirroredSettingsIT {
             { name: JOBS, account: APP, retention: workqueue, sources: [{ name: FEED }], mirroring: false }
             { name: COPY, account: APP, mirror: { name: FEED }, mirroring: false }
             { name: FILTERED, account: APP, sources: [{ name: DUPLICATE_WINDOW, filter_subject: "DUPLICATE_WINDOW.>" }], mirroring: false }
-            { name: SMALL, account: LIMITED, subjects: ["SMALL.>"], replicas: %1$d, max_bytes: 1MB, duplicate_window: 1h, consumers: [{ name: worker }] }
+            { name: SMALL, account: LIMITED, subjects: ["SMALL.>"], replicas: %1$d, max_bytes: 4096, discard: new, duplicate_window: 1h, consumers: [{ name: worker }] }
             """;
 
     @TempDir

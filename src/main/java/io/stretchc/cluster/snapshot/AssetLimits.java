@@ -49,9 +49,7 @@ public record AssetLimits(
                 extra.integer("max_ack_pending").orElse(0),
                 extra.integer("disk_max_stream_bytes", "store_max_stream_bytes").orElse(0),
                 extra.integer("memory_max_stream_bytes", "mem_max_stream_bytes").orElse(0),
-                Stream.of("max_bytes_required", "max_stream_bytes", "max_bytes")
-                        .map(extra::get)
-                        .anyMatch(Setting.Literal.TRUE::equals));
+                account.requiresMaxBytes());
     }
 
     public long maxStreamBytes(String storage) {

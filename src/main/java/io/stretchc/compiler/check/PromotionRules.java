@@ -1,5 +1,6 @@
 package io.stretchc.compiler.check;
 
+import io.stretchc.compiler.mirroring.RequiredLimits;
 import io.stretchc.language.jetstream.DeclaredSettings;
 import io.stretchc.platform.text.Messages;
 import java.util.Set;
@@ -34,6 +35,7 @@ record PromotionRules(StreamSpec stream, Path path, Diagnostics diagnostics) {
             rules.checkAccountAndSubjects(topology);
             if (stream.isMirrored()) {
                 rules.checkSettings();
+                new RequiredLimits(topology).findEvicting(stream).ifPresent(rules::warnOfStream);
                 rules.checkConsumers();
                 rules.checkConsumerLimit(topology);
             }
@@ -72,9 +74,13 @@ record PromotionRules(StreamSpec stream, Path path, Diagnostics diagnostics) {
 
                         Remove `%s`, or set `mirroring: false` on the stream to keep its messages in one site.""", stream.qualifiedName(), unsupported.cause(), key);
             } else if (!REPORTED_ELSEWHERE.contains(unsupported.name())) {
-                warn(Messages.format("stream `%s`", stream.qualifiedName()), path, unsupported);
+                warnOfStream(unsupported);
             }
         }
+    }
+
+    private void warnOfStream(UnsupportedSetting unsupported) {
+        warn(Messages.format("stream `%s`", stream.qualifiedName()), path, unsupported);
     }
 
     private void warn(String subject, Path parent, UnsupportedSetting unsupported) {

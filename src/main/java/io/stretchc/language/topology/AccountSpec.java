@@ -1,5 +1,6 @@
 package io.stretchc.language.topology;
 
+import java.util.stream.Stream;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -43,6 +44,13 @@ public record AccountSpec(
     /** Returns whether this is {@code $G}, which nats-server configures outside {@code accounts} (2.9 to 2.15). */
     public boolean isGlobal() {
         return name.equals(AccountName.GLOBAL);
+    }
+
+    /** Returns whether each of its streams must have {@code max_bytes}. nats-server has three names for that. */
+    public boolean requiresMaxBytes() {
+        return Stream.of("max_bytes_required", "max_stream_bytes", "max_bytes")
+                .map(extra.block("jetstream")::get)
+                .anyMatch(Setting.Literal.TRUE::equals);
     }
 
     /** Returns a copy with only the CLI contexts of the users. In operator mode, nothing else may be declared. */

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.mirroring;
 
+import java.util.stream.Stream;
 import java.util.List;
 import io.stretchc.language.jetstream.SettingTable;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -48,7 +49,7 @@ public record SiteConsumer(String name, String config, OptionalLong ackFloor, lo
                 : new SiteConsumer(
                         consumer.name(),
                         consumer.json(),
-                        OptionalLong.of(ackFloorOf(live)),
+                        OptionalLong.of(ackFloorOf(live, consumer.json())),
                         countAckedAboveFloor(live));
     }
 
@@ -60,10 +61,21 @@ public record SiteConsumer(String name, String config, OptionalLong ackFloor, lo
     }
 
     /** A consumer that starts late may report no ack floor until its first acknowledgement. */
-    private static long ackFloorOf(ConsumerState.Live live) {
-        return live.ackPending() == 0 && live.deliveredConsumerSequence() == 0
-                ? Math.max(live.ackFloor(), live.delivered())
-                : live.ackFloor();
+    private static long ackFloorOf(ConsumerState.Live live, String config) {
+        boolean isFloorBehind = live.ackPending() == 0
+                && live.delivered() > live.ackFloor()
+                && (live.deliveredConsumerSequence() == 0 || mayHaveGivenUp(JsonText.parseOrMissing(config)));
+        return isFloorBehind ? live.delivered() : live.ackFloor();
+    }
+
+    /**
+     * The ack floor stays below a message that has reached {@code max_deliver} (2.15.4). That cannot be told from a message
+     * that a consumer delays: it may count as delivered before it is pending.
+     */
+    private static boolean mayHaveGivenUp(JsonNode config) {
+        return config.path("max_deliver").asLong() > 0
+                && Stream.of("replay_policy", "rate_limit_bps")
+                        .noneMatch(setting -> ApiValues.isSet(setting, config.path(setting)));
     }
 
     /** Returns this consumer with a start that nats-server can reset it to, in place of its own deliver policy. */

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.mirroring;
 
+import io.stretchc.compiler.mirroring.RequiredLimits;
 import io.stretchc.recovery.run.ApplyFailure;
 import java.util.ArrayList;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -53,6 +54,7 @@ record UnsupportedStreams(StageContext primary) {
     private Stream<Finding> find(StreamSpec declared) {
         var ofStream = new LinkedHashSet<>(
                 UnsupportedSetting.ofStream(declared.config().settings().toTree()));
+        new RequiredLimits(primary.topology().source()).findEvicting(declared).ifPresent(ofStream::add);
         var configs = new ArrayList<Map.Entry<String, JsonNode>>();
         declared.presentConsumers()
                 .forEach(consumer ->
