@@ -294,10 +294,10 @@ public final class MirroredTopology {
                 .toList();
     }
 
-    private static Optional<StreamSpec> inRole(StreamSpec stream, SiteName site, SiteRoles roles) {
+    private Optional<StreamSpec> inRole(StreamSpec stream, SiteName site, SiteRoles roles) {
         if (site.equals(roles.primary()) || stream.presence() == Presence.ABSENT) {
             return Optional.of(stream);
         }
-        return stream.isMirrored() ? Optional.of(StreamForms.mirror(stream, roles.primary())) : Optional.empty();
+        return stream.isMirrored() ? Optional.of(new RequiredLimits(source).addTo(StreamForms.mirror(stream, roles.primary()))) : Optional.empty();
     }
 }

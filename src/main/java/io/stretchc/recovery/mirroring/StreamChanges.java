@@ -3,6 +3,7 @@ package io.stretchc.recovery.mirroring;
 import io.stretchc.compiler.compile.ConsumerEdit;
 import io.stretchc.compiler.compile.StreamEdit;
 import io.stretchc.compiler.compile.StreamSettingChange;
+import io.stretchc.compiler.mirroring.RequiredLimits;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Topology;
@@ -68,13 +69,13 @@ public record StreamChanges(List<StreamAction> actions, Map<StreamId, StreamSpec
         }
 
         void create(StreamSpec stream) {
-            forms.put(StreamId.of(stream), stream);
+            forms.put(StreamId.of(stream), new RequiredLimits(topology).addTo(stream));
             streamActions.add(new StreamAction.CreateStream(
                     StreamId.of(stream), stream.replicas(), topology.placementTags(stream)));
         }
 
         void restore(StreamSpec stream, Backup backup) {
-            forms.put(StreamId.of(stream), stream);
+            forms.put(StreamId.of(stream), new RequiredLimits(topology).addTo(stream));
             streamActions.add(new StreamAction.RestoreStream(
                     StreamId.of(stream), stream.replicas(), topology.placementTags(stream), backup));
         }
@@ -84,7 +85,8 @@ public record StreamChanges(List<StreamAction> actions, Map<StreamId, StreamSpec
         }
 
         /** Gives these settings the values of the wanted form, or removes them. All others stay as they are. */
-        void edit(SiteStream stream, StreamSpec wanted, List<String> settings) {
+        void edit(SiteStream stream, StreamSpec form, List<String> settings) {
+            StreamSpec wanted = new RequiredLimits(topology).addTo(form);
             List<StreamSettingChange> changes = StreamEdit.changes(stream.config(), wanted, settings).stream()
                     .filter(change -> settings.contains(change.setting()))
                     .toList();
