@@ -172,7 +172,7 @@ public record SiteConsumer(String name, String config, OptionalLong ackFloor, lo
     }
 
     /** Returns the configuration with another pause; an empty time means none. */
-    String configPausedUntil(String time) {
+    private String configPausedUntil(String time) {
         ObjectNode changed = ParsedConsumerConfig.parse(config).toTree();
         return JsonText.toLine(
                 time.isEmpty()

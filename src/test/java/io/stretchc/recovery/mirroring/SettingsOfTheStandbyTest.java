@@ -60,6 +60,18 @@ class SettingsOfTheStandbyTest {
     }
 
     @Test
+    void aCopyWithAStartTimeIsNotResetToBeforeTheFirstMessage() throws StretchcException {
+        addConsumer(EAST, "{\"deliver_policy\":\"by_start_time\",\"opt_start_time\":\"2020-01-01T00:00:00Z\"}");
+        for (SiteName site : List.of(EAST, WEST)) {
+            operator.sites.get(site, ORDERS).messages.headMap(4L).clear();
+        }
+
+        operator.saveCheckpoint();
+
+        assertThat(audit(WEST).ackFloor()).hasValue(3);
+    }
+
+    @Test
     void aCheckpointTakesTheConsumerLimitsFromAnOlderMirror() throws StretchcException {
         addSetting(WEST, "\"consumer_limits\":{\"inactive_threshold\":60000000000}");
 
