@@ -1,35 +1,33 @@
 package io.stretchc.real;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import org.junit.jupiter.params.provider.CsvSource;
-import io.stretchc.application.session.ExitCode;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.stream.IntStream;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import io.stretchc.recovery.plan.context.Lists;
-import java.util.Map;
-import io.stretchc.recovery.plan.warning.MirroringWarning;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import java.util.stream.Stream;
-import io.stretchc.recovery.steps.StreamId;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Timeout;
-import java.util.TreeMap;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
-import static org.assertj.core.api.Assertions.catchThrowable;
 import static io.stretchc.real.MirroredSequence.EAST;
 import static io.stretchc.real.MirroredSequence.WEST;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nats.client.Subscription;
+import io.stretchc.application.session.ExitCode;
+import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.recovery.plan.warning.MirroringWarning;
+import io.stretchc.recovery.steps.StreamId;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Proves the column {@code mirroring} of the table of settings, by what clients read. {@link MirroredSettingCasesTest}
@@ -118,8 +116,10 @@ final class MirroredSettingsIT {
     }
 
     private static void assertNamesDerivedStreams(List<String> warnings) {
-        assertThat(List.of("JOBS", "COPY", "FILTERED")).allSatisfy(stream -> assertThat(warnings)
-                .anyMatch(warning -> warning.startsWith("Stream `APP/" + stream + "`") && warning.contains("again")));
+        assertThat(List.of("JOBS", "COPY", "FILTERED"))
+                .allSatisfy(stream -> assertThat(warnings)
+                        .anyMatch(warning ->
+                                warning.startsWith("Stream `APP/" + stream + "`") && warning.contains("again")));
     }
 
     private void saveCheckpoint(PlainMirroredSites sites) {
@@ -130,9 +130,10 @@ final class MirroredSettingsIT {
                             .containsAll(stored)));
             await().until(() -> limited.messages("SMALL").size() == 8 * round);
             sites.succeed("checkpoint", sites.topology());
-            readConfigurations(standby).forEach((name, config) -> assertThat(config.findValue("inactive_threshold"))
-                    .as("nothing expires in the standby: %s", name)
-                    .isNull());
+            readConfigurations(standby)
+                    .forEach((name, config) -> assertThat(config.findValue("inactive_threshold"))
+                            .as("nothing expires in the standby: %s", name)
+                            .isNull());
         }
     }
 
@@ -146,23 +147,34 @@ final class MirroredSettingsIT {
                 assertThat(found.get(name)).isEqualTo(config);
                 createAgain(client, name, config);
             }));
-            messages.forEach((stream, stored) -> check(failures, stream, () -> assertThat(
-                            withoutBatchHeaders(client.messages(stream)))
-                    .isEqualTo(stored)));
-            StreamCase.ALL.forEach(stream -> check(failures, stream.row(), () -> stream.behaviour()
-                    .check(new StreamCase.Use(client, stream.stream(), round))));
-            ConsumerCase.ALL.forEach(
-                    consumer -> check(failures, "consumer " + consumer.row(), () -> consumer.check(client, unprocessed)));
+            messages.forEach((stream, stored) -> check(
+                    failures,
+                    stream,
+                    () -> assertThat(withoutBatchHeaders(client.messages(stream)))
+                            .isEqualTo(stored)));
+            StreamCase.ALL.forEach(stream -> check(
+                    failures,
+                    stream.row(),
+                    () -> stream.behaviour().check(new StreamCase.Use(client, stream.stream(), round))));
+            ConsumerCase.ALL.forEach(consumer ->
+                    check(failures, "consumer " + consumer.row(), () -> consumer.check(client, unprocessed)));
             check(failures, LIMITED, () -> StreamCase.recognizesIds(new StreamCase.Use(limited, "SMALL", round)));
             check(failures, "derived streams", () -> checkDerivedStreams(client));
-            check(failures, "GAP", () -> assertThat(
-                            client.consumer("GAP", "worker").path("num_pending").asInt())
-                    .isEqualTo(round == 0 ? 0 : 5));
-            assertThat(failures).as("in site %s, after %d promotions", site, round).isEmpty();
+            check(
+                    failures,
+                    "GAP",
+                    () -> assertThat(client.consumer("GAP", "worker")
+                                    .path("num_pending")
+                                    .asInt())
+                            .isEqualTo(round == 0 ? 0 : 5));
+            assertThat(failures)
+                    .as("in site %s, after %d promotions", site, round)
+                    .isEmpty();
 
             unprocessed = publishEvents(client);
             messages = mirroredStreams()
-                    .collect(Collectors.toMap(stream -> stream, stream -> withoutBatchHeaders(client.messages(stream))));
+                    .collect(
+                            Collectors.toMap(stream -> stream, stream -> withoutBatchHeaders(client.messages(stream))));
         }
         round++;
     }
@@ -208,8 +220,9 @@ final class MirroredSettingsIT {
 
     private static JsonNode configOf(JsonNode info) {
         var config = (ObjectNode) info.path("config");
-        config.withObjectProperty("metadata").properties().removeIf(entry -> entry.getKey()
-                .startsWith("_nats."));
+        config.withObjectProperty("metadata")
+                .properties()
+                .removeIf(entry -> entry.getKey().startsWith("_nats."));
         return config;
     }
 
@@ -249,8 +262,9 @@ final class MirroredSettingsIT {
                 .at("/message/data")
                 .asText();
         for (String stream : List.of("JOBS", "COPY")) {
-            await().alias(stream).untilAsserted(() -> assertThat(client.messages(stream))
-                    .anyMatch(message -> message.path("data").asText().equals(payload)));
+            await().alias(stream)
+                    .untilAsserted(() -> assertThat(client.messages(stream))
+                            .anyMatch(message -> message.path("data").asText().equals(payload)));
             assertThat(client.subjects(stream)).containsOnly("FEED");
         }
         await().untilAsserted(() -> assertThat(client.subjects("FILTERED")).contains("DUPLICATE_WINDOW." + round));
@@ -285,8 +299,7 @@ final class MirroredSettingsIT {
                 UnsupportedCase.OF_STREAMS.forEach(unsupported -> recreateStream(east, unsupported));
                 assertStatusAndPlanName(cases, sites);
 
-                assertThat(sites.failOverFrom(EAST))
-                        .anyMatch(warning -> warning.contains(withNewMessages + "/worker"));
+                assertThat(sites.failOverFrom(EAST)).anyMatch(warning -> warning.contains(withNewMessages + "/worker"));
                 assertThat(west.consumer(withNewMessages, "worker")
                                 .path("num_pending")
                                 .asInt())
@@ -300,7 +313,8 @@ final class MirroredSettingsIT {
         Path file = home.resolve("declared.yaml");
         Files.writeString(
                 file,
-                PlainMirroredSites.topologyOf("2.15.4", FIRST_PORT, 1, List.of(PLAIN, unsupported.declareWithSetting())));
+                PlainMirroredSites.topologyOf(
+                        "2.15.4", FIRST_PORT, 1, List.of(PLAIN, unsupported.declareWithSetting())));
         CommandRun run = sites.run("validate", file.toString());
         String key = unsupported.row().substring(unsupported.row().indexOf('.') + 1);
         assertThat(run.out() + run.err()).containsPattern("MR10[123]|ST113").contains(key);
@@ -326,7 +340,8 @@ final class MirroredSettingsIT {
     }
 
     private static void assertStatusAndPlanName(List<UnsupportedCase> cases, PlainMirroredSites sites) {
-        JsonNode status = sites.run("status", sites.topology(), "--format", "json").json().path("mirroring");
+        JsonNode status =
+                sites.run("status", sites.topology(), "--format", "json").json().path("mirroring");
         CommandRun plan = sites.tryPlan();
         assertThat(plan.code()).as("%s", plan).isEqualTo(ExitCode.REFUSED.number());
         for (UnsupportedCase unsupported : cases) {
@@ -338,7 +353,8 @@ final class MirroredSettingsIT {
                             && entry.toString().contains(unsupported.row()))
                     .noneMatch(entry -> entry.path("state").asText().equals("current"));
             assertThat(plan.err().replaceAll("\\s+", " "))
-                    .contains("stream `APP/%s`: the standby cannot take over `%s`".formatted(stream, unsupported.row()));
+                    .contains(
+                            "stream `APP/%s`: the standby cannot take over `%s`".formatted(stream, unsupported.row()));
         }
     }
 }

@@ -5,7 +5,6 @@ import io.stretchc.language.topology.AccountSpec;
 import io.stretchc.language.topology.Setting;
 import io.stretchc.platform.json.Stored;
 import java.util.Objects;
-import java.util.stream.Stream;
 
 /**
  * What an account allows each of its streams and consumers. Each number is 0 if there is no limit.

@@ -1,14 +1,12 @@
 package io.stretchc.compiler.check;
 
-import io.stretchc.compiler.mirroring.RequiredLimits;
-import io.stretchc.language.jetstream.DeclaredSettings;
-import io.stretchc.platform.text.Messages;
-import java.util.Set;
 import io.stretchc.compiler.compile.StreamRequest;
-import io.stretchc.compiler.mirroring.UnsupportedSetting;
+import io.stretchc.compiler.mirroring.RequiredLimits;
 import io.stretchc.compiler.mirroring.StreamForms;
+import io.stretchc.compiler.mirroring.UnsupportedSetting;
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Path;
+import io.stretchc.language.jetstream.DeclaredSettings;
 import io.stretchc.language.jetstream.Subjects;
 import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.topology.AccountName;
@@ -16,8 +14,8 @@ import io.stretchc.language.topology.ConsumerSpec;
 import io.stretchc.language.topology.Presence;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Topology;
-import java.util.stream.LongStream;
-import java.util.stream.Stream;
+import io.stretchc.platform.text.Messages;
+import java.util.Set;
 
 /** Checks that the mirror of a stream can take the place of its origin. */
 record PromotionRules(StreamSpec stream, Path path, Diagnostics diagnostics) {
@@ -116,7 +114,8 @@ record PromotionRules(StreamSpec stream, Path path, Diagnostics diagnostics) {
 
     private void report(ConsumerSpec consumer, Path consumerPath, UnsupportedSetting unsupported) {
         if (unsupported.name().equals("deliver_policy")) {
-            diagnostics.add(Code.MR102, consumerPath.child(unsupported.name()), """
+            diagnostics.add(
+                    Code.MR102, consumerPath.child(unsupported.name()), """
                     Consumer `%s` could not resume as declared after a promotion: %s.
 
                     Use `all`, `by_start_sequence` or `by_start_time`.""", consumer.name(), unsupported.cause());

@@ -298,6 +298,8 @@ public final class MirroredTopology {
         if (site.equals(roles.primary()) || stream.presence() == Presence.ABSENT) {
             return Optional.of(stream);
         }
-        return stream.isMirrored() ? Optional.of(new RequiredLimits(source).addTo(StreamForms.mirror(stream, roles.primary()))) : Optional.empty();
+        return stream.isMirrored()
+                ? Optional.of(new RequiredLimits(source).addTo(StreamForms.mirror(stream, roles.primary())))
+                : Optional.empty();
     }
 }

@@ -1,10 +1,10 @@
 package io.stretchc.compiler.mirroring;
 
 import io.stretchc.language.jetstream.DeclaredSettings;
-import java.util.Optional;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Topology;
+import java.util.Optional;
 
 /** The {@code max_bytes} that an account requires of every stream, also of the {@link StreamForms} that have none. */
 public record RequiredLimits(Topology topology) {
@@ -37,12 +37,14 @@ public record RequiredLimits(Topology topology) {
         if (!requiresMaxBytes(declared)) {
             return Optional.empty();
         }
-        DeclaredSettings mirror = StreamForms.mirror(declared, new SiteName("any")).config().settings();
+        DeclaredSettings mirror =
+                StreamForms.mirror(declared, new SiteName("any")).config().settings();
         return mirror.isSet(MAX_BYTES) || mirror.isSet("discard")
                 ? Optional.empty()
-                : Optional.of(new UnsupportedSetting(
-                        MAX_BYTES,
-                        "its account requires that limit of the mirror too, where it can evict messages with one replica and `discard: old`"));
+                : Optional.of(
+                        new UnsupportedSetting(
+                                MAX_BYTES,
+                                "its account requires that limit of the mirror too, where it can evict messages with one replica and `discard: old`"));
     }
 
     private boolean requiresMaxBytes(StreamSpec stream) {

@@ -1,10 +1,10 @@
 package io.stretchc.language.topology;
 
-import java.util.stream.Stream;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**

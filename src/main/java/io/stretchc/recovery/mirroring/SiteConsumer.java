@@ -1,19 +1,18 @@
 package io.stretchc.recovery.mirroring;
 
-import java.util.stream.Stream;
-import java.util.List;
-import io.stretchc.language.jetstream.SettingTable;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.ParsedConsumerConfig;
 import io.stretchc.compiler.compile.ConsumerEdit;
 import io.stretchc.language.jetstream.ApiValues;
-import io.stretchc.language.topology.ConsumerSpec;
+import io.stretchc.language.jetstream.SettingTable;
 import io.stretchc.platform.json.JsonText;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * A durable consumer in one site.
@@ -88,7 +87,10 @@ public record SiteConsumer(String name, String config, OptionalLong ackFloor, lo
 
     /** Returns whether a copy of it can have the same {@code deliver_policy}. */
     public boolean canBeReset() {
-        return SettingTable.CONSUMER.find("deliver_policy").orElseThrow().isSupportedByMirroring(setting("deliver_policy"));
+        return SettingTable.CONSUMER
+                .find("deliver_policy")
+                .orElseThrow()
+                .isSupportedByMirroring(setting("deliver_policy"));
     }
 
     boolean startsAtTime() {

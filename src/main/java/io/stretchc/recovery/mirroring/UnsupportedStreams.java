@@ -1,23 +1,23 @@
 package io.stretchc.recovery.mirroring;
 
-import io.stretchc.compiler.mirroring.RequiredLimits;
-import io.stretchc.recovery.run.ApplyFailure;
-import java.util.ArrayList;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.stretchc.compiler.mirroring.RequiredLimits;
+import io.stretchc.compiler.mirroring.UnsupportedSetting;
+import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.json.JsonText;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.Refusal;
+import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import io.stretchc.platform.text.Messages;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.stretchc.recovery.plan.Refusal;
 import java.util.SortedSet;
-import java.util.stream.Stream;
-import io.stretchc.recovery.steps.StreamId;
-import io.stretchc.language.topology.StreamSpec;
 import java.util.TreeSet;
-import io.stretchc.compiler.mirroring.UnsupportedSetting;
+import java.util.stream.Stream;
 
 /**
  * Finds what the standby cannot take over of the mirrored streams and their consumers: in their declarations, and in the
@@ -57,8 +57,8 @@ record UnsupportedStreams(StageContext primary) {
         new RequiredLimits(primary.topology().source()).findEvicting(declared).ifPresent(ofStream::add);
         var configs = new ArrayList<Map.Entry<String, JsonNode>>();
         declared.presentConsumers()
-                .forEach(consumer ->
-                        configs.add(Map.entry(consumer.name(), consumer.settings().toTree())));
+                .forEach(consumer -> configs.add(
+                        Map.entry(consumer.name(), consumer.settings().toTree())));
         primary.here(declared).filter(live -> !live.isMirror()).ifPresent(live -> {
             if (JsonText.parseOrMissing(live.config()) instanceof ObjectNode config) {
                 ofStream.addAll(UnsupportedSetting.ofStream(config));
@@ -92,7 +92,8 @@ record UnsupportedStreams(StageContext primary) {
                 .map(finding -> MirroringProblem.ofStream(
                         MirroringProblem.Kind.UNSUPPORTED,
                         finding.stream(),
-                        Messages.format("The stream is not protected, and a switchover is refused: %s.", finding.describe())))
+                        Messages.format(
+                                "The stream is not protected, and a switchover is refused: %s.", finding.describe())))
                 .toList();
     }
 
@@ -123,7 +124,8 @@ record UnsupportedStreams(StageContext primary) {
                 .map(finding -> Messages.format("`%s`: %s", finding.stream(), finding.describe()))
                 .toList();
         if (!obstacles.isEmpty()) {
-            throw ApplyFailure.refused(ApplyFailure.Reason.UNMIRRORED_MESSAGES, """
+            throw ApplyFailure.refused(
+                    ApplyFailure.Reason.UNMIRRORED_MESSAGES, """
                     cannot switch over: mirroring does not support a setting in site `%s`
 
                     No stream was parked. The settings:%s

@@ -1,26 +1,26 @@
 package io.stretchc.recovery.mirroring;
 
-import io.stretchc.compiler.compile.ConsumerEdit;
-import io.stretchc.cluster.snapshot.ConsumerState;
-import org.junit.jupiter.params.provider.CsvSource;
-import com.fasterxml.jackson.databind.JsonNode;
-import io.stretchc.platform.json.JsonText;
-import java.util.List;
-import io.stretchc.recovery.plan.warning.MirroringWarning;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.Objects;
-import java.util.OptionalLong;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.stretchc.language.topology.ServerName;
-import io.stretchc.language.topology.SiteName;
-import io.stretchc.compiler.mirroring.SiteView;
-import io.stretchc.language.diag.StretchcException;
-import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static io.stretchc.recovery.mirroring.ModelSites.EAST;
 import static io.stretchc.recovery.mirroring.ModelSites.ORDERS;
 import static io.stretchc.recovery.mirroring.ModelSites.WEST;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.stretchc.cluster.snapshot.ConsumerState;
+import io.stretchc.compiler.compile.ConsumerEdit;
+import io.stretchc.compiler.mirroring.SiteView;
+import io.stretchc.language.diag.StretchcException;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.platform.json.JsonText;
+import java.util.List;
+import java.util.Objects;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the settings of streams and consumers mean for their copies, and for a switchover. */
 class SettingsOfTheStandbyTest {
@@ -45,7 +45,8 @@ class SettingsOfTheStandbyTest {
         operator.sites.lose(EAST);
         operator.apply(operator.planWithout(EAST));
 
-        assertThat(ConsumerEdit.betweenConfigurations(audit(WEST).config(), EXPIRING)).isEmpty();
+        assertThat(ConsumerEdit.betweenConfigurations(audit(WEST).config(), EXPIRING))
+                .isEmpty();
     }
 
     @Test
@@ -86,17 +87,17 @@ class SettingsOfTheStandbyTest {
         operator.changePrimary();
 
         assertThat(operator.tryPlan())
-                .isInstanceOfSatisfying(MirroredPlanResult.Refused.class, refused -> assertThat(refused.reasons())
-                        .anyMatch(refusal -> refusal.problem().contains("`allow_msg_schedules`")));
+                .isInstanceOfSatisfying(
+                        MirroredPlanResult.Refused.class,
+                        refused -> assertThat(refused.reasons())
+                                .anyMatch(refusal -> refusal.problem().contains("`allow_msg_schedules`")));
     }
 
     @Test
     void consumersThatUseUpTheLimitAreUnsupported() throws StretchcException {
         addSetting(EAST, "\"max_consumers\":1");
         var primary = new StageContext(
-                operator.topology(),
-                SiteView.of(EAST, operator.roles()),
-                operator.sites.observe(List.of(EAST, WEST)));
+                operator.topology(), SiteView.of(EAST, operator.roles()), operator.sites.observe(List.of(EAST, WEST)));
 
         assertThat(new UnsupportedStreams(primary).findAll())
                 .extracting(finding -> finding.setting().name())
@@ -108,7 +109,8 @@ class SettingsOfTheStandbyTest {
         operator.changePrimary();
         ModelOperator.Saved plan = operator.plan();
         addConsumer(EAST, ONLY_NEW);
-        operator.sites.hook = step -> assertThat(operator.sites.acceptsWrites(EAST, ORDERS)).isTrue();
+        operator.sites.hook =
+                step -> assertThat(operator.sites.acceptsWrites(EAST, ORDERS)).isTrue();
 
         assertThatThrownBy(() -> operator.apply(plan)).hasMessageContaining("`deliver_policy`");
     }
@@ -116,7 +118,11 @@ class SettingsOfTheStandbyTest {
     @Test
     void aFormerPrimaryRejoinsAlthoughTheSwitchoverBackIsRefused() throws StretchcException {
         ModelOperator failedOver = Situation.FAILBACK_AND_SWITCHOVER.arrange();
-        failedOver.sites.get(WEST, ORDERS).consumers.put("audit", new SiteConsumer("audit", ONLY_NEW, OptionalLong.of(0)));
+        failedOver
+                .sites
+                .get(WEST, ORDERS)
+                .consumers
+                .put("audit", new SiteConsumer("audit", ONLY_NEW, OptionalLong.of(0)));
 
         failedOver.apply(failedOver.plan());
 
@@ -127,13 +133,15 @@ class SettingsOfTheStandbyTest {
     @Test
     void parkingLeavesTheTransformForMessagesThatAreUnderWay() throws StretchcException {
         operator.entries = List.of(
-                ModelOperator.ORDERS_ENTRY.replace("consumers:", "subject_transform: { dest: \"moved.>\" }, consumers:"),
+                ModelOperator.ORDERS_ENTRY.replace(
+                        "consumers:", "subject_transform: { dest: \"moved.>\" }, consumers:"),
                 ModelOperator.SETTINGS_ENTRY,
                 ModelOperator.JOBS_ENTRY);
         operator.settle();
         operator.changePrimary();
 
-        assertThat(operator.interrupt(operator.plan(), step -> !operator.sites.acceptsWrites(EAST, ORDERS))).isTrue();
+        assertThat(operator.interrupt(operator.plan(), step -> !operator.sites.acceptsWrites(EAST, ORDERS)))
+                .isTrue();
 
         assertThat(operator.sites.get(EAST, ORDERS).form().config()).contains("moved.>");
     }
@@ -147,10 +155,18 @@ class SettingsOfTheStandbyTest {
         "the last are pending,  50, 50, 47, 47, 3,  0"
     })
     void countsTheAcknowledgedMessagesAboveTheFloor(
-            String situation, long delivered, long deliveries, long floor, long floorDelivery, long pending, long expected) {
-        var position = new ConsumerState.Live(new ServerName("east_1"), delivered, deliveries, floor, floorDelivery, 0, pending);
+            String situation,
+            long delivered,
+            long deliveries,
+            long floor,
+            long floorDelivery,
+            long pending,
+            long expected) {
+        var position = new ConsumerState.Live(
+                new ServerName("east_1"), delivered, deliveries, floor, floorDelivery, 0, pending);
 
-        assertThat(SiteConsumer.of(new ConsumerState("audit", true, 0, "{}", List.of(), position)).ackedAboveFloor())
+        assertThat(SiteConsumer.of(new ConsumerState("audit", true, 0, "{}", List.of(), position))
+                        .ackedAboveFloor())
                 .as(situation)
                 .isEqualTo(expected);
     }
