@@ -113,6 +113,8 @@ final class MirroredStartUpIT {
     private static void update(Connection site) throws Exception {
         site.jetStreamManagement().updateStream(ORDERS);
         site.keyValueManagement().update(SETTINGS);
+        // This client lists the subjects of an object store in another order than the topology.
+        site.jetStreamManagement().updateStream(INVOICES.getBackingConfig());
     }
 
     private static void create(Connection site) throws Exception {
