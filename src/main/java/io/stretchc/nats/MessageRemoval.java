@@ -63,7 +63,7 @@ public record MessageRemoval(JetStreamClient account, MessageReader reader) {
             if (allowsDeletes) {
                 delete(rest, request -> request.put("no_erase", true));
             }
-        } catch (IOException | JetStreamApiException | IllegalStateException e) {
+        } catch (IOException | IllegalStateException e) {
             throw QueryFault.lost(Messages.format(
                     "cannot remove messages from stream `%s`: %s",
                     reader.stream(), Messages.sanitizeSentence(String.valueOf(e.getMessage()))));
@@ -71,23 +71,19 @@ public record MessageRemoval(JetStreamClient account, MessageReader reader) {
     }
 
     /** Purges the messages that have no wanted one before them on their subject, and returns the others. */
-    private SequenceSet purgeBySubject(SequenceSet unwanted) throws IOException, JetStreamApiException {
+    private SequenceSet purgeBySubject(SequenceSet unwanted) throws IOException, QueryFault {
         var lastPurged = new TreeMap<String, Long>();
         var keptSubjects = new HashSet<String>();
         var rest = new SequenceSet.Builder();
-        try (var scan = new MessageScan(account, reader.stream(), 1, unwanted.last(), MessageScan.Content.HEADERS, MAX_IN_FLIGHT)) {
-            for (Optional<Message> message = scan.next(); message.isPresent(); message = scan.next()) {
-                long sequence = message.get().metaData().streamSequence();
-                String subject = message.get().getSubject();
-                if (!unwanted.contains(sequence)) {
-                    keptSubjects.add(subject);
-                } else if (keptSubjects.contains(subject) || Subjects.hasWildcard(subject)) {
-                    rest.add(sequence);
-                } else {
-                    lastPurged.put(subject, sequence);
-                }
+        new SubjectListing(reader, account).forEach(1, unwanted.last(), (subject, sequence) -> {
+            if (!unwanted.contains(sequence)) {
+                keptSubjects.add(subject);
+            } else if (keptSubjects.contains(subject) || Subjects.hasWildcard(subject)) {
+                rest.add(sequence);
+            } else {
+                lastPurged.put(subject, sequence);
             }
-        }
+        });
         send("PURGE", lastPurged.entrySet().stream()
                 .map(subject -> newRequest(subject.getValue() + 1).put("filter", subject.getKey()))
                 .iterator());

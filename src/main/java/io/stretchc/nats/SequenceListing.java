@@ -66,25 +66,9 @@ public record SequenceListing(MessageReader reader, @Nullable JetStreamClient ac
         long end = info.at("/state/last_seq").asLong();
         long first = info.at("/state/first_seq").asLong();
         long last = Math.min(end, reader.findLastStored().map(StoredMessage::sequence).orElse(0L));
-        if (account == null || !hasRoomForConsumer(info)) {
-            return describe(info, SequenceSet.of(reader.readAll(">", first, last).stream().mapToLong(StoredMessage::sequence)));
-        }
         var stored = new SequenceSet.Builder();
-        try (var scan = new MessageScan(account, reader.stream(), first, last, MessageScan.Content.HEADERS, 1)) {
-            for (Optional<Message> message = scan.next(); message.isPresent(); message = scan.next()) {
-                stored.add(message.get().metaData().streamSequence());
-            }
-        } catch (IOException | JetStreamApiException | IllegalStateException e) {
-            throw QueryFault.lost(Messages.format(
-                    "cannot list the messages of stream `%s`: %s",
-                    reader.stream(), Messages.sanitizeSentence(String.valueOf(e.getMessage()))));
-        }
-        return describe(info, stored.build().upTo(end));
-    }
-
-    private static boolean hasRoomForConsumer(JsonNode info) {
-        long limit = ParsedStreamConfig.from(info.path("config")).maxConsumers();
-        return limit == 0 || info.at("/state/consumer_count").asLong() < limit;
+        new SubjectListing(reader, account).forEach(first, last, (subject, sequence) -> stored.add(sequence));
+        return describe(info, stored.build());
     }
 
     private static StoredSequences describe(JsonNode info, SequenceSet stored) {

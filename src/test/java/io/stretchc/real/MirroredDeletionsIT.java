@@ -1,5 +1,6 @@
 package io.stretchc.real;
 
+import io.nats.client.api.ConsumerConfiguration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.io.ByteArrayOutputStream;
@@ -42,6 +43,7 @@ final class MirroredDeletionsIT {
                 - { name: EVENTS, account: APP, subjects: ["events.>"], max_msgs: 100, max_msgs_per_subject: 60 }
                 - { name: BULK, account: APP, subjects: ["bulk.>"] }
                 - { kv: HOT, account: APP }
+                - { kv: BUSY, account: APP, max_consumers: 1 }
                 - { object: DOCS, account: APP, max_bytes: 1MB }
                 """)) {
             pair.deploy();
@@ -50,7 +52,8 @@ final class MirroredDeletionsIT {
             purgeMoreThanTheLimit(east, west);
             deleteInBulk(east, west);
             overwriteAndPurgeKeys(east, west);
-            List<String> streams = List.of("EVENTS", "BULK", "KV_HOT");
+            purgeWithoutRoomForAConsumer(east, west);
+            List<String> streams = List.of("EVENTS", "BULK", "KV_HOT", "KV_BUSY");
             var expected = new ArrayList<List<String>>();
             for (String stream : streams) {
                 expected.add(read(east, stream));
@@ -111,6 +114,13 @@ final class MirroredDeletionsIT {
         publish(east, 60_000, index -> "$KV.HOT.key" + index % 10);
         awaitMirror(east, west, "KV_HOT");
         east.keyValue("HOT").purgeDeletes(KeyValuePurgeOptions.builder().deleteMarkersNoThreshold().build());
+    }
+
+    private static void purgeWithoutRoomForAConsumer(Connection east, Connection west) throws Exception {
+        east.jetStreamManagement().createConsumer("KV_BUSY", ConsumerConfiguration.builder().durable("only").build());
+        publish(east, 3, index -> "$KV.BUSY.key" + index);
+        awaitMirror(east, west, "KV_BUSY");
+        east.jetStreamManagement().purgeStream("KV_BUSY", PurgeOptions.subject("$KV.BUSY.key1"));
     }
 
     @Test

@@ -35,16 +35,20 @@ public record StoredMessage(
         return header.find() ? header.group(1) : "";
     }
 
+    /** Returns what nats-server makes of a TTL: whole seconds, which are also its default unit. Zero is no TTL. */
+    public static Duration durationOfTtl(String ttl) {
+        return Age.parseServerSyntax(ttl)
+                .or(() -> Age.parseServerSyntax(ttl + "s"))
+                .map(age -> Duration.ofNanos(age.nanoseconds().longValue()).withNanos(0))
+                .orElse(Duration.ZERO);
+    }
+
     /** Returns when a stream removes this message for its age; empty if it never does. */
     public Optional<Instant> expiryIn(ParsedStreamConfig stream) {
         if (ttl.equalsIgnoreCase("never")) {
             return Optional.empty();
         }
-        // A TTL without a unit is in seconds.
-        Optional<Duration> own = Age.parseServerSyntax(ttl)
-                .or(() -> Age.parseServerSyntax(ttl + "s"))
-                .map(age -> Duration.ofNanos(age.nanoseconds().longValue()));
-        return Stream.concat(own.stream(), Stream.of(stream.maxAge()))
+        return Stream.of(durationOfTtl(ttl), stream.maxAge())
                 .filter(age -> !age.isZero())
                 .min(Comparator.naturalOrder())
                 .map(time::plus);

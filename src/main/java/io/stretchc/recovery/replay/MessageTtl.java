@@ -1,5 +1,6 @@
 package io.stretchc.recovery.replay;
 
+import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.language.topology.Age;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -9,8 +10,6 @@ import java.util.regex.Pattern;
 
 /** The header {@code Nats-TTL}: a number of seconds, a duration in the notation of Go, or {@code never}. */
 final class MessageTtl {
-    private static final Pattern SECONDS = Pattern.compile("[0-9]{1,12}");
-
     private MessageTtl() {}
 
     static boolean isNever(MessageOutline message) {
@@ -32,12 +31,7 @@ final class MessageTtl {
     }
 
     private static long toSeconds(String text) {
-        if (SECONDS.matcher(text).matches()) {
-            return Long.parseLong(text);
-        }
         byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
-        return Age.parseServerSyntax(new String(bytes, StandardCharsets.UTF_8))
-                .map(age -> Duration.ofNanos(age.nanoseconds().longValue()).toSeconds())
-                .orElse(0L);
+        return StoredMessage.durationOfTtl(new String(bytes, StandardCharsets.UTF_8)).toSeconds();
     }
 }

@@ -1,0 +1,54 @@
+package io.stretchc.nats;
+
+import java.io.IOException;
+import io.nats.client.JetStreamApiException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import io.nats.client.Message;
+import io.stretchc.cluster.observe.MessageReader;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.snapshot.StoredMessage;
+
+/**
+ * Lists the subjects and sequences of the messages in a stream. It reads their headers through a consumer. Where that
+ * fails, as at {@code max_consumers} or for a header that the client library rejects, it requests the rest one by one.
+ *
+ * @param account null if no consumer may be created
+ */
+record SubjectListing(MessageReader reader, @Nullable JetStreamClient account) {
+    private static final Logger LOG = LoggerFactory.getLogger(SubjectListing.class);
+
+    /** How many streams are expected to share the connection. */
+    private static final int CONCURRENT_SCANS = 32;
+
+    /**
+     * Passes the messages in a range to an action, in order.
+     *
+     * @param last at most the sequence of the last message
+     */
+    void forEach(long first, long last, ObjLongConsumer<String> action) throws QueryFault {
+        long next = account == null ? first : scan(account, first, last, action);
+        for (StoredMessage message : reader.readAll(">", next, last)) {
+            action.accept(message.subject(), message.sequence());
+        }
+    }
+
+    /** Returns the first sequence that it has not read. */
+    private long scan(JetStreamClient client, long first, long last, ObjLongConsumer<String> action) {
+        long next = first;
+        try (var scan = new MessageScan(client, reader.stream(), first, last, MessageScan.Content.HEADERS, CONCURRENT_SCANS)) {
+            for (Optional<Message> message = scan.next(); message.isPresent(); message = scan.next()) {
+                long sequence = message.get().metaData().streamSequence();
+                if (sequence <= last) {
+                    action.accept(message.get().getSubject(), sequence);
+                }
+                next = sequence + 1;
+            }
+        } catch (IOException | JetStreamApiException | IllegalStateException e) {
+            LOG.debug("The consumer of {} has failed before sequence {}: {}", reader.stream(), next, e.toString());
+        }
+        return next;
+    }
+}
