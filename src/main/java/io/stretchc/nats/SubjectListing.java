@@ -8,6 +8,7 @@ import io.nats.client.Message;
 import io.stretchc.cluster.observe.MessageReader;
 import org.jspecify.annotations.Nullable;
 import java.util.Optional;
+import java.util.function.ObjLongConsumer;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.StoredMessage;
 
