@@ -8,6 +8,8 @@ import io.nats.client.Options;
 import io.nats.client.api.StreamConfiguration;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.cli.Main;
+import io.stretchc.compiler.mirroring.GuardStream;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.context.Lists;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -128,6 +130,7 @@ final class MirroredApplyIT {
     private static void failOverWithAStreamThatCannotOpen(Operator operator, JetStreamManagement standby)
             throws Exception {
         assertExit(ExitCode.OK, operator.tryPlan("--lost", "east"));
+        standby.deleteStream(GuardStream.name(new SiteName("west")));
         standby.addStream(
                 StreamConfiguration.builder().name("OTHER").subjects("orders").build());
 
