@@ -100,7 +100,12 @@ final class LabAuditCommand extends AbstractCommand {
 
     private LedgerIndex readLedger() throws LedgerException {
         try (InputStream in = InputFile.open(ledgerFile)) {
-            return new LedgerCodec().read(in);
+            LedgerIndex ledger = new LedgerCodec().read(in);
+            if (!ledger.applicationEntries().isEmpty()) {
+                throw new LedgerException(
+                        "It is that of a drill's applications, whose report has its audit. Pass a ledger of `stretchc lab load`.");
+            }
+            return ledger;
         } catch (IOException e) {
             throw new LedgerException("Cause: " + e.getMessage() + ".");
         }

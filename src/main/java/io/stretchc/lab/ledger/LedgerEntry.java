@@ -5,7 +5,13 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.stretchc.platform.json.Stored;
 
 /** One line of a ledger after its header. */
-public sealed interface LedgerEntry {
+public sealed interface LedgerEntry
+        permits LedgerEntry.Sent,
+                LedgerEntry.Consumed,
+                LedgerEntry.AckFloor,
+                LedgerEntry.Connected,
+                LedgerEntry.End,
+                ApplicationEntry {
     /** Returns the time of the event, in nanoseconds since the load began, by a monotonic clock. */
     long at();
 

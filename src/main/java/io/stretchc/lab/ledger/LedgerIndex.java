@@ -21,6 +21,7 @@ public final class LedgerIndex {
     private final Map<ConsumerId, Long> highestAckFloors = new HashMap<>();
     private final List<AckFloorRegression> ackFloorRegressions = new ArrayList<>();
     private final List<LedgerEntry.Connected> connections = new ArrayList<>();
+    private final List<ApplicationEntry> applicationEntries = new ArrayList<>();
     private long lastEntryAt;
     private boolean isComplete;
     private boolean isTorn;
@@ -59,6 +60,8 @@ public final class LedgerIndex {
             addAckFloor(floor);
         } else if (entry instanceof LedgerEntry.Connected connection) {
             connections.add(connection);
+        } else if (entry instanceof ApplicationEntry ofApplication) {
+            applicationEntries.add(ofApplication);
         } else if (entry instanceof LedgerEntry.End) {
             isComplete = true;
         }
@@ -129,6 +132,11 @@ public final class LedgerIndex {
     /** Returns the servers to which the writers of each site connected, in chronological order. */
     public List<LedgerEntry.Connected> connections() {
         return Collections.unmodifiableList(connections);
+    }
+
+    /** Returns the entries of checked applications, which are few enough to be kept. */
+    public List<ApplicationEntry> applicationEntries() {
+        return Collections.unmodifiableList(applicationEntries);
     }
 
     /** Returns the counts by stream name. */

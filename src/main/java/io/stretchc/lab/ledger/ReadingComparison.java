@@ -1,0 +1,110 @@
+package io.stretchc.lab.ledger;
+
+import io.stretchc.lab.ledger.ContentViolation.Kind;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/** Compares the messages of one reading with the expected ones. */
+final class ReadingComparison {
+
+    private final ExpectedContents expected;
+    private final ApplicationEntry.Reading reading;
+    private final List<ExpectedMessage> unmatched;
+    private final Deque<ExpectedMessage> found = new ArrayDeque<>();
+    private final SortedMap<Kind, List<String>> differences = new TreeMap<>();
+
+    /**
+     * Makes the comparison.
+     *
+     * @param overdueBefore messages that expired before this time must be gone
+     * @param wasWritten tests whether any call may have written a message
+     */
+    ReadingComparison(
+            ExpectedContents expected,
+            ApplicationEntry.Reading reading,
+            long overdueBefore,
+            Predicate<ReadMessage> wasWritten) {
+        this.expected = expected;
+        this.reading = reading;
+        this.unmatched = new ArrayList<>(expected.messages());
+        for (int i = reading.messages().size() - 1; i >= 0; i--) {
+            ReadMessage read = reading.messages().get(i);
+            found.addFirst(takeMatch(read)
+                    .map(match -> checkMatch(read, match, overdueBefore))
+                    .orElseGet(() -> reportSurplus(read, wasWritten)));
+        }
+        unmatched.stream()
+                .filter(message -> message.isRequiredAt(reading.endedAt()))
+                .forEach(message -> report(Kind.LOST, message.subject(), message.value()));
+        if (differences.isEmpty()) {
+            checkLastValues();
+        }
+    }
+
+    SortedMap<Kind, List<String>> differences() {
+        return differences;
+    }
+
+    /** Returns what was read, which settles every doubt. A violation is therefore reported once. */
+    ExpectedContents contents() {
+        return new ExpectedContents(expected.limits(), List.copyOf(found));
+    }
+
+    /** Several markers can match. Those that must be there come first, and among them the newest. */
+    private Optional<ExpectedMessage> takeMatch(ReadMessage read) {
+        Optional<ExpectedMessage> match = unmatched.stream()
+                .filter(message -> message.matches(read))
+                .max(Comparator.comparing(ExpectedMessage::isCertain).thenComparingLong(ExpectedMessage::position));
+        match.ifPresent(unmatched::remove);
+        return match;
+    }
+
+    private ExpectedMessage checkMatch(ReadMessage read, ExpectedMessage match, long overdueBefore) {
+        if (match.isUnique() && match.sequence() != 0 && match.sequence() != read.sequence()) {
+            report(Kind.SEQUENCE_CHANGED, read.subject(), read.value());
+        }
+        if (match.expiry().latest() < overdueBefore) {
+            report(Kind.NOT_EXPIRED, read.subject(), read.value());
+        }
+        return match.confirmedBy(read);
+    }
+
+    private ExpectedMessage reportSurplus(ReadMessage read, Predicate<ReadMessage> wasWritten) {
+        if (!read.isDeletion() && expected.messages().stream().anyMatch(message -> message.matches(read))) {
+            report(Kind.STORED_TWICE, read.subject(), read.value());
+        } else {
+            report(wasWritten.test(read) ? Kind.RESURRECTED : Kind.NEVER_WRITTEN, read.subject(), read.value());
+        }
+        return ExpectedMessage.ofSurplus(read);
+    }
+
+    /** The last message of a subject is the value of a key, or the version of an object. */
+    private void checkLastValues() {
+        var lastExpected = new TreeMap<String, ExpectedMessage>();
+        expected.messages().forEach(message -> lastExpected.put(message.subject(), message));
+        var lastRead = new TreeMap<String, ReadMessage>();
+        reading.messages().forEach(read -> lastRead.put(read.subject(), read));
+        lastRead.forEach((subject, read) -> {
+            ExpectedMessage last = Objects.requireNonNull(lastExpected.get(subject));
+            if (last.isRequiredAt(reading.endedAt()) && !last.matches(read)) {
+                report(Kind.OUT_OF_ORDER, subject, read.value());
+            }
+        });
+    }
+
+    private void report(Kind kind, String subject, long value) {
+        differences.computeIfAbsent(kind, unused -> new ArrayList<>()).add(describe(subject, value));
+    }
+
+    static String describe(String subject, long value) {
+        return subject + (value == ReadMessage.DELETED ? " (deleted)" : " = " + value);
+    }
+}
