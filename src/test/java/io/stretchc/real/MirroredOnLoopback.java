@@ -69,6 +69,12 @@ final class MirroredOnLoopback extends Operator implements MirroredSequence.Envi
     /** Writes and compiles the topology. It uses 15 ports from the first one. */
     MirroredOnLoopback(Path home, String version, int firstPort, Duration roundTrip)
             throws IOException, InterruptedException {
+        this(home, version, firstPort, roundTrip, MirroredSequence.STREAMS);
+    }
+
+    /** Does the same with another {@code streams} section. */
+    MirroredOnLoopback(Path home, String version, int firstPort, Duration roundTrip, String streams)
+            throws IOException, InterruptedException {
         super(home);
         this.version = version;
         this.firstPort = firstPort;
@@ -80,7 +86,7 @@ final class MirroredOnLoopback extends Operator implements MirroredSequence.Envi
                 .formatted(number, port(EAST_CLIENT, number), port(EAST_ROUTE, number), port(EAST_LEAF, number)));
         String west = servers(number -> "{ name: west_%d, ports: { client: %d, cluster: %d } }"
                 .formatted(number, port(WEST_CLIENT, number), port(WEST_ROUTE, number)));
-        Files.writeString(file(TOPOLOGY), TEMPLATE.formatted(version, east, west) + MirroredSequence.STREAMS);
+        Files.writeString(file(TOPOLOGY), TEMPLATE.formatted(version, east, west) + streams);
         compile();
         openProxies();
     }
