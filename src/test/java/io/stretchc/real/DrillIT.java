@@ -79,6 +79,7 @@ final class DrillIT {
         assertThat(report.path("streams"))
                 .hasSize(5)
                 .allSatisfy(s -> assertThat(s.path("acked").asLong()).isGreaterThan(50));
+        assertThat(report.path("stages").findValuesAsText("name")).contains("check contents");
         assertThat(report.path("applications"))
                 .hasSize(4)
                 .allSatisfy(a -> assertThat(a.path("succeeded").asLong()).isGreaterThan(2));

@@ -29,6 +29,7 @@ record DrillRunner(Path home, int firstPort) {
         assertThat(drill.err()).as("internal commands, without --verbose").doesNotContain("$ stretchc");
         assertThat(Files.readString(home.resolve("out/junit.xml"), StandardCharsets.UTF_8))
                 .doesNotContain("<failure");
+        assertThat(drill.err()).doesNotContain("deletions and overwrites are not checked");
         return drill.json();
     }
 

@@ -64,6 +64,9 @@ final class LabOfMirroredClustersIT {
                 .isEqualTo(failover.path("saved").asLong())
                 .isEqualTo(report.at("/rpo/lost").asLong());
         assertThat(movedClients).doesNotExist();
+        assertThat(report.path("stages").findValuesAsText("name"))
+                .filteredOn("check contents"::equals)
+                .hasSize(6);
         assertThat(run("lab", "env").out()).contains(FIRST_URL_OF_WEST);
         assertThat(run("lab", "env", "--in-site", "east").out()).doesNotContain(FIRST_URL_OF_WEST);
 

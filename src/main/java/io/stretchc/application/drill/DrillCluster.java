@@ -10,6 +10,7 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.lab.load.Applications;
+import io.stretchc.lab.load.CheckedStream;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.nats.ClusterConnectionSettings;
 import io.stretchc.nats.ConnectionSettings;
@@ -66,7 +67,7 @@ record DrillCluster(DrillSession session, ClusterConnectionSettings credentials)
     /**
      * Moves the meta leader, and the leader of every stream with a current replica there, into the target site. From
      * 2.11 on, a leader can be told its successor; up to 2.10, it is made to step down until the right server is
-     * elected. The streams of jobs are left alone, because new ones keep appearing.
+     * elected. The streams of applications are left alone: each would take further elections, and new ones keep appearing.
      *
      * @return a description of the leaders that are still elsewhere; empty if there are none
      */
@@ -89,6 +90,7 @@ record DrillCluster(DrillSession session, ClusterConnectionSettings credentials)
                         .findFirst();
                 if (successor.isPresent()
                         && !Applications.isJobStream(stream.name())
+                        && !CheckedStream.isChecked(stream.name())
                         && !isInTargetSite(stream.live().leader())) {
                     elsewhere.add("the leader of " + stream.name());
                     stepDown(credentialsFor(stream), "STREAM.LEADER.STEPDOWN." + stream.name(), successor.get());

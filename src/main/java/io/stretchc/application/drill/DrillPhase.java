@@ -31,6 +31,8 @@ enum DrillPhase {
     RESTART("Restarting %s"),
     FAIL_BACK("Moving streams back to %s"),
     REBALANCE("Moving streams and leaders to their preferred placement"),
+    REPLAY("Replaying the saved messages"),
+    CHECK_CONTENTS("Checking what applications can read"),
     VERIFY("Verifying the cluster"),
     AUDIT("Auditing the acknowledged messages");
 

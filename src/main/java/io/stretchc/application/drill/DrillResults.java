@@ -36,8 +36,10 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the measurements and failures of a running drill, and builds its report. */
@@ -193,6 +195,14 @@ final class DrillResults {
                 apply.completionTime(step.id()).ifPresent(at -> losses.add(new DataLoss(survivingSequences, at)));
             }
         }
+    }
+
+    /** Returns when messages may have been lost, of the events whose affected streams pass a test. */
+    List<Instant> findLossTimes(Predicate<Set<String>> affects) {
+        return losses.stream()
+                .filter(loss -> affects.test(loss.survivingSequences().keySet()))
+                .map(DataLoss::at)
+                .toList();
     }
 
     void recordApprovedPlan(Plan plan) {

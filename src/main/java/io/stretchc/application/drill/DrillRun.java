@@ -131,7 +131,8 @@ public record DrillRun(
 
     /** Deletes the files of an earlier drill, which would be mistaken for results of this one. */
     private static void deleteEarlierResults(Path directory) throws IOException {
-        for (String glob : List.of("ledger.jsonl", "*.journal.jsonl", "*.log", "*plan.yaml")) {
+        for (String glob :
+                List.of("ledger.jsonl", DrillContents.LEDGER_FILE, "*.journal.jsonl", "*.log", "*plan.yaml")) {
             try (DirectoryStream<Path> found = Files.newDirectoryStream(directory, glob)) {
                 for (Path path : found) {
                     Files.delete(path);

@@ -35,6 +35,11 @@ interface DrillScript {
         return true;
     }
 
+    /** Returns whether applications that delete and overwrite their data run beside the load. */
+    default boolean checksContents() {
+        return true;
+    }
+
     /** Creates the streams that the script needs, and returns the names of those that the load publishes to. */
     default List<String> createStreams(DrillStreams streams) throws DrillException {
         return streams.createDefaults();

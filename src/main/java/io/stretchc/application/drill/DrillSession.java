@@ -85,7 +85,11 @@ record DrillSession(
         Process load = startLoad(script.createStreams(streams()), script.loadStreamKinds());
         var violations = new TreeMap<String, String>();
         DrillApplications.runDuring(this, target.account().orElse(""), EndState.HEALTHY, () -> {
-            script.run(this);
+            if (script.checksContents()) {
+                DrillContents.runDuring(this, () -> script.run(this));
+            } else {
+                script.run(this);
+            }
             progress().begin(DrillPhase.VERIFY);
             violations.putAll(findLastingViolations());
             mark(Milestone.Kind.VERIFIED);

@@ -34,6 +34,10 @@ final class DrillTopology {
         return file;
     }
 
+    boolean isEdited() {
+        return !file.equals(originalFile);
+    }
+
     void use(String otherFile) {
         file = otherFile;
     }

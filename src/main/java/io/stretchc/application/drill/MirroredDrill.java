@@ -15,17 +15,19 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
  * Switches mirrored clusters over and back, cuts their link, kills the primary, fails over, lets that site return, and
- * fails back. The clients of the load follow the primary, and checkpoints run on a schedule.
+ * fails back, and replays the saved messages. The clients of the load follow the primary, and checkpoints run on a schedule.
  */
 final class MirroredDrill {
     private static final int CHECKPOINT_INTERVAL_SECONDS = 5;
     private static final Duration CHECKPOINT_EXIT_TIMEOUT = Duration.ofMinutes(1);
 
     private final DrillSession session;
+    private final Optional<DrillContents> contents;
     private final SiteName primary;
     private final SiteName standby;
 
@@ -34,8 +36,9 @@ final class MirroredDrill {
         void run() throws DrillException;
     }
 
-    MirroredDrill(DrillSession session) {
+    MirroredDrill(DrillSession session, Optional<DrillContents> contents) {
         this.session = session;
+        this.contents = contents;
         this.primary = session.target().site();
         this.standby =
                 MirroredTopology.of(session.topology().source()).orElseThrow().otherSite(primary);
@@ -44,13 +47,14 @@ final class MirroredDrill {
     void run() throws DrillException {
         String account = session.target().account().orElseThrow();
         var auditor = new MirroredDrillAudit(session, account);
+        checkContents("the deployment");
         Process load =
                 session.startLoad(MirroredLoadStreams.namesIn(session.topology().source(), account), "none");
         Process checkpoints = startCheckpoints();
 
         session.topologyFile().edit(draft -> draft.setPrimary(standby.text()));
         measure(MirroredOperation.Kind.SWITCHOVER, standby, () -> switchOver(standby));
-        session.topologyFile().useOriginal();
+        session.topologyFile().edit(draft -> draft.setPrimary(primary.text()));
         measure(MirroredOperation.Kind.SWITCHOVER, primary, () -> switchOver(primary));
         measure(MirroredOperation.Kind.FAILOVER, standby, () -> failOver(checkpoints));
         long failoverEpoch = auditor.readEpoch(standby);
@@ -61,7 +65,20 @@ final class MirroredDrill {
         stopCheckpoints(laterCheckpoints);
         session.progress().begin(DrillPhase.AUDIT);
         session.results().recordAudit(auditor.audit(primary, failoverEpoch));
+        replay();
         checkNothingIsLeft();
+    }
+
+    private void checkContents(String operation) {
+        contents.ifPresent(checked -> checked.check(operation));
+    }
+
+    private void replay() throws DrillException {
+        session.progress().begin(DrillPhase.REPLAY);
+        contents.ifPresent(checked -> checked.applications().beginReplay());
+        session.shell().runOrFail("replay", session.commandLine(List.of("replay"), "--yes"));
+        contents.ifPresent(checked -> checked.applications().endReplay());
+        checkContents("the replay");
     }
 
     /** Clients work undisturbed before and after an operation, so that its effects are not counted for another one. */
@@ -72,6 +89,7 @@ final class MirroredDrill {
         awaitWrites();
         session.hold();
         session.results().recordOperation(kind, newPrimary, from, Instant.now());
+        checkContents("the " + kind.word() + " to " + newPrimary);
     }
 
     private void switchOver(SiteName site) throws DrillException {
@@ -85,6 +103,9 @@ final class MirroredDrill {
         session.progress().begin(DrillPhase.CUT_LINK);
         // A scheduler in either site would lose the other one with the link. This machine still reaches both.
         stopCheckpoints(checkpoints);
+        long checkpointAt =
+                contents.map(checked -> checked.applications().now()).orElse(0L);
+        session.shell().runOrFail("checkpoint", session.commandLine(List.of("checkpoint")));
         session.runLabCommand("cut link", "partition", primary + "|" + standby);
         session.mark(Milestone.Kind.LINK_CUT);
         session.hold();
@@ -92,6 +113,7 @@ final class MirroredDrill {
         session.beginInTarget(DrillPhase.KILL);
         session.mark(Milestone.Kind.KILLED);
         session.runLabCommand("kill", "kill", primary.text());
+        contents.ifPresent(checked -> checked.applications().recordLossOfPrimary(checkpointAt));
 
         session.beginInTarget(DrillPhase.FAIL_OVER);
         new MirroredDrillPlan(session, MirroredPlan.Operation.FAILOVER).planAndApply("--lost", primary.text());

@@ -59,6 +59,12 @@ record RandomDrillScript(RandomDrill drill, boolean fullDiskSkipped) implements 
         return "none";
     }
 
+    /** The seed decides all streams, and the simulated operator looks after only those. */
+    @Override
+    public boolean checksContents() {
+        return false;
+    }
+
     @Override
     public void run(DrillSession session) throws DrillException {
         announce(session);

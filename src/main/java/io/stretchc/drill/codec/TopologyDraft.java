@@ -88,6 +88,10 @@ public final class TopologyDraft {
         root.withObject("/cluster/mirroring").put("primary", site);
     }
 
+    public void addStream(ObjectNode declaration) {
+        root.withArray("streams").add(declaration);
+    }
+
     /** Enables TLS for routes with the given files. */
     public void secureRoutes(String certificate, String key, String authorities) {
         root.withObject("/tls/cluster")
