@@ -78,11 +78,14 @@ final class BothSitesPlanner {
     }
 
     /** Two sites that accept writes cannot wait for whatever else is wrong, so refusals only end the plan early. */
-    private MirroredPlanResult finishAfterCompletion(List<Refusal> refusals) {
+    private MirroredPlanResult finishAfterCompletion(List<Refusal> refusals) throws QueryFault {
         if (refusals.isEmpty()) {
             return finish(handover.nameCompletion());
         }
         draft.warn(new MirroringWarning.FurtherChangesDeferred(refusals.get(0).problem()));
+        if (checks.findEndangeredMirrors().isEmpty()) {
+            handover.addMirroring(standby.viewWithout(declared -> standby.there(declared).isEmpty()));
+        }
         return draft.finish(handover.nameCompletion(), null);
     }
 

@@ -254,6 +254,7 @@ final class Demotion {
             if (former.stream().acceptsWrites()) {
                 throw TailSaving.unsaved(context, id, "Somebody has given it its subjects again.");
             }
+            requireServersFor(declarationOf(former, declarations));
             requireCompleteLeader(context.site(), id);
             requireCompleteLeader(context.otherSite(), id);
             if (saving.isSaved(context.site(), former, names.findExisting(id))) {
@@ -264,6 +265,21 @@ final class Demotion {
             }
             saving.addNextChange(context, names, former, declarationOf(former, declarations), tailChanges);
             return false;
+        }
+
+        /**
+         * A meta leader places no replica on a server that it has not heard from since it started (2.15.4), so a site that
+         * has returned in part could delete a stream, but not create its mirror.
+         */
+        private void requireServersFor(StreamSpec declared) throws ApplyFailure {
+            int servers = context.state().site(context.site()).orElseThrow().respondingServers().orElse(declared.replicas());
+            if (servers < declared.replicas() && plan.stages().stream().anyMatch(this::savesTails)) {
+                throw ApplyFailure.stopped(ApplyFailure.Reason.PLAN_NO_LONGER_POSSIBLE, """
+                        stream `%s` was not replaced with a mirror: it has %s replicas, but only %s [server responds|servers respond] in site `%s`
+
+                        It stays parked, with its messages. Start the other servers, then run this command again to resume.""",
+                        declared.qualifiedName(), declared.replicas(), servers, context.site());
+            }
         }
 
         /** The comparison reads from the leaders, so it misses what only a follower has. */

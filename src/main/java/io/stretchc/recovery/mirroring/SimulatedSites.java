@@ -1,5 +1,6 @@
 package io.stretchc.recovery.mirroring;
 
+import java.util.OptionalInt;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.CheckResult;
 import io.stretchc.cluster.snapshot.SequenceSet;
@@ -79,6 +80,10 @@ abstract class SimulatedSites implements Sites, StreamHistory, Clock {
                         .isPresent();
     }
 
+    OptionalInt countRespondingServers(SiteName site) {
+        return OptionalInt.empty();
+    }
+
     /** Returns whether mirrors reach the other site. */
     boolean isLinked() {
         return running.size() == 2;
@@ -96,7 +101,7 @@ abstract class SimulatedSites implements Sites, StreamHistory, Clock {
                 var identities = new HashMap<StreamId, AssetIdentity>();
                 streamsOf(site).forEach((id, stream) -> identities.put(id, stream.identifyAt(now)));
                 observed.put(
-                        site, new SiteState(site, /* hasMetaLeader= */ true, streams, CheckResult.YES, identities));
+                        site, new SiteState(site, /* hasMetaLeader= */ true, streams, CheckResult.YES, identities, countRespondingServers(site)));
             } else {
                 unreachable.put(site, "");
             }

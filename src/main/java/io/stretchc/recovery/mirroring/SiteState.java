@@ -1,5 +1,6 @@
 package io.stretchc.recovery.mirroring;
 
+import java.util.OptionalInt;
 import io.stretchc.cluster.snapshot.CheckResult;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Evidence;
@@ -21,16 +22,18 @@ import java.util.stream.Collectors;
  *
  * @param evidence yes if these are all its streams and consumers, and otherwise why some may be missing
  * @param identities of the streams of which a replica is reachable
+ * @param respondingServers how many of its servers have responded; empty if no server is simulated
  */
 public record SiteState(
         SiteName site,
         boolean hasMetaLeader,
         SortedMap<StreamId, SiteStream> streams,
         CheckResult evidence,
-        Map<StreamId, AssetIdentity> identities) {
+        Map<StreamId, AssetIdentity> identities,
+ OptionalInt respondingServers) {
     /** Creates the state of a site from which no reply is missing. */
     public SiteState(SiteName site, boolean hasMetaLeader, SortedMap<StreamId, SiteStream> streams) {
-        this(site, hasMetaLeader, streams, CheckResult.YES, Map.of());
+        this(site, hasMetaLeader, streams, CheckResult.YES, Map.of(), OptionalInt.empty());
     }
 
     public static SiteState of(SiteName site, ClusterSnapshot snapshot) {
@@ -46,7 +49,7 @@ public record SiteState(
         snapshot.streams()
                 .forEach(stream ->
                         AssetIdentity.of(stream).ifPresent(found -> identities.put(StreamId.of(stream), found)));
-        return new SiteState(site, hasMetaLeader, streams, evidence, identities);
+        return new SiteState(site, hasMetaLeader, streams, evidence, identities, OptionalInt.of(snapshot.ownClusterServers().size()));
     }
 
     /** Returns what tells a stream from an earlier one of its name; empty if that is unknown. */

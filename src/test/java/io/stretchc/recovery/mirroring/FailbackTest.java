@@ -1,5 +1,6 @@
 package io.stretchc.recovery.mirroring;
 
+import java.util.OptionalInt;
 import static io.stretchc.recovery.mirroring.ModelSites.EAST;
 import static io.stretchc.recovery.mirroring.ModelSites.ORDERS;
 import static io.stretchc.recovery.mirroring.ModelSites.SETTINGS;
@@ -246,5 +247,17 @@ class FailbackTest {
 
         assertThat(operator.sites.running().values())
                 .allSatisfy(streams -> assertThat(streams).doesNotContainKeys(ORDERS, ORDERS_TAIL));
+    }
+
+    @Test
+    void deletesNoStreamWhoseMirrorTheSiteCouldNotPlace() throws StretchcException {
+        ModelOperator operator = Situation.FAILBACK_WITHOUT_TAIL.arrange();
+        operator.sites.respondingServers = OptionalInt.of(0);
+
+        assertThatThrownBy(operator::settle).hasMessageContaining("Start the other servers");
+        assertThat(operator.sites.get(EAST, ORDERS).describe().isParked()).isTrue();
+
+        operator.sites.respondingServers = OptionalInt.empty();
+        operator.settleAndCheck();
     }
 }

@@ -27,7 +27,9 @@ class FinalCheckTest {
         ModelOperator.Saved plan = operator.save(MirroredPlanner.planNext(new MirroredPlanner.Input(
                 input.topology(), input.source(), input.state(), input.sites(), new ServerDown(), input.clock())));
 
-        List<String> violations = new ModelApply(operator, plan).run();
+        assertThat(new ModelApply(operator.copy(), plan.withoutJournal()).run()).isEmpty();
+
+        List<String> violations = new ModelApply(operator, plan.without(Stage.Kind.CREATE_MIRRORS).without(Stage.Kind.AWAIT_MIRRORS)).run();
 
         assertThat(violations)
                 .anySatisfy(text -> assertThat(text).contains("IV503", "OPS/KV_SETTINGS", "has no mirror"));

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.mirroring;
 
+import java.util.OptionalInt;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.mirroring.SiteView;
@@ -48,6 +49,7 @@ public class ModelSites extends SimulatedSites {
     /** When ORDERS was created, for each site in which that matters. */
     final Map<SiteName, Instant> creationTimes = new TreeMap<>();
 
+    OptionalInt respondingServers = OptionalInt.empty();
     Ledger ledger = new Ledger();
     SiteName clients = EAST;
     boolean isLinkCut;
@@ -200,6 +202,11 @@ public class ModelSites extends SimulatedSites {
     @Override
     MirroredTopology topology() {
         return Objects.requireNonNullElse(applied, super.topology());
+    }
+
+    @Override
+    OptionalInt countRespondingServers(SiteName site) {
+        return respondingServers;
     }
 
     @Override
