@@ -1,21 +1,11 @@
 package io.stretchc.recovery.mirroring;
 
-import io.stretchc.recovery.plan.context.SuggestedCommands;
-import java.util.Comparator;
-import java.util.function.Function;
-import java.util.HashMap;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.compiler.mirroring.StreamForms;
-import io.stretchc.language.jetstream.DeclaredSettings;
-import io.stretchc.language.topology.AccountName;
 import io.stretchc.language.topology.SiteName;
-import io.stretchc.language.topology.StreamName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.context.SuggestedCommands;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Clock;
 import io.stretchc.recovery.run.ProgressListener;
@@ -24,13 +14,17 @@ import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -62,7 +56,7 @@ final class Demotion {
     private final Sites sites;
     private final Clock clock;
     private final TailSaving saving;
-    private final InterruptedDemotion interrupted;
+    private final ProgressListener listener;
     private final Map<StreamId, Long> leaderlessSinceNanos = new HashMap<>();
 
     /** The streams that were not ready when it was their turn. They come last from then on. */
@@ -76,7 +70,7 @@ final class Demotion {
         this.sites = setup.sites();
         this.clock = setup.clock();
         this.saving = new TailSaving(sites, setup.listener());
-        this.interrupted = new InterruptedDemotion(sites, setup.listener());
+        this.listener = setup.listener();
     }
 
     /** Saves and verifies the unmirrored messages. {@link #replaceStreams} does so for streams that have no leader now. */
@@ -131,7 +125,12 @@ final class Demotion {
     /** Restores what an interrupted run has deleted, and returns what was left to do. The last round deletes all backups. */
     List<String> finishInterruptedRun(StageRun run, StageContext context)
             throws ApplyFailure, QueryFault, RecorderFault {
-        List<String> unmet = interrupted.restore(run, context);
+        return finishInterruptedRun(run, context, InterruptedDemotion.PartialMirrors.KEEP);
+    }
+
+    private List<String> finishInterruptedRun(StageRun run, StageContext context, InterruptedDemotion.PartialMirrors partialMirrors)
+            throws ApplyFailure, QueryFault, RecorderFault {
+        List<String> unmet = new InterruptedDemotion(sites, listener, partialMirrors).restore(run, context);
         if (unmet.isEmpty() && context.formerOrigins().isEmpty()) {
             sites.keptBackups().discardAll();
         }
@@ -141,7 +140,7 @@ final class Demotion {
     /** Replaces batches of streams for as long as the observation is recent, and returns what was left to do in it. */
     List<String> replaceStreams(StageRun run, StageContext context) throws ApplyFailure, QueryFault, RecorderFault {
         long deadline = clock.nanos() + MAX_OBSERVATION_AGE.toNanos();
-        var unmet = new ArrayList<>(finishInterruptedRun(run, context));
+        var unmet = new ArrayList<>(finishInterruptedRun(run, context, InterruptedDemotion.PartialMirrors.REPLACE));
         StreamChanges.Builder elections = context.newChanges();
         List<SiteStream> streams = withLeaders(context, elections).stream()
                 .filter(stream -> !refused.containsKey(stream.id()))

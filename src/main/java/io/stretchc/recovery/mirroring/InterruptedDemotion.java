@@ -1,5 +1,6 @@
 package io.stretchc.recovery.mirroring;
 
+import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.run.ApplyFailure;
 import java.util.List;
 import io.stretchc.platform.text.Messages;
@@ -13,7 +14,14 @@ import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.language.topology.StreamSpec;
 
 /** Restores the streams that an interrupted demotion has deleted, so that they need not be copied between the sites. */
-record InterruptedDemotion(Sites sites, ProgressListener listener) {
+record InterruptedDemotion(Sites sites, ProgressListener listener, PartialMirrors partialMirrors) {
+    /** What becomes of the stream that a standalone server keeps of an unfinished restore (2.15.4). */
+    enum PartialMirrors {
+        REPLACE,
+        /** It fetches the rest from its origin. This is for stages whose plan shows no deletion. */
+        KEEP
+    }
+
     /** Restores the backups that still fit the primary, and returns what is left to do, as clauses. */
     List<String> restore(StageRun run, StageContext context) throws ApplyFailure, QueryFault, RecorderFault {
         StreamChanges.Builder changes = context.newChanges();
@@ -48,18 +56,24 @@ record InterruptedDemotion(Sites sites, ProgressListener listener) {
                             Warning: the primary has lost messages of `%s` since the interrupted run, so its backup cannot \
                             become the mirror. That backup may be their last copy, and is kept in %s.""",
                             id, Messages.escapeControls(backups.setAside(id))));
-        } else if (mirror == null) {
-            backups.verify(id)
-                    .ifPresentOrElse(
-                            backup -> changes.restore(StreamForms.mirror(declared, context.otherSite()), backup),
-                            () -> listener.say("  "
-                                    + Messages.format(
-                                            "The backup of `%s` is damaged, so the stream is copied from the primary.",
-                                            id)));
-        } else if (changes.requireLeader(context.site(), mirror) && !mirror.hasOriginContact()) {
-            // A server deletes the stream of an unfinished restore after some seconds.
+        } else if (mirror != null && !mirror.hasOriginContact()) {
+            // A server waits some seconds for the rest of a restore. Its failure could end the next one.
             changes.waitFor(Messages.format("the interrupted restore of `%s` has not ended", id));
+        } else if (mirror == null || partialMirrors == PartialMirrors.REPLACE) {
+            addRestore(context, declared, changes);
         }
+    }
+
+    private void addRestore(StageContext context, StreamSpec declared, StreamChanges.Builder changes) throws QueryFault {
+        var id = StreamId.of(declared);
+        Optional<Backup> backup = sites.keptBackups().verify(id);
+        if (backup.isEmpty()) {
+            listener.say("  " + Messages.format("The backup of `%s` is damaged, so the stream is copied from the primary.", id));
+            sites.keptBackups().discard(id);
+            return;
+        }
+        context.here(declared).ifPresent(changes::delete);
+        changes.restore(StreamForms.mirror(declared, context.otherSite()), backup.get());
     }
 
     /**

@@ -62,8 +62,8 @@ public record ApplyOutcome(MirroredPlan plan, MirroredTopology topology, Mirrore
             if (!steps.isEmpty()) {
                 text.append("\n\n")
                         .append(Messages.format("""
-                                Instead, a source can append all of `%s` to `%s`, also what publishers have sent again \
-                                before the duplicate window:""", tail.tail().name(), tail.stream()))
+                                Instead, a source can append `%s` to `%s`. It recognizes repeated messages only within \
+                                the duplicate window:""", tail.tail().name(), tail.stream()))
                         .append(format(steps));
             }
         }

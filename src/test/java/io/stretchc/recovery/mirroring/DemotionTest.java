@@ -1,5 +1,8 @@
 package io.stretchc.recovery.mirroring;
 
+import io.stretchc.compiler.mirroring.StreamForms;
+import io.stretchc.compiler.compile.StreamRequest;
+import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.run.ApplyFailure;
 import java.util.ArrayList;
 import io.stretchc.recovery.steps.Backup;
@@ -132,6 +135,22 @@ class DemotionTest {
         operator.settleAndCheck();
     }
 
+    @Test
+    void whatAnInterruptedRestoreHasLeftIsReplacedByTheBackup() throws StretchcException {
+        ModelOperator original = Situation.SWITCHOVER.arrange();
+        var sites = new SitesWithBackups(original.sites);
+        ModelOperator operator = original.on(sites);
+        ModelOperator.Saved switchover = interruptAfterDeletions(operator);
+        StreamSpec declared = operator.topology().source().streams().get(0);
+        sites.stored(EAST).put(ORDERS, SimulatedStream.of(declared));
+        sites.get(EAST, ORDERS).setConfig(StreamRequest.of(StreamForms.mirror(declared, WEST), List.of()));
+        sites.isStalled = true;
+
+        operator.apply(switchover);
+
+        assertThat(sites.restored).containsExactlyInAnyOrder(ORDERS, SETTINGS);
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {0, 20})
     void aBackupWithMessagesThatThePrimaryHasLostIsKeptButNotRestored(int published) throws StretchcException {
@@ -166,8 +185,18 @@ class DemotionTest {
         final List<StreamId> restored = new ArrayList<>();
         final List<StreamId> setAside = new ArrayList<>();
 
+        /** Whether the mirrors copy nothing until the next restore. */
+        boolean isStalled;
+
         SitesWithBackups(ModelSites original) {
             super(original);
+        }
+
+        @Override
+        void follow(SimulatedStream mirror, SimulatedStream origin, long startSequence) {
+            if (!isStalled) {
+                super.follow(mirror, origin, startSequence);
+            }
         }
 
         @Override
@@ -186,6 +215,7 @@ class DemotionTest {
         void afterStep(SiteName site, StreamAction action) throws ApplyFailure {
             if (action.backup() != null) {
                 restored.add(action.stream());
+                isStalled = false;
             }
             super.afterStep(site, action);
         }
