@@ -1,6 +1,5 @@
 package io.stretchc.cli;
 
-import io.stretchc.cli.plan.ReplayCommand;
 import io.stretchc.cli.backup.BackupCommand;
 import io.stretchc.cli.backup.RestoreStreamCommand;
 import io.stretchc.cli.backup.SalvageCommand;
@@ -10,6 +9,7 @@ import io.stretchc.cli.lab.LabCommand;
 import io.stretchc.cli.plan.ApplyCommand;
 import io.stretchc.cli.plan.CheckpointCommand;
 import io.stretchc.cli.plan.PlanCommand;
+import io.stretchc.cli.plan.ReplayCommand;
 import io.stretchc.cli.plan.ShowCommand;
 import io.stretchc.cli.status.DriftCommand;
 import io.stretchc.cli.status.ObserveCommand;

@@ -1,8 +1,8 @@
 package io.stretchc.nats;
 
+import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.RawMessage;
 import io.stretchc.cluster.observe.RawStream;
-import io.stretchc.cluster.observe.QueryFault;
 import java.util.Optional;
 import java.util.OptionalLong;
 

@@ -1,30 +1,31 @@
 package io.stretchc.real;
 
-import org.junit.jupiter.api.AfterEach;
-import java.util.ArrayList;
-import org.junit.jupiter.api.BeforeEach;
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.stretchc.application.session.ExitCode;
-import java.nio.file.Files;
-import java.io.IOException;
-import io.stretchc.nats.JetStreamClient;
-import io.nats.client.JetStreamManagement;
-import io.stretchc.nats.JnatsRawStream;
-import java.util.List;
-import io.stretchc.recovery.plan.context.Lists;
-import java.util.Map;
-import java.util.Objects;
-import java.nio.file.Path;
-import io.stretchc.cluster.observe.QueryFault;
-import io.nats.client.api.StreamConfiguration;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import java.util.TreeMap;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.nats.client.JetStreamManagement;
 import io.nats.client.Options;
+import io.nats.client.api.StreamConfiguration;
+import io.stretchc.application.session.ExitCode;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.nats.JetStreamClient;
+import io.stretchc.nats.JnatsRawStream;
+import io.stretchc.recovery.plan.context.Lists;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a failback, its replay and a resumed demotion with the commands, on two sites of one server each. */
 @Tag("slow")
@@ -116,7 +117,8 @@ final class ReplayCommandIT {
 
             assertThat(orders(west)).containsExactly("mirrored", "unmirrored");
             assertThat(List.of(value(west, "colour"), value(west, "size"))).containsExactly("newer", "saved");
-            for (String output : List.of(all.err(), run("status", path("shop.yaml")).out())) {
+            for (String output :
+                    List.of(all.err(), run("status", path("shop.yaml")).out())) {
                 assertThat(output.lines().filter(line -> line.contains("nats stream rm")))
                         .singleElement()
                         .asString()
@@ -128,10 +130,10 @@ final class ReplayCommandIT {
     /** Gives a tail the form that earlier versions have saved. */
     private static void removeMetadata(TestClient site, String stream) throws Exception {
         JetStreamManagement streams = site.connection().jetStreamManagement();
-        streams.updateStream(StreamConfiguration.builder(
-                        streams.getStreamInfo(stream).getConfiguration())
-                .metadata(Map.of())
-                .build());
+        streams.updateStream(
+                StreamConfiguration.builder(streams.getStreamInfo(stream).getConfiguration())
+                        .metadata(Map.of())
+                        .build());
     }
 
     /** The test leaves what a run leaves that is killed between a deletion and its restore. */

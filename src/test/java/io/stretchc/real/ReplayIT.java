@@ -1,45 +1,5 @@
 package io.stretchc.real;
 
-import io.stretchc.recovery.run.ApplyFailure;
-import java.util.ArrayList;
-import org.junit.jupiter.api.BeforeEach;
-import java.io.ByteArrayOutputStream;
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.stretchc.cluster.observe.ClusterQuery;
-import java.util.function.Consumer;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.time.Duration;
-import java.nio.file.Files;
-import java.time.Instant;
-import io.stretchc.cluster.observe.JetStreamApiError;
-import io.stretchc.nats.JetStreamClient;
-import io.stretchc.nats.JnatsRawStream;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import java.util.Map;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.stretchc.cluster.snapshot.ParsedStreamConfig;
-import java.nio.file.Path;
-import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.cluster.observe.RawHeaders;
-import io.stretchc.cluster.observe.RawMessage;
-import io.stretchc.cluster.observe.RawStream;
-import io.stretchc.recovery.replay.Replay;
-import io.stretchc.recovery.mirroring.ReplayProgress;
-import io.stretchc.recovery.mirroring.ReplayReport;
-import io.stretchc.nats.StreamComparer;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import java.util.concurrent.TimeUnit;
-import java.util.TreeSet;
-import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static io.stretchc.recovery.mirroring.ReplayOutcome.ABANDONED;
 import static io.stretchc.recovery.mirroring.ReplayOutcome.EXPIRED;
 import static io.stretchc.recovery.mirroring.ReplayOutcome.INCOMPLETE;
@@ -47,6 +7,15 @@ import static io.stretchc.recovery.mirroring.ReplayOutcome.PRESENT;
 import static io.stretchc.recovery.mirroring.ReplayOutcome.REPLAYED;
 import static io.stretchc.recovery.mirroring.ReplayOutcome.SUPERSEDED;
 import static io.stretchc.recovery.mirroring.ReplayOutcome.UNACCEPTABLE;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.nats.client.Connection;
 import io.nats.client.KeyValue;
 import io.nats.client.ObjectStore;
@@ -56,16 +25,44 @@ import io.nats.client.api.KeyValueEntry;
 import io.nats.client.api.ObjectInfo;
 import io.nats.client.api.ObjectMeta;
 import io.nats.client.api.ObjectStoreConfiguration;
+import io.stretchc.cluster.observe.ClusterQuery;
+import io.stretchc.cluster.observe.JetStreamApiError;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.observe.RawHeaders;
+import io.stretchc.cluster.observe.RawMessage;
+import io.stretchc.cluster.observe.RawStream;
+import io.stretchc.cluster.snapshot.ParsedStreamConfig;
+import io.stretchc.nats.JetStreamClient;
+import io.stretchc.nats.JnatsRawStream;
+import io.stretchc.nats.StreamComparer;
+import io.stretchc.recovery.mirroring.ReplayProgress;
+import io.stretchc.recovery.mirroring.ReplayReport;
+import io.stretchc.recovery.replay.Replay;
+import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Clock;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterAll;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.AfterParameterizedClassInvocation;
-import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Replays saved messages on a real server. Two accounts stand for the sites: what a test writes in the former primary is
@@ -158,8 +155,9 @@ final class ReplayIT {
     }
 
     private void publishWhenIdIsForgotten(Connection site, String payload, String id) {
-        await().until(() ->
-                !publish(site, "s.a", payload, "Nats-Msg-Id: " + id).path("duplicate").asBoolean());
+        await().until(() -> !publish(site, "s.a", payload, "Nats-Msg-Id: " + id)
+                .path("duplicate")
+                .asBoolean());
     }
 
     /** The run is killed before each of its changes, and after each. */
@@ -192,7 +190,9 @@ final class ReplayIT {
         for (String payload : List.of("a", "b", "c")) {
             publish(former(), "s." + payload, payload, "Nats-Msg-Id: " + payload);
         }
-        update(primary(), config -> config.put("duplicate_window", Duration.ofMillis(100).toNanos()));
+        update(
+                primary(),
+                config -> config.put("duplicate_window", Duration.ofMillis(100).toNanos()));
         save(1);
         assertThat(replayUntilKilled(5)).isTrue();
         assertThat(payloads()).containsExactly("a", "b");
@@ -212,7 +212,10 @@ final class ReplayIT {
         stream = "OLD";
         save(1);
         request(former(), "STREAM.DELETE.OLD", "");
-        request(former(), "STREAM.CREATE.S", "{\"name\": \"S\", " + LOG + ", \"sources\": [{\"name\": \"OLD_TAIL_1\"}]}");
+        request(
+                former(),
+                "STREAM.CREATE.S",
+                "{\"name\": \"S\", " + LOG + ", \"sources\": [{\"name\": \"OLD_TAIL_1\"}]}");
         await().until(() -> raw(former(), "S").find(1).isPresent());
 
         var replay = new Replay(raw(former(), tail()), raw(former(), "S"), DEFAULTS, clock);
@@ -252,7 +255,8 @@ final class ReplayIT {
                 "s.*.* | t.{{splitFromRight(1,2)}}.{{left(2,1)}}"
             })
     void aTransformedSubjectIsNotTransformedAgain(String source, String destination) throws Exception {
-        createInBoth(LOG + ", \"subject_transform\": {\"src\": \"%s\", \"dest\": \"%s\"}".formatted(source, destination));
+        createInBoth(
+                LOG + ", \"subject_transform\": {\"src\": \"%s\", \"dest\": \"%s\"}".formatted(source, destination));
         publish(former(), "s.one-two.three", "payload");
         save(1);
 
@@ -272,7 +276,10 @@ final class ReplayIT {
         publish(primary(), "s.a", "newer");
         save(1);
 
-        assertThat(prepare(DEFAULTS).preview().warnings()).singleElement().asString().contains("max_msgs");
+        assertThat(prepare(DEFAULTS).preview().warnings())
+                .singleElement()
+                .asString()
+                .contains("max_msgs");
         assertThatThrownBy(() -> replay(DEFAULTS)).isInstanceOf(ApplyFailure.class);
         assertThat(progress().through()).isEqualTo(2);
         update(primary(), config -> config.put("max_msgs", 4));
@@ -521,7 +528,8 @@ final class ReplayIT {
     }
 
     private static void request(Connection site, String endpoint, String body) throws Exception {
-        byte[] reply = site.request("$JS.API." + endpoint, body.getBytes(UTF_8)).get().getData();
+        byte[] reply =
+                site.request("$JS.API." + endpoint, body.getBytes(UTF_8)).get().getData();
         assertThat(JetStreamApiError.parse(new String(reply, UTF_8))).isEmpty();
     }
 

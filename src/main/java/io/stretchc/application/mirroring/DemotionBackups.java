@@ -1,11 +1,5 @@
 package io.stretchc.application.mirroring;
 
-import io.stretchc.language.jetstream.ApiValues;
-import java.nio.file.Files;
-import io.stretchc.recovery.mirroring.KeptBackups;
-import io.stretchc.platform.system.OwnerOnly;
-import java.nio.file.Path;
-import java.util.Set;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.application.apply.ApplyBackups;
 import io.stretchc.backups.codec.BackupFile;
@@ -17,10 +11,13 @@ import io.stretchc.backups.store.StreamBackups;
 import io.stretchc.backups.store.Transfer;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.language.jetstream.ApiValues;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.system.AtomicFile;
+import io.stretchc.platform.system.OwnerOnly;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.mirroring.KeptBackups;
 import io.stretchc.recovery.mirroring.StreamChanges;
 import io.stretchc.recovery.run.Call;
 import io.stretchc.recovery.run.Clock;
@@ -29,11 +26,14 @@ import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.StreamAction;
 import io.stretchc.recovery.steps.StreamId;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -183,7 +183,10 @@ final class DemotionBackups implements KeptBackups, AutoCloseable {
                 backup.contents(),
                 backup.sha256());
         Call.Reply reply = ApplyBackups.restore(
-                asMirror, action, connections.accounts(site).transfer(action.stream().account()), sending);
+                asMirror,
+                action,
+                connections.accounts(site).transfer(action.stream().account()),
+                sending);
         if (reply.mayHaveSucceeded()) {
             restored.add(action.stream());
         }

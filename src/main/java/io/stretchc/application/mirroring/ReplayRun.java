@@ -1,32 +1,32 @@
 package io.stretchc.application.mirroring;
 
 import io.stretchc.application.apply.ApplyCluster;
-import io.stretchc.recovery.run.ApplyFailure;
-import java.util.ArrayList;
 import io.stretchc.application.session.CommandExitException;
 import io.stretchc.application.session.Connection;
 import io.stretchc.application.session.Console;
-import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.application.session.ExitCode;
-import io.stretchc.nats.JnatsRawStream;
-import java.util.List;
-import io.stretchc.platform.text.Messages;
 import io.stretchc.application.session.MirroredFile;
-import io.stretchc.recovery.mirroring.MirroredState;
-import io.stretchc.cluster.status.NextStep;
-import java.util.Optional;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.RawStream;
-import io.stretchc.recovery.replay.Replay;
+import io.stretchc.cluster.status.DisplayedArgument;
+import io.stretchc.cluster.status.NextStep;
+import io.stretchc.compiler.mirroring.SiteRoles;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.nats.JnatsRawStream;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.mirroring.MirroredState;
 import io.stretchc.recovery.mirroring.ReplayOutcome;
 import io.stretchc.recovery.mirroring.ReplayReport;
 import io.stretchc.recovery.mirroring.SavedTail;
-import io.stretchc.language.topology.SiteName;
-import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.recovery.mirroring.SiteState;
-import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.mirroring.TailReplay;
+import io.stretchc.recovery.replay.Replay;
+import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.render.mirroring.TextReplay;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 
 /**
@@ -98,7 +98,8 @@ public record ReplayRun(Console console, Connection connection, MirroredFile fil
                 console.printError(Messages.format("cannot replay `%s`\n\n%s", tail.tail(), obstacle.get()));
                 isIncomplete = true;
             } else {
-                ReplayReport preview = prepare(connections, advice.primary(), tail).preview();
+                ReplayReport preview =
+                        prepare(connections, advice.primary(), tail).preview();
                 console.print(new TextReplay(tail, preview).describePreview(advice.primary()));
                 toPublish += preview.count(ReplayOutcome.REPLAYED);
                 replayable.add(tail);

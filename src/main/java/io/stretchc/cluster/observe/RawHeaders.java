@@ -1,8 +1,8 @@
 package io.stretchc.cluster.observe;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
-import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
 
 /**

@@ -1,10 +1,10 @@
 package io.stretchc.cluster.observe;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.language.jetstream.ApiValues;
-import java.util.Base64;
 import java.nio.ByteBuffer;
 import java.time.Instant;
-import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Base64;
 import java.util.Optional;
 
 /** A message of a stream, byte for byte. */
@@ -26,6 +26,8 @@ public record RawMessage(long sequence, String subject, Instant time, RawHeaders
     }
 
     public byte[] payloadBytes() {
-        return payload.array();
+        byte[] bytes = new byte[payload.remaining()];
+        payload.duplicate().get(bytes);
+        return bytes;
     }
 }

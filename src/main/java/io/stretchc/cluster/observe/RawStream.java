@@ -1,13 +1,13 @@
 package io.stretchc.cluster.observe;
 
-import java.util.ArrayDeque;
-import java.util.function.Consumer;
-import java.util.Deque;
-import java.time.Instant;
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** The messages of one stream, byte for byte. Reading creates no consumer, so no limit on consumers can prevent it. */
 public interface RawStream {

@@ -101,7 +101,8 @@ public final class CliCommands {
      * skip what is older than the last message of a stream whose first sequence is above 1 (2.14.11, 2.15.4).
      */
     public String addSource(StreamId stream, String source) {
-        String filter = ShellWord.joinQuoted("-c", "--arg", "name", source, ".config | .sources += [{name: $name, opt_start_seq: 1}]");
+        String filter = ShellWord.joinQuoted(
+                "-c", "--arg", "name", source, ".config | .sources += [{name: $name, opt_start_seq: 1}]");
         return "nats request --no-templates "
                 + ShellWord.joinQuoted(contextOption(stream.account()), "$JS.API.STREAM.UPDATE." + stream.name())
                 + " \"$(" + forStream(stream, "info", List.of("--json")) + " | jq " + filter + ")\"";

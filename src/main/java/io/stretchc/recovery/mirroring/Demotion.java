@@ -83,7 +83,8 @@ final class Demotion {
                 .filter(stream -> names.findExisting(stream.id()).stream().noneMatch(this::hasFailedToElect))
                 .toList();
         for (FormerOrigin former : sites.history().queryEach(ready, stream -> compare(context, stream))) {
-            if (!saving.isSaved(context.site(), former, names.findExisting(former.stream().id()))) {
+            if (!saving.isSaved(
+                    context.site(), former, names.findExisting(former.stream().id()))) {
                 saving.addNextChange(context, names, former, declarationOf(former, declarations), changes);
             }
         }
@@ -128,7 +129,8 @@ final class Demotion {
         return finishInterruptedRun(run, context, InterruptedDemotion.PartialMirrors.KEEP);
     }
 
-    private List<String> finishInterruptedRun(StageRun run, StageContext context, InterruptedDemotion.PartialMirrors partialMirrors)
+    private List<String> finishInterruptedRun(
+            StageRun run, StageContext context, InterruptedDemotion.PartialMirrors partialMirrors)
             throws ApplyFailure, QueryFault, RecorderFault {
         List<String> unmet = new InterruptedDemotion(sites, listener, partialMirrors).restore(run, context);
         if (unmet.isEmpty() && context.formerOrigins().isEmpty()) {
@@ -170,7 +172,8 @@ final class Demotion {
 
     private List<SiteStream> firstBatch(List<SiteStream> streams) {
         SiteStream first = streams.get(0);
-        long maxSize = MAX_SIZE_RATIO * Math.max(SMALL_STREAM_BYTES, first.stored().bytes());
+        long maxSize =
+                MAX_SIZE_RATIO * Math.max(SMALL_STREAM_BYTES, first.stored().bytes());
         var batch = new ArrayList<SiteStream>();
         long bytes = 0;
         for (SiteStream stream : streams) {
@@ -283,17 +286,22 @@ final class Demotion {
 
         /** The comparison reads from the leaders, so it misses what only a follower has. */
         private void requireCompleteLeader(SiteName site, StreamId id) throws ApplyFailure, QueryFault {
-            ReplicaAgreement replicas = context.state().find(site, id).orElseThrow().stored().replicas();
+            ReplicaAgreement replicas =
+                    context.state().find(site, id).orElseThrow().stored().replicas();
             if (replicas == ReplicaAgreement.UNKNOWN) {
                 throw QueryFault.lost(
                         new MirrorObstacle(id, MirrorObstacle.Kind.REPLICAS_NOT_COMPARED, site.text()).describe());
             }
             if (replicas == ReplicaAgreement.LEADER_INCOMPLETE) {
-                throw ApplyFailure.refused(ApplyFailure.Reason.REPLICA_DAMAGED, """
+                throw ApplyFailure.refused(
+                        ApplyFailure.Reason.REPLICA_DAMAGED,
+                        """
                         stream `%s` was not replaced with a mirror: its leader in site `%s` lacks messages
 
                         Repair that replica with %s, and apply that plan. Then run this command again.""",
-                        id, site, SuggestedCommands.plan("--in-site", List.of(site)));
+                        id,
+                        site,
+                        SuggestedCommands.plan("--in-site", List.of(site)));
             }
         }
 
@@ -336,7 +344,9 @@ final class Demotion {
                 SiteStream stream = streamOf.apply(items.get(i));
                 attempts.get(i).fault().ifPresent(fault -> delay(stream, fault));
             }
-            return attempts.stream().flatMap(attempt -> attempt.result().stream()).toList();
+            return attempts.stream()
+                    .flatMap(attempt -> attempt.result().stream())
+                    .toList();
         }
 
         private void delay(SiteStream stream, QueryFault cause) {

@@ -1,17 +1,17 @@
 package io.stretchc.recovery.mirroring;
 
-import io.stretchc.recovery.steps.Backup;
-import io.stretchc.recovery.run.ApplyFailure;
-import java.util.List;
-import io.stretchc.platform.text.Messages;
-import java.util.Optional;
-import io.stretchc.recovery.run.ProgressListener;
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.recovery.run.Recorder.RecorderFault;
-import io.stretchc.language.topology.SiteName;
 import io.stretchc.compiler.mirroring.StreamForms;
-import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.run.ProgressListener;
+import io.stretchc.recovery.run.Recorder.RecorderFault;
+import io.stretchc.recovery.steps.Backup;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.List;
+import java.util.Optional;
 
 /** Restores the streams that an interrupted demotion has deleted, so that they need not be copied between the sites. */
 record InterruptedDemotion(Sites sites, ProgressListener listener, PartialMirrors partialMirrors) {
@@ -29,7 +29,9 @@ record InterruptedDemotion(Sites sites, ProgressListener listener, PartialMirror
             Optional<SiteStream> origin = context.there(declared).filter(stream -> !stream.isMirror());
             if (declared.isMirrored()
                     && origin.isPresent()
-                    && context.here(declared).filter(stream -> !stream.isMirror()).isEmpty()) {
+                    && context.here(declared)
+                            .filter(stream -> !stream.isMirror())
+                            .isEmpty()) {
                 addChange(context, declared, origin.get(), changes);
             }
         }
@@ -50,12 +52,9 @@ record InterruptedDemotion(Sites sites, ProgressListener listener, PartialMirror
             return;
         }
         if (!fits(context.otherSite(), origin, end)) {
-            listener.say("  "
-                    + Messages.format(
-                            """
+            listener.say("  " + Messages.format("""
                             Warning: the primary has lost messages of `%s` since the interrupted run, so its backup cannot \
-                            become the mirror. That backup may be their last copy, and is kept in %s.""",
-                            id, Messages.escapeControls(backups.setAside(id))));
+                            become the mirror. That backup may be their last copy, and is kept in %s.""", id, Messages.escapeControls(backups.setAside(id))));
         } else if (mirror != null && !mirror.hasOriginContact()) {
             // A server waits some seconds for the rest of a restore. Its failure could end the next one.
             changes.waitFor(Messages.format("the interrupted restore of `%s` has not ended", id));
@@ -64,11 +63,13 @@ record InterruptedDemotion(Sites sites, ProgressListener listener, PartialMirror
         }
     }
 
-    private void addRestore(StageContext context, StreamSpec declared, StreamChanges.Builder changes) throws QueryFault {
+    private void addRestore(StageContext context, StreamSpec declared, StreamChanges.Builder changes)
+            throws QueryFault {
         var id = StreamId.of(declared);
         Optional<Backup> backup = sites.keptBackups().verify(id);
         if (backup.isEmpty()) {
-            listener.say("  " + Messages.format("The backup of `%s` is damaged, so the stream is copied from the primary.", id));
+            listener.say("  "
+                    + Messages.format("The backup of `%s` is damaged, so the stream is copied from the primary.", id));
             sites.keptBackups().discard(id);
             return;
         }

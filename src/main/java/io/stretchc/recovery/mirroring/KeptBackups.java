@@ -1,11 +1,10 @@
 package io.stretchc.recovery.mirroring;
 
+import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.recovery.steps.Backup;
+import io.stretchc.recovery.steps.StreamId;
 import java.time.Instant;
 import java.util.Optional;
-import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.language.topology.SiteName;
-import io.stretchc.recovery.steps.StreamId;
 
 /** The backups that a demotion has taken and not restored, also those of an interrupted run. */
 public interface KeptBackups {

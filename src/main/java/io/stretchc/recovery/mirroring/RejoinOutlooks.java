@@ -1,7 +1,7 @@
 package io.stretchc.recovery.mirroring;
 
-import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.plan.warning.MirroringWarning;
 import io.stretchc.recovery.steps.StreamId;
@@ -67,7 +67,9 @@ record RejoinOutlooks(StageContext context, StreamHistory history, PlanDraft dra
         StreamId id = former.stream().id();
         Optional<StoredMessage> last = history.findLast(context.site(), id);
         for (SiteStream tail : names.findExisting(id)) {
-            if (!tail.isParked() || (tail.hasLeader() && history.findLast(context.site(), tail.id()).equals(last))) {
+            if (!tail.isParked()
+                    || (tail.hasLeader()
+                            && history.findLast(context.site(), tail.id()).equals(last))) {
                 return tail.id();
             }
         }

@@ -1,13 +1,13 @@
 package io.stretchc.recovery.mirroring;
 
-import java.util.stream.Collectors;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.SortedMap;
-import java.util.stream.Stream;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * How far the messages of a {@link SavedTail} were replayed. It is recorded in the metadata of that stream, which no

@@ -1,20 +1,20 @@
 package io.stretchc.recovery.mirroring;
 
-import java.util.stream.Collectors;
-import java.util.Comparator;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.platform.hash.Sha256;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.text.Messages;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.stretchc.platform.hash.Sha256;
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
-import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.steps.StreamId;
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The messages that only the former origin of a stream had.

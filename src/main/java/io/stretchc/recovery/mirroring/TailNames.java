@@ -1,14 +1,14 @@
 package io.stretchc.recovery.mirroring;
 
+import io.stretchc.recovery.steps.StreamId;
 import java.util.ArrayList;
-import java.util.stream.Collectors;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import io.stretchc.recovery.steps.StreamId;
 
 /**
  * The names under which a site saves unmirrored messages in the current epoch. A site can rejoin more than once in an epoch,
@@ -45,7 +45,8 @@ final class TailNames {
                 .map(number -> SavedTail.idOf(stream, context.roles().epoch(), number))
                 .filter(tail -> !declared.contains(tail)
                         && context.topology().sites().stream()
-                                .allMatch(site -> context.state().find(site, tail).isEmpty()))
+                                .allMatch(
+                                        site -> context.state().find(site, tail).isEmpty()))
                 .findFirst()
                 .orElseThrow();
     }

@@ -1,20 +1,20 @@
 package io.stretchc.recovery.mirroring;
 
-import io.stretchc.language.jetstream.ApiValues;
-import io.stretchc.cluster.status.DisplayedArgument;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.stretchc.platform.json.JsonText;
-import java.util.Optional;
-import java.util.stream.Stream;
+import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.cluster.status.NextStep;
 import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.mirroring.SiteView;
+import io.stretchc.language.jetstream.ApiValues;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamName;
+import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.manual.CliCommands;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The commands with which an operator replays saved messages, and deletes those that were replayed.

@@ -1,23 +1,23 @@
 package io.stretchc.recovery.mirroring;
 
-import io.stretchc.language.topology.AccountName;
-import io.stretchc.recovery.run.ApplyFailure;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.compiler.mirroring.StreamForms;
 import io.stretchc.language.jetstream.DeclaredSettings;
+import io.stretchc.language.topology.AccountName;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.language.topology.StreamName;
+import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.run.ProgressListener;
+import io.stretchc.recovery.steps.StreamId;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import io.stretchc.platform.text.Messages;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.OptionalLong;
-import io.stretchc.recovery.run.ProgressListener;
-import io.stretchc.cluster.observe.QueryFault;
 import java.util.Set;
-import io.stretchc.language.topology.SiteName;
-import io.stretchc.compiler.mirroring.StreamForms;
-import io.stretchc.recovery.steps.StreamId;
-import io.stretchc.language.topology.StreamName;
-import io.stretchc.language.topology.StreamSpec;
 
 /**
  * Saves the messages that only a former origin has with a local mirror, which keeps their sequences and times. It then
@@ -54,7 +54,10 @@ final class TailSaving {
     private boolean hasAllMessages(SiteName site, FormerOrigin former, SiteStream tail) throws QueryFault {
         StreamId id = former.stream().id();
         var comparison = new Comparison(
-                tail.id(), former.firstUnmirrored().orElseThrow(), former.stream().stored(), tail.stored());
+                tail.id(),
+                former.firstUnmirrored().orElseThrow(),
+                former.stream().stored(),
+                tail.stored());
         Boolean result = compared.get(comparison);
         if (result == null) {
             OptionalLong messages = sites.countIfSaved(site, id, comparison.firstSequence(), tail.id());

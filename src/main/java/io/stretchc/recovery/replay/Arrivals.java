@@ -1,21 +1,21 @@
 package io.stretchc.recovery.replay;
 
-import java.util.ArrayList;
-import java.time.Duration;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.RawMessage;
 import io.stretchc.cluster.observe.RawStream;
-import io.stretchc.recovery.mirroring.ReplayProgress;
-import java.util.Set;
-import java.nio.charset.StandardCharsets;
 import io.stretchc.cluster.snapshot.StoredMessage;
+import io.stretchc.recovery.mirroring.ReplayProgress;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out from the messages of the primary which saved ones it has: because they were mirrored after all, an earlier run
@@ -54,8 +54,7 @@ final class Arrivals {
 
     /** Reads everything that the primary has stored since the time of the first saved message. */
     void readSince(MessageOutline first) throws QueryFault {
-        long byTime = destination
-                .stream()
+        long byTime = destination.stream()
                 .findSince(first.originalTime().minus(duplicateWindow()))
                 .map(RawMessage::sequence)
                 .orElse(Long.MAX_VALUE);
@@ -64,8 +63,7 @@ final class Arrivals {
     }
 
     void read(String filter, long firstSequence) throws QueryFault {
-        destination
-                .stream()
+        destination.stream()
                 .read(filter, firstSequence, destination.lastSequence())
                 .forEachRemaining(message -> note(MessageOutline.of(message)));
     }

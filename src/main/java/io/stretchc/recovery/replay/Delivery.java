@@ -1,18 +1,18 @@
 package io.stretchc.recovery.replay;
 
-import io.stretchc.recovery.run.ApplyFailure;
-import io.stretchc.recovery.run.Clock;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.cluster.observe.ClusterQuery;
-import java.time.Duration;
 import io.stretchc.cluster.observe.ErrorCode;
 import io.stretchc.cluster.observe.JetStreamApiError;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import java.util.Optional;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.RawHeaders;
 import io.stretchc.cluster.observe.RawMessage;
 import io.stretchc.cluster.observe.RawStream;
+import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.run.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Publishes one message at a time, and reads it back. With several under way, the server could reject one and store the

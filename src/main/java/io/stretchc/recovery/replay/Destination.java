@@ -1,19 +1,19 @@
 package io.stretchc.recovery.replay;
 
-import io.stretchc.language.jetstream.ApiValues;
-import java.util.ArrayList;
-import io.stretchc.recovery.run.Clock;
-import java.time.Duration;
-import java.time.Instant;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.stretchc.platform.json.JsonText;
-import java.util.List;
-import java.util.Optional;
-import io.stretchc.cluster.snapshot.ParsedStreamConfig;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.RawHeaders;
 import io.stretchc.cluster.observe.RawStream;
+import io.stretchc.cluster.snapshot.ParsedStreamConfig;
+import io.stretchc.language.jetstream.ApiValues;
 import io.stretchc.language.topology.StreamName;
+import io.stretchc.platform.json.JsonText;
+import io.stretchc.recovery.run.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 /** The stream in the primary that receives the saved messages, as it was when the replay was prepared. */
 final class Destination {

@@ -1,17 +1,17 @@
 package io.stretchc.recovery.replay;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import java.util.HashMap;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.stretchc.language.jetstream.Subjects;
 import io.stretchc.platform.json.JsonText;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Matcher;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import io.stretchc.language.jetstream.Subjects;
 
 /** Finds the subject to publish to, so that the {@code subject_transform} of a stream stores a message on a given one. */
 final class InverseTransform {

@@ -1,14 +1,14 @@
 package io.stretchc.recovery.replay;
 
-import io.stretchc.language.jetstream.ApiValues;
-import java.nio.ByteBuffer;
-import java.time.Instant;
-import java.security.MessageDigest;
-import java.util.Optional;
 import io.stretchc.cluster.observe.RawHeaders;
 import io.stretchc.cluster.observe.RawMessage;
+import io.stretchc.language.jetstream.ApiValues;
 import io.stretchc.platform.hash.Sha256;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.time.Instant;
+import java.util.Optional;
 
 /**
  * A message with a hash in place of its payload.
@@ -33,7 +33,7 @@ record MessageOutline(long sequence, String subject, Instant time, RawHeaders he
                 message.subject(),
                 message.time(),
                 message.headers(),
-                message.payloadBytes().length,
+                message.payload().remaining(),
                 ByteBuffer.wrap(digest.digest(message.payloadBytes())).getLong());
     }
 

@@ -1,25 +1,26 @@
 package io.stretchc.recovery.replay;
 
-import java.time.Duration;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.cluster.observe.RawHeaders;
-import io.stretchc.recovery.mirroring.ReplayOutcome;
-import java.util.Set;
-import java.util.stream.Stream;
-import java.util.function.UnaryOperator;
 import static io.stretchc.recovery.replay.MessageOutline.ID;
 import static io.stretchc.recovery.replay.MessageOutline.KV_OPERATION;
 import static io.stretchc.recovery.replay.MessageOutline.MARK;
 import static io.stretchc.recovery.replay.MessageOutline.ROLLUP;
 import static io.stretchc.recovery.replay.MessageOutline.SOURCE;
 import static io.stretchc.recovery.replay.MessageOutline.TTL;
+
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.observe.RawHeaders;
+import io.stretchc.recovery.mirroring.ReplayOutcome;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Decides whether a saved message that the primary lacks is published, and with which headers. */
 final class MessageRules {

@@ -1,19 +1,20 @@
 package io.stretchc.recovery.replay;
 
 import io.stretchc.cluster.snapshot.StoredMessage;
-import io.stretchc.language.topology.Age;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /** The header {@code Nats-TTL}: a number of seconds, a duration in the notation of Go, or {@code never}. */
 final class MessageTtl {
     private MessageTtl() {}
 
     static boolean isNever(MessageOutline message) {
-        return message.headers().find(MessageOutline.TTL).filter("never"::equalsIgnoreCase).isPresent();
+        return message.headers()
+                .find(MessageOutline.TTL)
+                .filter("never"::equalsIgnoreCase)
+                .isPresent();
     }
 
     /** Returns when a message expires by its header; empty if it does not. */

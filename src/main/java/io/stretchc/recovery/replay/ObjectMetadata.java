@@ -1,14 +1,14 @@
 package io.stretchc.recovery.replay;
 
-import java.util.Base64;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.stretchc.platform.json.JsonText;
-import java.util.regex.Matcher;
-import java.util.Optional;
-import java.util.regex.Pattern;
 import io.stretchc.cluster.observe.RawMessage;
-import java.nio.charset.StandardCharsets;
 import io.stretchc.language.jetstream.Subjects;
+import io.stretchc.platform.json.JsonText;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The message that describes an object in an object store.

@@ -1,23 +1,23 @@
 package io.stretchc.recovery.replay;
 
-import io.stretchc.recovery.run.ApplyFailure;
-import java.util.ArrayList;
-import io.stretchc.recovery.run.Clock;
-import java.time.Duration;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import java.util.Map;
-import io.stretchc.platform.text.Messages;
-import java.util.NavigableMap;
-import java.util.NavigableSet;
-import java.util.Optional;
-import io.stretchc.cluster.snapshot.ParsedStreamConfig;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.RawMessage;
 import io.stretchc.cluster.observe.RawStream;
+import io.stretchc.cluster.snapshot.ParsedStreamConfig;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.mirroring.ReplayOutcome;
 import io.stretchc.recovery.mirroring.ReplayProgress;
 import io.stretchc.recovery.mirroring.ReplayReport;
+import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.run.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -79,7 +79,8 @@ public final class Replay {
             }
         });
         destination = new Destination(primary, clock);
-        arrivals = new Arrivals(destination, info.path("config").path("name").asText(), messages, earlierRun.orElse(null));
+        arrivals =
+                new Arrivals(destination, info.path("config").path("name").asText(), messages, earlierRun.orElse(null));
         rules = new MessageRules(destination, arrivals, messages, choices);
         objects = new SavedObjects(
                 destination, arrivals, rules, destination.isObjectStore() ? described : List.of(), choices);
@@ -201,7 +202,11 @@ public final class Replay {
 
     /** Returns the decision that took effect: the primary can change between a decision and its publication. */
     private ReplayDecision publish(
-            RawMessage content, MessageOutline message, ReplayDecision.Publish first, ReplayReport report, Listener listener)
+            RawMessage content,
+            MessageOutline message,
+            ReplayDecision.Publish first,
+            ReplayReport report,
+            Listener listener)
             throws ApplyFailure, QueryFault {
         ReplayDecision decision = first;
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
@@ -215,7 +220,8 @@ public final class Replay {
             Delivery.Result result = delivery.deliver(content, publish);
             if (result instanceof Delivery.Result.Rejected rejected) {
                 record(listener, 0);
-                throw stopped(message, Messages.sanitizeSentence(rejected.error().description()));
+                throw stopped(
+                        message, Messages.sanitizeSentence(rejected.error().description()));
             } else if (result instanceof Delivery.Result.Duplicate duplicate) {
                 decision = isIdOfOther(duplicate.holder(), message)
                         ? rules.withOtherId(message, publish)
@@ -258,8 +264,9 @@ public final class Replay {
     private void record(Listener listener, long unmarked) throws ApplyFailure, QueryFault {
         listener.beforeRecord(pending.size());
         NavigableSet<Long> leftOut = pending.headSet(through, true);
-        saved.updateMetadata(new ReplayProgress(through, leftOut.size(), toRanges(leftOut), delivery.lastSequence(), unmarked)
-                .toMetadata());
+        saved.updateMetadata(
+                new ReplayProgress(through, leftOut.size(), toRanges(leftOut), delivery.lastSequence(), unmarked)
+                        .toMetadata());
         recordedNanos = clock.nanos();
     }
 

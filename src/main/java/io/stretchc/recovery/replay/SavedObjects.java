@@ -1,20 +1,20 @@
 package io.stretchc.recovery.replay;
 
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.observe.RawHeaders;
+import io.stretchc.language.topology.StreamName;
+import io.stretchc.platform.hash.Sha256;
+import io.stretchc.recovery.mirroring.ReplayOutcome;
+import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.security.MessageDigest;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.cluster.observe.RawHeaders;
-import io.stretchc.recovery.mirroring.ReplayOutcome;
-import io.stretchc.platform.hash.Sha256;
 import java.util.stream.Stream;
-import io.stretchc.language.topology.StreamName;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides for the messages of an object store, one object at a time. An object consists of chunks, and of the metadata
@@ -42,7 +42,12 @@ final class SavedObjects {
 
     private @Nullable List<ObjectMetadata> inPrimary;
 
-    SavedObjects(Destination destination, Arrivals arrivals, MessageRules rules, List<ObjectMetadata> saved, Replay.Choices choices) {
+    SavedObjects(
+            Destination destination,
+            Arrivals arrivals,
+            MessageRules rules,
+            List<ObjectMetadata> saved,
+            Replay.Choices choices) {
         this.choices = choices;
         this.destination = destination;
         this.arrivals = arrivals;
@@ -80,8 +85,7 @@ final class SavedObjects {
     ReplayDecision decide(MessageOutline message) throws QueryFault {
         ObjectMetadata described = bySequence.get(message.sequence());
         if (described != null) {
-            ReplayOutcome ofChunks =
-                    described.isDeleted() ? ReplayOutcome.REPLAYED : decideForChunks(described);
+            ReplayOutcome ofChunks = described.isDeleted() ? ReplayOutcome.REPLAYED : decideForChunks(described);
             return ofChunks.isLeftOut() ? new ReplayDecision.Skip(ofChunks) : decideForMetadata(described);
         }
         ObjectMetadata owner = byChunkSubject.get(message.subject());
@@ -94,7 +98,8 @@ final class SavedObjects {
         if (outcome == null) {
             outcome = decideForMetadata(object).outcome();
             long missing = missingChunks.getOrDefault(object.chunkSubject(), 0L);
-            if (!outcome.isLeftOut() && destination.stream().count(object.chunkSubject()) + missing != object.chunks()) {
+            if (!outcome.isLeftOut()
+                    && destination.stream().count(object.chunkSubject()) + missing != object.chunks()) {
                 outcome = ReplayOutcome.INCOMPLETE;
             }
             chunkOutcomes.put(object.chunkSubject(), outcome);
@@ -104,8 +109,7 @@ final class SavedObjects {
 
     private ReplayDecision decideForMetadata(ObjectMetadata object) throws QueryFault {
         MessageOutline message = object.message();
-        Optional<ObjectMetadata> previous = destination
-                .stream()
+        Optional<ObjectMetadata> previous = destination.stream()
                 .findLast(message.subject())
                 .flatMap(ObjectMetadata::of)
                 .filter(found -> !found.isDeleted());
@@ -155,9 +159,11 @@ final class SavedObjects {
             var objects = new ArrayList<ObjectMetadata>();
             String allMetadata =
                     new StreamName(destination.name()).bucketSubjects().get(1);
-            destination
-                    .stream()
-                    .read(allMetadata, 1, Destination.lastSequenceIn(destination.stream().readInfo()))
+            destination.stream()
+                    .read(
+                            allMetadata,
+                            1,
+                            Destination.lastSequenceIn(destination.stream().readInfo()))
                     .forEachRemaining(message -> ObjectMetadata.of(message).ifPresent(objects::add));
             inPrimary = objects;
         }
@@ -171,8 +177,7 @@ final class SavedObjects {
             return true;
         }
         MessageDigest hash = Sha256.newDigest();
-        destination
-                .stream()
+        destination.stream()
                 .read(object.chunkSubject(), 1, Long.MAX_VALUE - 1)
                 .forEachRemaining(chunk -> hash.update(chunk.payloadBytes()));
         return object.matches(hash.digest());

@@ -1,18 +1,18 @@
 package io.stretchc.recovery.run;
 
-import java.util.HashSet;
-import org.jspecify.annotations.Nullable;
-import io.stretchc.recovery.steps.Trait;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ConsumerAction;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.recovery.steps.Trait;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Consecutive steps of a plan that may run at the same time, divided into chains. The steps of a chain run one after

@@ -1,12 +1,12 @@
 package io.stretchc.render.mirroring;
 
-import java.util.stream.Collectors;
-import java.util.List;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.mirroring.ReplayOutcome;
 import io.stretchc.recovery.mirroring.ReplayReport;
 import io.stretchc.recovery.mirroring.SavedTail;
-import io.stretchc.language.topology.SiteName;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /** What {@code stretchc replay} would do, and has done, with one saved stream. */
 public record TextReplay(SavedTail tail, ReplayReport report) {

@@ -1,31 +1,32 @@
 package io.stretchc.recovery.mirroring;
 
-import io.stretchc.compiler.mirroring.StreamForms;
-import io.stretchc.compiler.compile.StreamRequest;
-import io.stretchc.language.topology.StreamSpec;
-import io.stretchc.recovery.run.ApplyFailure;
-import java.util.ArrayList;
-import io.stretchc.recovery.steps.Backup;
-import java.util.HashMap;
-import java.time.Instant;
-import java.util.List;
-import io.stretchc.recovery.plan.context.Lists;
-import java.util.Map;
-import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.language.topology.SiteName;
-import io.stretchc.recovery.steps.StreamAction;
-import io.stretchc.recovery.steps.StreamId;
-import io.stretchc.language.diag.StretchcException;
-import org.junit.jupiter.api.Test;
-import java.util.TreeMap;
-import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
 import static io.stretchc.recovery.mirroring.ModelSites.EAST;
 import static io.stretchc.recovery.mirroring.ModelSites.ORDERS;
 import static io.stretchc.recovery.mirroring.ModelSites.SETTINGS;
 import static io.stretchc.recovery.mirroring.ModelSites.WEST;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.compiler.compile.StreamRequest;
+import io.stretchc.compiler.mirroring.StreamForms;
+import io.stretchc.language.diag.StretchcException;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.steps.Backup;
+import io.stretchc.recovery.steps.StreamAction;
+import io.stretchc.recovery.steps.StreamId;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DemotionTest {
     private static final StreamId ORDERS_TAIL = SavedTail.idOf(ORDERS, 1);
@@ -41,7 +42,9 @@ class DemotionTest {
         operator.sites.publish(EAST, ORDERS);
         Instant split = operator.sites.get(EAST, ORDERS).messages.lastEntry().getValue();
 
-        assertThat(operator.plan().plan().outlooks()).extracting(StreamOutlook::savedIn).containsExactly("ORDERS_TAIL_1_2");
+        assertThat(operator.plan().plan().outlooks())
+                .extracting(StreamOutlook::savedIn)
+                .containsExactly("ORDERS_TAIL_1_2");
         operator.settle();
 
         assertThat(operator.sites.get(EAST, ORDERS_TAIL).messages).isEqualTo(first);

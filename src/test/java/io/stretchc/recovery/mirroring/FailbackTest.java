@@ -1,6 +1,5 @@
 package io.stretchc.recovery.mirroring;
 
-import java.util.OptionalInt;
 import static io.stretchc.recovery.mirroring.ModelSites.EAST;
 import static io.stretchc.recovery.mirroring.ModelSites.ORDERS;
 import static io.stretchc.recovery.mirroring.ModelSites.SETTINGS;
@@ -18,6 +17,7 @@ import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -145,7 +145,8 @@ class FailbackTest {
         operator.sites.hook = step -> {};
         operator.settle();
         assertThat(operator.sites.get(EAST, tail).messages).hasSize(2);
-        assertThat(operator.sites.get(EAST, SavedTail.idOf(last, 1, 2)).messages).hasSize(3);
+        assertThat(operator.sites.get(EAST, SavedTail.idOf(last, 1, 2)).messages)
+                .hasSize(3);
     }
 
     @Test

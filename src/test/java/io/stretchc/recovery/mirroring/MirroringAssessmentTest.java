@@ -281,7 +281,9 @@ final class MirroringAssessmentTest {
                         "audit", sites.origin().consumers.get(1).startingAt(1).configOfCopy(NOW));
 
         assertProblems(sites, Kind.CONSUMER_POLICY_REPLACED, Kind.UNSUPPORTED);
-        assertThat(sites.status().mirroring().mirrors()).extracting(MirrorStatus::state).containsOnlyOnce(State.UNSUPPORTED);
+        assertThat(sites.status().mirroring().mirrors())
+                .extracting(MirrorStatus::state)
+                .containsOnlyOnce(State.UNSUPPORTED);
     }
 
     @ParameterizedTest

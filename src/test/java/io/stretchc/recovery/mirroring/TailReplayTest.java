@@ -1,23 +1,24 @@
 package io.stretchc.recovery.mirroring;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import io.stretchc.platform.json.JsonText;
-import java.util.List;
-import io.stretchc.cluster.status.NextStep;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.stretchc.cluster.observe.QueryFault;
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
-import io.stretchc.compiler.mirroring.StreamForms;
-import io.stretchc.recovery.steps.StreamId;
-import org.junit.jupiter.api.Test;
-import java.util.TreeMap;
-import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
 import static io.stretchc.recovery.mirroring.StatusFixture.EAST;
 import static io.stretchc.recovery.mirroring.StatusFixture.ORDERS;
 import static io.stretchc.recovery.mirroring.StatusFixture.WEST;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.status.NextStep;
+import io.stretchc.compiler.mirroring.StreamForms;
+import io.stretchc.platform.json.JsonText;
+import io.stretchc.recovery.steps.StreamId;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TailReplayTest {
     private static final StreamId TAIL = SavedTail.idOf(ORDERS, 1);
@@ -52,7 +53,9 @@ class TailReplayTest {
     @Test
     void aTailOfAnEarlierVersionIsFoundButNoOtherStreamWithSuchAName() {
         tail.config.remove("metadata");
-        assertThat(SavedTail.findAll(sites.state())).extracting(SavedTail::stream).containsExactly(ORDERS);
+        assertThat(SavedTail.findAll(sites.state()))
+                .extracting(SavedTail::stream)
+                .containsExactly(ORDERS);
 
         tail.config.remove("description");
         assertThat(SavedTail.findAll(sites.state())).isEmpty();
@@ -63,7 +66,11 @@ class TailReplayTest {
         assertThat(manualCommands())
                 .map(command -> command.replaceFirst(" (--|t[.]yaml).*", ""))
                 .containsExactly(
-                        "nats stream backup", "nats stream restore", "nats request", "stretchc apply", "stretchc replay");
+                        "nats stream backup",
+                        "nats stream restore",
+                        "nats request",
+                        "stretchc apply",
+                        "stretchc replay");
         assertThat(manualCommands().get(2)).contains("opt_start_seq: 1");
     }
 
@@ -96,9 +103,7 @@ class TailReplayTest {
                 .map(StreamId::name)
                 .toList();
 
-        assertThat(names)
-                .doesNotHaveDuplicates()
-                .allMatch(name -> name.getBytes(StandardCharsets.UTF_8).length <= 255);
+        assertThat(names).doesNotHaveDuplicates().allMatch(name -> name.getBytes(StandardCharsets.UTF_8).length <= 255);
     }
 
     private List<String> advice() throws QueryFault {

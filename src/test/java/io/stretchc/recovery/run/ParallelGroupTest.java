@@ -1,13 +1,13 @@
 package io.stretchc.recovery.run;
 
-import io.stretchc.recovery.steps.Backup;
-import io.stretchc.recovery.steps.DeleteStream;
-import io.stretchc.recovery.steps.StreamAction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.recovery.simulate.BarePlans;
 import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.Backup;
+import io.stretchc.recovery.steps.DeleteStream;
 import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StreamAction;
 import io.stretchc.recovery.steps.StreamAction.MoveStream;
 import io.stretchc.recovery.steps.StreamAction.ResumeSourcing;
 import io.stretchc.recovery.steps.StreamId;
