@@ -33,6 +33,7 @@ final class MessageTtl {
 
     private static long toSeconds(String text) {
         byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
-        return StoredMessage.durationOfTtl(new String(bytes, StandardCharsets.UTF_8)).toSeconds();
+        return StoredMessage.durationOfTtl(new String(bytes, StandardCharsets.UTF_8))
+                .toSeconds();
     }
 }
