@@ -1,7 +1,5 @@
 package io.stretchc.nats;
 
-import io.nats.client.api.ConsumerInfo;
-import io.stretchc.cluster.observe.ErrorCode;
 import io.nats.client.ConsumerContext;
 import io.nats.client.FetchConsumeOptions;
 import io.nats.client.FetchConsumer;
@@ -10,7 +8,9 @@ import io.nats.client.JetStreamStatusCheckedException;
 import io.nats.client.Message;
 import io.nats.client.api.AckPolicy;
 import io.nats.client.api.ConsumerConfiguration;
+import io.nats.client.api.ConsumerInfo;
 import io.nats.client.api.DeliverPolicy;
+import io.stretchc.cluster.observe.ErrorCode;
 import io.stretchc.platform.system.Threads;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -84,7 +84,9 @@ final class MessageScan implements AutoCloseable {
         // The server gives each consumer its `max_request_batch`, and serves no larger request.
         long maxBatch = created.getConsumerConfiguration().getMaxBatch();
         batchOptions = FetchConsumeOptions.builder()
-                .max(BYTES_IN_FLIGHT / concurrentScans, maxBatch > 0 ? (int) Math.min(maxBatch, BATCH_MESSAGES) : BATCH_MESSAGES)
+                .max(
+                        BYTES_IN_FLIGHT / concurrentScans,
+                        maxBatch > 0 ? (int) Math.min(maxBatch, BATCH_MESSAGES) : BATCH_MESSAGES)
                 .expiresIn(TIMEOUT.toMillis())
                 .build();
     }

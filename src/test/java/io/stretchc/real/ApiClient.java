@@ -1,20 +1,20 @@
 package io.stretchc.real;
 
-import java.util.ArrayList;
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import java.time.Duration;
-import io.stretchc.cluster.observe.ErrorCode;
-import com.fasterxml.jackson.databind.JsonNode;
-import io.stretchc.platform.json.JsonText;
-import java.util.List;
-import java.util.Objects;
-import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.nats.client.Connection;
 import io.nats.client.Message;
 import io.nats.client.Subscription;
 import io.nats.client.impl.Headers;
+import io.stretchc.cluster.observe.ErrorCode;
+import io.stretchc.platform.json.JsonText;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 
 /** A client that speaks the JetStream API itself, so that it sees every field and every status. */
 record ApiClient(TestClient client) implements AutoCloseable {

@@ -1,17 +1,18 @@
 package io.stretchc.real;
 
-import java.util.ArrayList;
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import java.util.stream.Collectors;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
-import java.util.TreeSet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.nats.client.Message;
 import io.nats.client.Subscription;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A consumer of the stream {@code EVENTS} that has a supported setting, and what its clients can expect because of it.
@@ -28,17 +29,22 @@ record ConsumerCase(String row, String settings, Predicate<Event> receives, Beha
     static final List<ConsumerCase> ALL = List.of(
             of("durable_name", "", Reader::drain),
             of("description", "description: Billing", Reader::drain),
+            new ConsumerCase("filter_subject", "filter_subject: events.a", event -> event.isOn("a"), Reader::drain),
             new ConsumerCase(
-                    "filter_subject", "filter_subject: events.a", event -> event.isOn("a"), Reader::drain),
-            new ConsumerCase(
-                    "filter_subjects", "filter_subjects: [events.b, events.c]", event -> !event.isOn("a"), Reader::drain),
+                    "filter_subjects",
+                    "filter_subjects: [events.b, events.c]",
+                    event -> !event.isOn("a"),
+                    Reader::drain),
             of("deliver_policy", "deliver_policy: all", Reader::drain),
             new ConsumerCase(
                     "opt_start_seq",
                     "deliver_policy: by_start_sequence, opt_start_seq: 2",
                     event -> event.sequence() >= 2,
                     Reader::drain),
-            of("opt_start_time", "deliver_policy: by_start_time, opt_start_time: \"2020-01-01T00:00:00Z\"", Reader::drain),
+            of(
+                    "opt_start_time",
+                    "deliver_policy: by_start_time, opt_start_time: \"2020-01-01T00:00:00Z\"",
+                    Reader::drain),
             of("ack_policy", "ack_policy: all", Reader::drain),
             of("ack_wait", "ack_wait: 500ms", ConsumerCase::redelivers),
             of("max_deliver", "max_deliver: 2", ConsumerCase::givesUp),
@@ -46,11 +52,16 @@ record ConsumerCase(String row, String settings, Predicate<Event> receives, Beha
             of("max_ack_pending", "max_ack_pending: 1", ConsumerCase::deliversOneAtATime),
             of("replay_policy", "replay_policy: original", Reader::drain),
             of("sample_freq", "sample_freq: \"100\"", ConsumerCase::samples),
-            of("headers_only", "headers_only: true", reader -> assertThat(reader.drain())
-                    .allMatch(message -> message.getData().length == 0)),
+            of(
+                    "headers_only",
+                    "headers_only: true",
+                    reader -> assertThat(reader.drain()).allMatch(message -> message.getData().length == 0)),
             of("max_waiting", "max_waiting: 1", Reader::drain),
             of("max_batch", "max_batch: 3", reader -> rejects(reader, "{\"batch\":4}", CONFLICT)),
-            of("max_expires", "max_expires: 1m", reader -> rejects(reader, "{\"batch\":1,\"expires\":61000000000}", CONFLICT)),
+            of(
+                    "max_expires",
+                    "max_expires: 1m",
+                    reader -> rejects(reader, "{\"batch\":1,\"expires\":61000000000}", CONFLICT)),
             of("max_bytes", "max_bytes: 1000", reader -> rejects(reader, "{\"batch\":1,\"max_bytes\":1001}", CONFLICT)),
             of("deliver_subject", "deliver_subject: push.plain, ack_policy: none", Reader::drain),
             of("deliver_group", "deliver_subject: push.group, deliver_group: workers", Reader::drain),
@@ -67,10 +78,13 @@ record ConsumerCase(String row, String settings, Predicate<Event> receives, Beha
             of("pause_until", "pause_until: \"2100-01-01T00:00:00Z\"", reader -> {
                 assertThat(reader.info().path("paused").asBoolean()).isTrue();
                 assertThat(reader.info().path("num_pending").asLong())
-                        .isEqualTo(reader.client().state(STREAM).path("messages").asLong());
+                        .isEqualTo(
+                                reader.client().state(STREAM).path("messages").asLong());
             }),
-            of("priority_groups", "priority_groups: [all], priority_policy: overflow", reader ->
-                    rejects(reader, "{\"batch\":1}", 400)),
+            of(
+                    "priority_groups",
+                    "priority_groups: [all], priority_policy: overflow",
+                    reader -> rejects(reader, "{\"batch\":1}", 400)),
             of("priority_policy", PINNED, ConsumerCase::pins),
             of("priority_timeout", PINNED + ", priority_timeout: 10m", ConsumerCase::pins));
 

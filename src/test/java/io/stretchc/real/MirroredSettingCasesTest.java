@@ -1,49 +1,65 @@
 package io.stretchc.real;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.stretchc.Topologies;
+import io.stretchc.compiler.mirroring.StreamForms;
+import io.stretchc.compiler.mirroring.UnsupportedSetting;
 import io.stretchc.language.jetstream.ApiSetting;
 import io.stretchc.language.jetstream.DeclaredSettings;
-import java.util.function.Function;
-import com.fasterxml.jackson.databind.JsonNode;
+import io.stretchc.language.jetstream.SettingTable;
+import io.stretchc.language.jetstream.StandbyRule;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.language.topology.StreamSpec;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.stretchc.language.jetstream.SettingTable;
-import io.stretchc.language.topology.SiteName;
-import io.stretchc.language.jetstream.StandbyRule;
-import io.stretchc.compiler.mirroring.StreamForms;
-import io.stretchc.language.topology.StreamSpec;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
-import io.stretchc.Topologies;
-import io.stretchc.compiler.mirroring.UnsupportedSetting;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** No row of the table of settings says anything about mirroring that {@link MirroredSettingsIT} does not check. */
 class MirroredSettingCasesTest {
 
     @Test
     void everySupportedSettingOfAStreamHasACase() {
-        assertThat(StreamCase.ALL).extracting(StreamCase::row).containsExactlyInAnyOrderElementsOf(findSupported(SettingTable.STREAM));
+        assertThat(StreamCase.ALL)
+                .extracting(StreamCase::row)
+                .containsExactlyInAnyOrderElementsOf(findSupported(SettingTable.STREAM));
         assertThat(StreamCase.ALL).allSatisfy(stream -> {
             ObjectNode settings = read(stream.declare(1)).config().settings().toTree();
-            assertThat(valueOf(stream.row(), settings).isMissingNode()).as(stream.row()).isFalse();
+            assertThat(valueOf(stream.row(), settings).isMissingNode())
+                    .as(stream.row())
+                    .isFalse();
             assertThat(UnsupportedSetting.ofStream(settings)).isEmpty();
         });
     }
 
     @Test
     void everySupportedSettingOfAConsumerHasACase() {
-        assertThat(ConsumerCase.ALL).extracting(ConsumerCase::row).containsExactlyInAnyOrderElementsOf(findSupported(SettingTable.CONSUMER));
+        assertThat(ConsumerCase.ALL)
+                .extracting(ConsumerCase::row)
+                .containsExactlyInAnyOrderElementsOf(findSupported(SettingTable.CONSUMER));
         assertThat(read(ConsumerCase.declareStream(1)).consumers()).allSatisfy(consumer -> {
-            assertThat(consumer.settings().isStated(consumer.name())).as(consumer.name()).isTrue();
-            assertThat(UnsupportedSetting.ofConsumer(consumer.settings().toTree())).isEmpty();
+            assertThat(consumer.settings().isStated(consumer.name()))
+                    .as(consumer.name())
+                    .isTrue();
+            assertThat(UnsupportedSetting.ofConsumer(consumer.settings().toTree()))
+                    .isEmpty();
         });
     }
 
     @Test
     void everyUnsupportedSettingAndValueHasACase() {
-        assertCovers(SettingTable.STREAM, UnsupportedCase.OF_STREAMS, stream -> stream.config().settings());
-        assertCovers(SettingTable.CONSUMER, UnsupportedCase.OF_CONSUMERS, stream -> stream.consumers().get(0).settings());
+        assertCovers(
+                SettingTable.STREAM,
+                UnsupportedCase.OF_STREAMS,
+                stream -> stream.config().settings());
+        assertCovers(
+                SettingTable.CONSUMER,
+                UnsupportedCase.OF_CONSUMERS,
+                stream -> stream.consumers().get(0).settings());
     }
 
     private static void assertCovers(
@@ -51,7 +67,11 @@ class MirroredSettingCasesTest {
         rowsOf(table).forEach((row, rule) -> {
             List<JsonNode> values = cases.stream()
                     .filter(unsupported -> unsupported.row().equals(row))
-                    .map(unsupported -> valueOf(row, settingsOf.apply(read(unsupported.declareWithSetting())).toTree()))
+                    .map(unsupported -> valueOf(
+                            row,
+                            settingsOf
+                                    .apply(read(unsupported.declareWithSetting()))
+                                    .toTree()))
                     .toList();
             boolean hasExceptions = rule.handling() == StandbyRule.Handling.UNSUPPORTED
                     || !rule.unsupportedValues().isEmpty()

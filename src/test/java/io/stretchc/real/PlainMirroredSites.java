@@ -1,21 +1,22 @@
 package io.stretchc.real;
 
-import java.util.ArrayList;
-import io.stretchc.recovery.plan.context.Lists;
-import java.util.Map;
-import java.util.TreeMap;
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import java.util.stream.Collectors;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.io.InputStream;
-import java.util.stream.IntStream;
-import java.util.List;
-import io.stretchc.recovery.mirroring.codec.MirroredPlanCodec;
-import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.nats.client.Options;
+import io.stretchc.recovery.mirroring.codec.MirroredPlanCodec;
+import io.stretchc.recovery.plan.context.Lists;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Mirrored sites that run from compiled files, without TLS or delays, on 15 ports. Commands run in this JVM. */
 final class PlainMirroredSites implements AutoCloseable {
@@ -108,8 +109,7 @@ final class PlainMirroredSites implements AutoCloseable {
             }
         }
         for (String site : SITES) {
-            await().pollInSameThread()
-                    .untilAsserted(() -> succeed("verify", topology(), "--in-site", site));
+            await().pollInSameThread().untilAsserted(() -> succeed("verify", topology(), "--in-site", site));
         }
         planWarnings();
         apply();

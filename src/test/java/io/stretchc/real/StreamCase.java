@@ -1,16 +1,16 @@
 package io.stretchc.real;
 
-import java.util.Collections;
-import java.time.Duration;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import java.util.Locale;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.nats.client.Message;
 import io.nats.client.Subscription;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
 
 /**
  * A mirrored stream that has a supported setting, and what its clients can expect because of it.
@@ -138,7 +138,9 @@ record StreamCase(String row, String settings, Behaviour behaviour) {
             use.client().store(use.subject(), "", "Nats-Msg-Id", use.round() + "-" + i);
             JsonNode repeated =
                     use.client().send(use.subject(), "", "Nats-Msg-Id", Math.max(0, use.round() - 1) + "-" + i);
-            assertThat(repeated.path("duplicate").asBoolean()).as("%s", repeated).isTrue();
+            assertThat(repeated.path("duplicate").asBoolean())
+                    .as("%s", repeated)
+                    .isTrue();
         }
     }
 

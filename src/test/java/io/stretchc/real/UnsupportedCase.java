@@ -1,7 +1,7 @@
 package io.stretchc.real;
 
-import java.util.List;
 import io.stretchc.recovery.plan.context.Lists;
+import java.util.List;
 
 /**
  * A value that mirrored clusters do not support.
@@ -21,9 +21,7 @@ record UnsupportedCase(String row, String declared, String live) {
             new UnsupportedCase("first_seq", "first_seq: 100", "\"first_seq\":100"),
             new UnsupportedCase("mirror", "mirror: { name: PLAIN }", "\"mirror\":{\"name\":\"PLAIN\"}"),
             new UnsupportedCase(
-                    "mirror_direct",
-                    "mirror_direct: true",
-                    "\"mirror\":{\"name\":\"PLAIN\"},\"mirror_direct\":true"),
+                    "mirror_direct", "mirror_direct: true", "\"mirror\":{\"name\":\"PLAIN\"},\"mirror_direct\":true"),
             new UnsupportedCase("sources", "sources: [{ name: PLAIN }]", "\"sources\":[{\"name\":\"PLAIN\"}]"),
             new UnsupportedCase(
                     "placement_cluster", "placement_cluster: SHOP-east", "\"placement\":{\"cluster\":\"SHOP-east\"}"),

@@ -10,7 +10,6 @@ import io.stretchc.language.topology.AccountName;
 import io.stretchc.language.topology.Topology;
 import io.stretchc.platform.text.Messages;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -27,7 +26,8 @@ public record UnsupportedSetting(String name, String cause) {
     /** Finds them in the settings of a stream, as a topology declares them or as a server reports them. */
     public static List<UnsupportedSetting> ofStream(ObjectNode settings) {
         ObjectNode flat = settings.deepCopy();
-        flat.putIfAbsent(StreamRequest.PLACEMENT_CLUSTER, settings.path("placement").path("cluster"));
+        flat.putIfAbsent(
+                StreamRequest.PLACEMENT_CLUSTER, settings.path("placement").path("cluster"));
         return Stream.concat(find(SettingTable.STREAM, flat, ""), findExtra(settings))
                 .toList();
     }

@@ -34,5 +34,4 @@ public record ConsumerSpec(Presence presence, DeclaredSettings settings) {
                 .sorted()
                 .toList();
     }
-
 }

@@ -1,10 +1,10 @@
 package io.stretchc.recovery.mirroring;
 
-import io.stretchc.compiler.compile.ConsumerLimits;
-import io.stretchc.compiler.mirroring.StreamForms;
-import io.stretchc.compiler.compile.StreamSettings;
-import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.compiler.compile.ConsumerEdit;
+import io.stretchc.compiler.compile.ConsumerLimits;
+import io.stretchc.compiler.compile.StreamSettings;
+import io.stretchc.compiler.mirroring.StreamForms;
+import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.steps.ConsumerAction;
 import java.util.List;
 

@@ -1,21 +1,21 @@
 package io.stretchc.recovery.mirroring;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import io.stretchc.language.jetstream.JetStreamDomain;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.stretchc.compiler.mirroring.StreamForms;
+import io.stretchc.language.jetstream.JetStreamDomain;
+import io.stretchc.language.jetstream.Subjects;
+import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.json.JsonText;
+import io.stretchc.recovery.plan.warning.MirroringWarning;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import io.stretchc.recovery.plan.warning.MirroringWarning;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.stream.Stream;
-import io.stretchc.compiler.mirroring.StreamForms;
-import io.stretchc.recovery.steps.StreamId;
-import io.stretchc.language.topology.StreamSpec;
-import io.stretchc.language.jetstream.Subjects;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The streams that source or mirror a mirrored stream. They have no mirror themselves, so each site has its own, which
@@ -35,7 +35,8 @@ record DerivedStreams(StageContext context) {
             List<StreamId> origins = declared.config().origins().stream()
                     .flatMap(origin -> mirrored.stream()
                             .filter(id -> id.name().equals(origin.name()))
-                            .filter(id -> mayRead(StreamId.of(declared), origin.settings().toTree(), id)))
+                            .filter(id -> mayRead(
+                                    StreamId.of(declared), origin.settings().toTree(), id)))
                     .distinct()
                     .sorted()
                     .toList();
@@ -63,7 +64,9 @@ record DerivedStreams(StageContext context) {
         var readers = new TreeMap<StreamId, List<StreamId>>();
         for (SiteStream reader : streams) {
             JsonNode config = JsonText.parseOrMissing(reader.config());
-            Stream.concat(Stream.of(config.path("mirror")), config.path("sources").valueStream())
+            Stream.concat(
+                            Stream.of(config.path("mirror")),
+                            config.path("sources").valueStream())
                     .flatMap(origin -> byName.getOrDefault(origin.path("name").asText(), List.of()).stream()
                             .filter(id -> mayRead(reader.id(), origin, id) && matchesPlaceholders(origin)))
                     .distinct()
@@ -76,7 +79,8 @@ record DerivedStreams(StageContext context) {
     /** An imported API can have any prefix, so it may lead to the stream of that name in any other account. */
     private boolean mayRead(StreamId reader, JsonNode origin, StreamId candidate) {
         String api = origin.path("external").path("api").asText();
-        String domain = JetStreamDomain.ofApiPrefix(api).orElse(origin.path("domain").asText());
+        String domain =
+                JetStreamDomain.ofApiPrefix(api).orElse(origin.path("domain").asText());
         boolean isSameAccount = reader.account().equals(candidate.account());
         if (domain.isEmpty()) {
             return api.isEmpty() == isSameAccount;

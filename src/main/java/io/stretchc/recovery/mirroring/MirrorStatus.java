@@ -1,10 +1,10 @@
 package io.stretchc.recovery.mirroring;
 
-import java.util.List;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

@@ -1,13 +1,12 @@
 package io.stretchc.recovery.mirroring;
 
-import java.util.ArrayList;
-import java.util.function.Function;
-import java.util.List;
+import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.plan.warning.MirroringWarning;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.List;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import io.stretchc.recovery.steps.StreamId;
-import io.stretchc.language.topology.StreamSpec;
 
 /**
  * Names what differs in a new primary because of the settings of streams and consumers.
@@ -25,7 +24,8 @@ record SettingWarnings(StageContext context, PlanDraft draft) {
         if (!atomic.isEmpty()) {
             draft.warn(new MirroringWarning.BatchesMayBeCut(atomic));
         }
-        List<SiteStream> mirrors = context.streamsHere().filter(SiteStream::isMirror).toList();
+        List<SiteStream> mirrors =
+                context.streamsHere().filter(SiteStream::isMirror).toList();
         warnOf(mirrors, SiteConsumer::hasReplacedDeliverPolicy, MirroringWarning.DeliverPolicyChanges::new);
         warnOf(mirrors, SiteConsumer::expiresWhenIdle, MirroringWarning.ConsumersExpireWithoutClients::new);
         new DerivedStreams(context).addWarnings(draft);
@@ -55,7 +55,9 @@ record SettingWarnings(StageContext context, PlanDraft draft) {
     }
 
     private void warnOf(
-            List<SiteStream> streams, Predicate<SiteConsumer> filter, Function<List<String>, MirroringWarning> warning) {
+            List<SiteStream> streams,
+            Predicate<SiteConsumer> filter,
+            Function<List<String>, MirroringWarning> warning) {
         List<String> consumers = streams.stream()
                 .flatMap(stream -> stream.consumers().stream().filter(filter).map(consumer -> pathOf(stream, consumer)))
                 .toList();

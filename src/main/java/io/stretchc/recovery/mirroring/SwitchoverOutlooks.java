@@ -8,7 +8,6 @@ import io.stretchc.recovery.steps.StreamId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**

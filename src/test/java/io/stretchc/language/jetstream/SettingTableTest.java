@@ -1,6 +1,5 @@
 package io.stretchc.language.jetstream;
 
-import java.util.Locale;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.Topologies;
@@ -8,6 +7,7 @@ import io.stretchc.golden.GoldenFile;
 import io.stretchc.language.schema.TopologyKey;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -108,9 +108,10 @@ class SettingTableTest {
     private static String section(String title, SettingTable table, String ifImmutable) {
         boolean hasEffects = !table.equals(SettingTable.STREAM);
         boolean isMirrored = !table.equals(SettingTable.ORIGIN);
-        String columns = "| Setting | Also | From | Can change | If omitted |" + (hasEffects ? " Stored messages |" : "")
-                + (isMirrored ? " Mirrored clusters |" : "");
-        var text = new StringBuilder("\n## " + title + "\n\n" + columns + "\n" + columns.replaceAll("[^|]+", "---") + "\n");
+        String columns = "| Setting | Also | From | Can change | If omitted |"
+                + (hasEffects ? " Stored messages |" : "") + (isMirrored ? " Mirrored clusters |" : "");
+        var text = new StringBuilder(
+                "\n## " + title + "\n\n" + columns + "\n" + columns.replaceAll("[^|]+", "---") + "\n");
         for (ApiSetting setting : table.settings()) {
             String update = switch (setting.update()) {
                 case ALWAYS -> "yes";
@@ -134,7 +135,8 @@ class SettingTableTest {
 
     private static String describeMirroring(ApiSetting setting) {
         StandbyRule rule = setting.mirroring();
-        List<ApiSetting> fields = setting.blockName().isEmpty() ? List.of() : setting.fields().settings();
+        List<ApiSetting> fields =
+                setting.blockName().isEmpty() ? List.of() : setting.fields().settings();
         String ofFields = fields.stream()
                 .filter(field -> field.mirroring().handling() != StandbyRule.Handling.AS_BLOCK)
                 .map(field -> "`" + field.name() + "`: " + describeMirroring(field))
