@@ -153,7 +153,7 @@ public record MessageIdRegistration(
         var ids = new LinkedHashSet<String>();
         long deadline = System.nanoTime() + MAX_READING_TIME.toNanos();
         try (var scan = new MessageScan(
-                account, reader.stream(), start, last, MessageScan.Content.HEADERS, concurrentStreams)) {
+                account, reader, start, last, concurrentStreams)) {
             for (Optional<Message> message = scan.next(); message.isPresent(); message = scan.next()) {
                 message.map(Message::getHeaders)
                         .map(headers -> headers.getFirst(ID_HEADER))

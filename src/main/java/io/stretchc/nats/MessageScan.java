@@ -1,5 +1,7 @@
 package io.stretchc.nats;
 
+import io.stretchc.cluster.observe.MessageReader;
+import io.stretchc.cluster.observe.QueryFault;
 import io.nats.client.ConsumerContext;
 import io.nats.client.FetchConsumeOptions;
 import io.nats.client.FetchConsumer;
@@ -19,7 +21,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a stream in order through a temporary consumer, from a sequence up to a known last message. It fetches one batch
+ * Reads the headers of a stream in order through a temporary consumer, from a sequence up to a known last message. It fetches one batch
  * after the other: the client's continuous iterator stalls when a batch ends at its limit of bytes (jnats 2.26.4).
  */
 final class MessageScan implements AutoCloseable {
@@ -38,14 +40,8 @@ final class MessageScan implements AutoCloseable {
             .expiresIn(TIMEOUT.toMillis())
             .build();
 
-    /** What is read of each message. */
-    enum Content {
-        HEADERS,
-        ALL
-    }
-
     private final JetStreamClient account;
-    private final String stream;
+    private final MessageReader leader;
     private final String consumer;
     private final ConsumerContext context;
     private final FetchConsumeOptions batchOptions;
@@ -53,6 +49,9 @@ final class MessageScan implements AutoCloseable {
     private @Nullable FetchConsumer batch;
     private long position;
     private long received;
+
+    /** How many further messages the replica that is read had when it sent the last one. */
+    private long pending;
 
     /**
      * Starts to read.
@@ -62,25 +61,26 @@ final class MessageScan implements AutoCloseable {
      */
     MessageScan(
             JetStreamClient account,
-            String stream,
+            MessageReader leader,
             long firstSequence,
             long lastSequence,
-            Content content,
             int concurrentScans)
             throws IOException, JetStreamApiException {
         this.account = account;
-        this.stream = stream;
+        this.leader = leader;
+        this.position = firstSequence - 1;
         this.lastSequence = lastSequence;
         ConsumerConfiguration.Builder configuration = ConsumerConfiguration.builder()
                 .deliverPolicy(DeliverPolicy.ByStartSequence)
                 .startSequence(firstSequence)
-                .headersOnly(content == Content.HEADERS)
+                .headersOnly(true)
                 .ackPolicy(AckPolicy.None)
                 .memStorage(true)
                 .numReplicas(1);
-        ConsumerInfo created = createConsumer(account, stream, configuration);
+        ConsumerInfo created = createConsumer(account, leader.stream(), configuration);
+        pending = created.getNumPending();
         consumer = created.getName();
-        context = account.connection().getConsumerContext(stream, consumer, account.options());
+        context = account.connection().getConsumerContext(leader.stream(), consumer, account.options());
         // The server gives each consumer its `max_request_batch`, and serves no larger request.
         long maxBatch = created.getConsumerConfiguration().getMaxBatch();
         batchOptions = FetchConsumeOptions.builder()
@@ -109,8 +109,8 @@ final class MessageScan implements AutoCloseable {
     }
 
     /** Returns the next message; empty after the last one. */
-    Optional<Message> next() throws IOException {
-        if (position >= lastSequence) {
+    Optional<Message> next() throws IOException, QueryFault {
+        if (position >= lastSequence || (pending == 0 && isRestGone())) {
             return Optional.empty();
         }
         try {
@@ -118,6 +118,9 @@ final class MessageScan implements AutoCloseable {
             if (message == null) {
                 batch = context.fetch(batchOptions);
                 message = batch.nextMessage();
+            }
+            if (message == null && isRestGone()) {
+                return Optional.empty();
             }
             if (message == null) {
                 // The server ends a batch at once if its first message exceeds the limit.
@@ -131,12 +134,18 @@ final class MessageScan implements AutoCloseable {
                 throw new IOException("a message after sequence " + position + " was lost on the way");
             }
             position = message.metaData().streamSequence();
+            pending = message.metaData().pendingCount();
             return Optional.of(message);
         } catch (JetStreamStatusCheckedException | JetStreamApiException e) {
             throw new IOException(e.getMessage(), e);
         } catch (InterruptedException e) {
             throw Threads.restoreInterrupt(new InterruptedIOException("interrupted"));
         }
+    }
+
+    /** The last messages can expire or be deleted during the scan. Only the leader tells that from a replica that lags. */
+    private boolean isRestGone() throws QueryFault {
+        return leader.findNext(">", position + 1).filter(message -> message.sequence() <= lastSequence).isEmpty();
     }
 
     /** Does not wait for the deletion: the consumer expires if that fails. */
@@ -147,7 +156,7 @@ final class MessageScan implements AutoCloseable {
         }
         account.connection()
                 .publish(
-                        account.apiSubject("CONSUMER.DELETE." + stream + "." + consumer),
+                        account.apiSubject("CONSUMER.DELETE." + leader.stream() + "." + consumer),
                         account.connection().createInbox(),
                         new byte[0]);
     }

@@ -37,9 +37,9 @@ record SubjectListing(MessageReader reader, @Nullable JetStreamClient account) {
     }
 
     /** Returns the first sequence that it has not read. */
-    private long scan(JetStreamClient client, long first, long last, ObjLongConsumer<String> action) {
+    private long scan(JetStreamClient client, long first, long last, ObjLongConsumer<String> action) throws QueryFault {
         long next = first;
-        try (var scan = new MessageScan(client, reader.stream(), first, last, MessageScan.Content.HEADERS, CONCURRENT_SCANS)) {
+        try (var scan = new MessageScan(client, reader, first, last, CONCURRENT_SCANS)) {
             for (Optional<Message> message = scan.next(); message.isPresent(); message = scan.next()) {
                 long sequence = message.get().metaData().streamSequence();
                 if (sequence <= last) {

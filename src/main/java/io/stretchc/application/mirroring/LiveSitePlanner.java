@@ -1,5 +1,6 @@
 package io.stretchc.application.mirroring;
 
+import java.util.Set;
 import io.stretchc.application.plan.PlanCreator;
 import io.stretchc.application.plan.PlanRequest;
 import io.stretchc.application.session.CommandExitException;
@@ -47,8 +48,9 @@ import java.util.function.Function;
  * Creates the plans of single sites with the ordinary planner.
  *
  * @param goals creates the goal of a site from its console and its creator of plans
+ * @param responding the sites that are known to run. Their stores may be relative to another working directory
  */
-record LiveSitePlanner(Console console, Connection connection, MirroredFile file, SiteGoal goals)
+record LiveSitePlanner(Console console, Connection connection, MirroredFile file, SiteGoal goals, Set<SiteName> responding)
         implements SitePlanner {
 
     @Override
@@ -108,7 +110,7 @@ record LiveSitePlanner(Console console, Connection connection, MirroredFile file
     @Override
     public PlanResult plan(SiteView view) throws QueryFault {
         LiveTopology topology = load(view);
-        if (isNewOnThisMachine(topology)) {
+        if (!responding.contains(view.site()) && isNewOnThisMachine(topology)) {
             return planFirstStart(topology.topology());
         }
         Optional<PlanResult> start = view.deniesWrites() ? askHosts(view.site(), this::planStart) : Optional.empty();

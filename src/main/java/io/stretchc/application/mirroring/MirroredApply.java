@@ -148,7 +148,7 @@ final class MirroredApply implements ApplyTarget {
     private MirroredState checkState() throws ApplyFailure, QueryFault {
         coordinator.checkRoles();
         return coordinator.checkApproval(
-                new LiveSitePlanner(console, options.connection(), file, SiteGoal.RECOMMENDED));
+                new LiveSitePlanner(console, options.connection(), file, SiteGoal.RECOMMENDED, Set.of()));
     }
 
     /** Only a first stage finds the state that it was planned for, so only its plan can be checked in full. */

@@ -1,5 +1,6 @@
 package io.stretchc.application.mirroring;
 
+import io.stretchc.recovery.mirroring.MirroredState;
 import io.stretchc.application.plan.PlanCreator;
 import io.stretchc.application.plan.PlanRequest;
 import io.stretchc.application.session.Console;
@@ -52,12 +53,13 @@ public record MirroredPlanCreator(Console console, PlanRequest request, Mirrored
         var output = new PlanCreator(console, request);
         try (var connections = new SiteConnections(console, request.connection(), file.topology(), "")) {
             console.showActivity("Querying the clusters");
+            MirroredState state = connections.observe(observed);
             var input = new MirroredPlanner.Input(
                     file.topology(),
                     file.source(),
-                    connections.observe(observed),
+state,
                     new LiveSites(console, request.connection(), file, connections, LiveSites.Writes.WITHOUT_PLAN),
-                    new LiveSitePlanner(console, request.connection(), file, goal),
+                    new LiveSitePlanner(console, request.connection(), file, goal, state.sites().keySet()),
                     console.clock());
             MirroredPlanResult result = planning.run(input);
             return result instanceof MirroredPlanResult.Refused refused

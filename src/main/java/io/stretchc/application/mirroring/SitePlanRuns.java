@@ -1,5 +1,6 @@
 package io.stretchc.application.mirroring;
 
+import java.util.Set;
 import io.stretchc.application.apply.ApplicablePlan;
 import io.stretchc.application.apply.ApplyOptions;
 import io.stretchc.application.apply.ApplyRun;
@@ -102,7 +103,7 @@ final class SitePlanRuns {
     }
 
     private SitePlanner planner() {
-        return new LiveSitePlanner(console, options.connection(), file, SiteGoal.RECOMMENDED);
+        return new LiveSitePlanner(console, options.connection(), file, SiteGoal.RECOMMENDED, Set.of());
     }
 
     /** Creates the plan of a site that was stopped when the whole plan was created. */
