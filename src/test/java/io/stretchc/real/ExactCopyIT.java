@@ -1,5 +1,6 @@
 package io.stretchc.real;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import static io.stretchc.real.MirroredSequence.EAST;
 import static io.stretchc.real.MirroredSequence.WEST;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -94,7 +95,6 @@ final class ExactCopyIT {
                 .collect(Collectors.joining("", "streams:\n", ""));
         try (var sites =
                 new MirroredOnLoopback(home.resolve("operator"), version, FIRST_PORT, ROUND_TRIP, declarations)) {
-            sites.edit("tls_ca: authority/ca.crt", "tls_ca: " + sites.file("authority/ca.crt"));
             CommandRun deployment = sites.run("apply", Operator.TOPOLOGY, "--yes");
             assertThat(deployment.code()).as("%s", deployment).isZero();
             try (var connections = CheckedConnections.toSites(
@@ -184,14 +184,17 @@ final class ExactCopyIT {
             return file;
         }
 
+        /** A warning of {@code apply} means that it has given up on something, such as the message IDs of a stream. */
         private void apply(Path plan, String... options) throws IOException {
-            succeed(Lists.concat(
+            CommandRun run = succeed(Lists.concat(
                     List.of("apply", plan.toString(), "--topology", topology(), "--approve", PlanFiles.readId(plan)),
                     List.of(options)));
+            assertThat(run.err().lines()).noneMatch(line -> line.startsWith("Warning:"));
         }
 
         /** Runs a command once. It runs in this process, because starting Java would take most of the time. */
-        private void succeed(List<String> arguments) throws IOException {
+        @CanIgnoreReturnValue
+        private CommandRun succeed(List<String> arguments) throws IOException {
             long start = applications.now();
             CommandRun run = CommandRun.run(sites.environment, arguments.toArray(String[]::new));
             Files.writeString(
@@ -201,6 +204,7 @@ final class ExactCopyIT {
                     StandardOpenOption.CREATE,
                     StandardOpenOption.APPEND);
             assertThat(run.code()).as("%s", run).isZero();
+            return run;
         }
 
         private void work(int calls) {

@@ -39,7 +39,7 @@ final class MirroredOnLoopback extends Operator implements MirroredSequence.Envi
               mirroring:
                 primary: east
                 authorization: { user: link, password: { env: LINK_PASSWORD } }
-            defaults: { host: 127.0.0.1, listen: 127.0.0.1, store_dir: "./data/{server}" }
+            defaults: { host: 127.0.0.1, listen: 127.0.0.1, store_dir: "{home}/data/{server}" }
             lifecycle: { kind: process }
             tls:
               client: { cert_file: authority/server.crt, key_file: authority/server.key }
@@ -55,9 +55,9 @@ final class MirroredOnLoopback extends Operator implements MirroredSequence.Envi
             accounts:
               - name: SYS
                 system: true
-                users: [{ user: admin, password: { env: NATS_ADMIN_PASSWORD }, context: { name: admin, tls_ca: authority/ca.crt } }]
+                users: [{ user: admin, password: { env: NATS_ADMIN_PASSWORD }, context: { name: admin, tls_ca: "{home}/authority/ca.crt" } }]
               - name: APP
-                users: [{ user: app, password: { env: NATS_APP_PASSWORD }, context: { name: app, tls_ca: authority/ca.crt } }]
+                users: [{ user: app, password: { env: NATS_APP_PASSWORD }, context: { name: app, tls_ca: "{home}/authority/ca.crt" } }]
             """;
 
     private final String version;
@@ -86,7 +86,7 @@ final class MirroredOnLoopback extends Operator implements MirroredSequence.Envi
                 .formatted(number, port(EAST_CLIENT, number), port(EAST_ROUTE, number), port(EAST_LEAF, number)));
         String west = servers(number -> "{ name: west_%d, ports: { client: %d, cluster: %d } }"
                 .formatted(number, port(WEST_CLIENT, number), port(WEST_ROUTE, number)));
-        Files.writeString(file(TOPOLOGY), TEMPLATE.formatted(version, east, west) + streams);
+        Files.writeString(file(TOPOLOGY), TEMPLATE.formatted(version, east, west).replace("{home}", home.toAbsolutePath().toString()) + streams);
         compile();
         openProxies();
     }
