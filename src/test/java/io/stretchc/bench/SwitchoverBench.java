@@ -65,6 +65,7 @@ public final class SwitchoverBench {
      */
     private static final String SCRIPT = """
             export NATS_USER=app NATS_PASSWORD=$BENCH_PASSWORD NATS=${STRETCHC_NATS_CLI:-nats}
+            "$NATS" --no-context -s "$EAST" stream rm -f stretchc_guard_east
             echo "$STREAMS" | xargs -n 1 -P 32 sh -c '
               set -e
               old() { "$NATS" --no-context -s "$WEST" "$@"; }
