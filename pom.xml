@@ -21,9 +21,9 @@
   <properties>
     <!-- src/dist/release.sh sets it to the version of the tag. -->
     <revision>0.1.0-SNAPSHOT</revision>
-    <!-- What -Pall adds: slow tests, unit tests of many more cases, and integration tests that are long or need root. -->
+    <!-- What -Pall adds: slow tests, unit tests of many more cases, and integration tests that are long, start mirrored clusters or need root. -->
     <tests.excluded>slow | exhaustive</tests.excluded>
-    <its.excluded>slow | long | root</its.excluded>
+    <its.excluded>slow | mirrored | long | root</its.excluded>
     <its.included/>
     <its.forks>2</its.forks>
     <!-- A test's JVM lives for a minute: it compiles quickly instead of well, and needs no collector of many threads.
@@ -445,7 +445,7 @@
 
   <profiles>
     <profile>
-      <!-- Adds the tests that are tagged slow, exhaustive, long or root, and measures coverage. -->
+      <!-- Adds the tests that are tagged slow, mirrored, exhaustive, long or root, and measures coverage. -->
       <id>all</id>
       <properties>
         <tests.excluded></tests.excluded>
@@ -504,6 +504,15 @@
         <tests.excluded>exhaustive</tests.excluded>
         <its.included>slow</its.included>
         <its.excluded>long | root</its.excluded>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Of the integration tests, only those of mirrored clusters. Each starts two clusters, so they run one at a time. -->
+      <id>mirrored</id>
+      <properties>
+        <its.included>mirrored</its.included>
+        <its.excluded>long | root</its.excluded>
+        <its.forks>1</its.forks>
       </properties>
     </profile>
     <profile>

@@ -152,8 +152,7 @@ public record MessageIdRegistration(
         long last = reader.findLastStored().map(StoredMessage::sequence).orElse(0L);
         var ids = new LinkedHashSet<String>();
         long deadline = System.nanoTime() + MAX_READING_TIME.toNanos();
-        try (var scan = new MessageScan(
-                account, reader, start, last, concurrentStreams)) {
+        try (var scan = new MessageScan(account, reader, start, last, concurrentStreams)) {
             for (Optional<Message> message = scan.next(); message.isPresent(); message = scan.next()) {
                 message.map(Message::getHeaders)
                         .map(headers -> headers.getFirst(ID_HEADER))

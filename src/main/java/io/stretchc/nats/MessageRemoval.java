@@ -1,25 +1,23 @@
 package io.stretchc.nats;
 
-import java.util.ArrayDeque;
-import java.time.Duration;
-import java.util.concurrent.Future;
-import java.util.HashSet;
-import java.io.IOException;
-import java.util.Iterator;
-import io.nats.client.JetStreamApiException;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.stretchc.platform.json.JsonText;
-import java.util.List;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nats.client.Message;
 import io.stretchc.cluster.observe.MessageReader;
-import io.stretchc.platform.text.Messages;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.Optional;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.SequenceSet;
-import java.nio.charset.StandardCharsets;
 import io.stretchc.language.jetstream.Subjects;
+import io.stretchc.platform.json.JsonText;
+import io.stretchc.platform.text.Messages;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
 import java.util.TreeMap;
+import java.util.concurrent.Future;
 import java.util.function.UnaryOperator;
 
 /**
@@ -59,7 +57,8 @@ public record MessageRemoval(JetStreamClient account, MessageReader reader) {
             SequenceSet interior = unwanted.from(firstKept);
             boolean isScanCheaper =
                     interior.size() > MAX_SINGLE_DELETIONS && interior.size() * HEADERS_PER_DELETION > kept.size();
-            SequenceSet rest = !interior.isEmpty() && (isScanCheaper || !allowsDeletes) ? purgeBySubject(interior) : interior;
+            SequenceSet rest =
+                    !interior.isEmpty() && (isScanCheaper || !allowsDeletes) ? purgeBySubject(interior) : interior;
             if (allowsDeletes) {
                 delete(rest, request -> request.put("no_erase", true));
             }
@@ -84,14 +83,21 @@ public record MessageRemoval(JetStreamClient account, MessageReader reader) {
                 lastPurged.put(subject, sequence);
             }
         });
-        send("PURGE", lastPurged.entrySet().stream()
-                .map(subject -> newRequest(subject.getValue() + 1).put("filter", subject.getKey()))
-                .iterator());
+        send(
+                "PURGE",
+                lastPurged.entrySet().stream()
+                        .map(subject -> newRequest(subject.getValue() + 1).put("filter", subject.getKey()))
+                        .iterator());
         return rest.build();
     }
 
     private void delete(SequenceSet sequences, UnaryOperator<ObjectNode> options) throws IOException {
-        send("MSG.DELETE", sequences.stream().mapToObj(MessageRemoval::newRequest).map(options).iterator());
+        send(
+                "MSG.DELETE",
+                sequences.stream()
+                        .mapToObj(MessageRemoval::newRequest)
+                        .map(options)
+                        .iterator());
     }
 
     private static ObjectNode newRequest(long sequence) {

@@ -1,7 +1,5 @@
 package io.stretchc.nats;
 
-import io.stretchc.cluster.observe.MessageReader;
-import io.stretchc.cluster.observe.QueryFault;
 import io.nats.client.ConsumerContext;
 import io.nats.client.FetchConsumeOptions;
 import io.nats.client.FetchConsumer;
@@ -13,6 +11,8 @@ import io.nats.client.api.ConsumerConfiguration;
 import io.nats.client.api.ConsumerInfo;
 import io.nats.client.api.DeliverPolicy;
 import io.stretchc.cluster.observe.ErrorCode;
+import io.stretchc.cluster.observe.MessageReader;
+import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.platform.system.Threads;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -60,11 +60,7 @@ final class MessageScan implements AutoCloseable {
      * @param concurrentScans how many scans may use the connection at a time, including this one
      */
     MessageScan(
-            JetStreamClient account,
-            MessageReader leader,
-            long firstSequence,
-            long lastSequence,
-            int concurrentScans)
+            JetStreamClient account, MessageReader leader, long firstSequence, long lastSequence, int concurrentScans)
             throws IOException, JetStreamApiException {
         this.account = account;
         this.leader = leader;
@@ -145,7 +141,9 @@ final class MessageScan implements AutoCloseable {
 
     /** The last messages can expire or be deleted during the scan. Only the leader tells that from a replica that lags. */
     private boolean isRestGone() throws QueryFault {
-        return leader.findNext(">", position + 1).filter(message -> message.sequence() <= lastSequence).isEmpty();
+        return leader.findNext(">", position + 1)
+                .filter(message -> message.sequence() <= lastSequence)
+                .isEmpty();
     }
 
     /** Does not wait for the deletion: the consumer expires if that fails. */

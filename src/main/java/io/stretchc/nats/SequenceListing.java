@@ -1,19 +1,14 @@
 package io.stretchc.nats;
 
-import io.stretchc.language.jetstream.ApiValues;
-import java.io.IOException;
-import io.nats.client.JetStreamApiException;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.nats.client.Message;
 import io.stretchc.cluster.observe.MessageReader;
-import io.stretchc.platform.text.Messages;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import io.stretchc.cluster.snapshot.ParsedStreamConfig;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.cluster.snapshot.StoredSequences;
+import io.stretchc.language.jetstream.ApiValues;
+import io.stretchc.platform.text.Messages;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out under which sequences a stream has messages. Its leader lists the deleted sequences in one response. A bucket
@@ -21,7 +16,8 @@ import io.stretchc.cluster.snapshot.StoredSequences;
  *
  * @param account null if no consumer can be created, so that each message takes a request
  */
-public record SequenceListing(MessageReader reader, @Nullable JetStreamClient account) {
+public record SequenceListing(
+        MessageReader reader, @Nullable JetStreamClient account) {
     /** So many make a response of less than 1 MiB. */
     private static final long FEW_DELETED = 50_000;
 
@@ -54,10 +50,14 @@ public record SequenceListing(MessageReader reader, @Nullable JetStreamClient ac
         SequenceSet deleted = toSet(state.path("deleted"));
         SequenceSet stored = messages == 0
                 ? SequenceSet.EMPTY
-                : SequenceSet.between(state.path("first_seq").asLong(), state.path("last_seq").asLong()).minus(deleted);
+                : SequenceSet.between(
+                                state.path("first_seq").asLong(),
+                                state.path("last_seq").asLong())
+                        .minus(deleted);
         if (stored.size() != messages) {
             throw QueryFault.lost(Messages.format(
-                    "stream `%s` reports %s [message|messages], but lists %s", reader.stream(), messages, stored.size()));
+                    "stream `%s` reports %s [message|messages], but lists %s",
+                    reader.stream(), messages, stored.size()));
         }
         return describe(info, stored);
     }
@@ -65,7 +65,8 @@ public record SequenceListing(MessageReader reader, @Nullable JetStreamClient ac
     private StoredSequences fromMessages(JsonNode info) throws QueryFault {
         long end = info.at("/state/last_seq").asLong();
         long first = info.at("/state/first_seq").asLong();
-        long last = Math.min(end, reader.findLastStored().map(StoredMessage::sequence).orElse(0L));
+        long last = Math.min(
+                end, reader.findLastStored().map(StoredMessage::sequence).orElse(0L));
         var stored = new SequenceSet.Builder();
         new SubjectListing(reader, account).forEach(first, last, (subject, sequence) -> stored.add(sequence));
         return describe(info, stored.build());
@@ -80,6 +81,7 @@ public record SequenceListing(MessageReader reader, @Nullable JetStreamClient ac
     }
 
     private static SequenceSet toSet(JsonNode sequences) {
-        return SequenceSet.of(sequences.valueStream().mapToLong(JsonNode::asLong).sorted().distinct());
+        return SequenceSet.of(
+                sequences.valueStream().mapToLong(JsonNode::asLong).sorted().distinct());
     }
 }

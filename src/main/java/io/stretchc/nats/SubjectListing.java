@@ -1,16 +1,16 @@
 package io.stretchc.nats;
 
-import java.io.IOException;
 import io.nats.client.JetStreamApiException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import io.nats.client.Message;
 import io.stretchc.cluster.observe.MessageReader;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import java.util.function.ObjLongConsumer;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.StoredMessage;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.ObjLongConsumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Lists the subjects and sequences of the messages in a stream. It reads their headers through a consumer. Where that

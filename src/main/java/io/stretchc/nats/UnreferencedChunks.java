@@ -1,14 +1,14 @@
 package io.stretchc.nats;
 
-import java.time.Duration;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.stretchc.platform.json.JsonText;
-import io.stretchc.cluster.observe.MessageReader;
-import io.stretchc.platform.text.Messages;
 import io.nats.client.PurgeOptions;
+import io.stretchc.cluster.observe.MessageReader;
 import io.stretchc.cluster.observe.QueryFault;
-import java.util.Set;
 import io.stretchc.language.jetstream.Subjects;
+import io.stretchc.platform.json.JsonText;
+import io.stretchc.platform.text.Messages;
+import java.time.Duration;
+import java.util.Set;
 import java.util.TreeSet;
 
 /**
@@ -22,7 +22,8 @@ public record UnreferencedChunks(JetStreamClient account, MessageReader reader, 
         String chunkPrefix = "$O." + bucket + ".C.";
         var unreferenced = new TreeSet<>(listSubjects(chunkPrefix + "*"));
         for (String object : listSubjects("$O." + bucket + ".M.>")) {
-            JsonNode description = JsonText.parseOrMissing(reader.findLastPayload(object).orElse(""));
+            JsonNode description =
+                    JsonText.parseOrMissing(reader.findLastPayload(object).orElse(""));
             if (!description.isObject()) {
                 throw QueryFault.lost(Messages.format("cannot read which chunks belong to `%s`", object));
             }
@@ -41,7 +42,8 @@ public record UnreferencedChunks(JetStreamClient account, MessageReader reader, 
 
     private Set<String> listSubjects(String filter) throws QueryFault {
         return reader.countBySubject(filter)
-                .orElseThrow(() -> QueryFault.lost(Messages.format("stream `%s` has too many subjects to list", reader.stream())))
+                .orElseThrow(() ->
+                        QueryFault.lost(Messages.format("stream `%s` has too many subjects to list", reader.stream())))
                 .keySet();
     }
 }

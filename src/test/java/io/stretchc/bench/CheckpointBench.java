@@ -1,22 +1,23 @@
 package io.stretchc.bench;
 
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import io.stretchc.real.CommandRun;
-import java.util.concurrent.CompletableFuture;
-import java.time.Duration;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.Locale;
-import io.stretchc.real.MirroredPair;
-import java.nio.file.Path;
-import io.nats.client.api.PublishAck;
-import io.nats.client.PurgeOptions;
 import static io.stretchc.real.MirroredPair.EAST;
 import static io.stretchc.real.MirroredPair.WEST;
+
 import io.nats.client.Connection;
 import io.nats.client.JetStream;
+import io.nats.client.PurgeOptions;
+import io.nats.client.api.PublishAck;
 import io.nats.client.api.StreamState;
+import io.stretchc.real.CommandRun;
+import io.stretchc.real.MirroredPair;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.IntUnaryOperator;
 import org.awaitility.Awaitility;
 
@@ -64,7 +65,12 @@ public final class CheckpointBench {
             System.out.printf(
                     Locale.ROOT,
                     "%d keys, medians of %d checkpoints: %.2f s without and %.2f s with %d deleted sequences, ratio %.1f%n",
-                    KEYS, RUNS, without, with, DELETED, with / without);
+                    KEYS,
+                    RUNS,
+                    without,
+                    with,
+                    DELETED,
+                    with / without);
         }
         Directories.deleteRecursively(directory); // A failure leaves the logs.
     }
@@ -87,7 +93,9 @@ public final class CheckpointBench {
         var seconds = new ArrayList<Double>();
         for (int run = 0; run < RUNS; run++) {
             long revision = east.keyValue("HOT").put("purged", "value");
-            Awaitility.await().atMost(Duration.ofMinutes(5)).until(() -> stateIn(west).getLastSequence() >= revision);
+            Awaitility.await()
+                    .atMost(Duration.ofMinutes(5))
+                    .until(() -> stateIn(west).getLastSequence() >= revision);
             east.jetStreamManagement().purgeStream(STREAM, PurgeOptions.subject("$KV.HOT.purged"));
             long start = System.nanoTime();
             CommandRun checkpoint = pair.run("checkpoint");

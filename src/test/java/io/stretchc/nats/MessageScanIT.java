@@ -1,22 +1,23 @@
 package io.stretchc.nats;
 
-import io.stretchc.real.Binaries;
-import java.time.Duration;
-import java.nio.file.Files;
-import java.util.List;
-import java.util.Map;
-import io.stretchc.cluster.observe.MessageReader;
-import java.util.Objects;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.real.RealServer;
-import io.nats.client.api.StreamConfiguration;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+
+import io.nats.client.api.StreamConfiguration;
+import io.stretchc.cluster.observe.MessageReader;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.real.Binaries;
+import io.stretchc.real.RealServer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 final class MessageScanIT {
@@ -25,13 +26,18 @@ final class MessageScanIT {
     @ParameterizedTest
     @ValueSource(ints = {0, 2})
     void endsWhenItsLastMessagesAreGone(int kept, @TempDir Path home) throws Exception {
-        Files.writeString(home.resolve("server.conf"), "listen: 127.0.0.1:%d\njetstream { store_dir: store }\n".formatted(PORT));
+        Files.writeString(
+                home.resolve("server.conf"), "listen: 127.0.0.1:%d\njetstream { store_dir: store }\n".formatted(PORT));
         try (RealServer server = RealServer.start(Binaries.of("2.15.4"), home, "server.conf", home, Map.of());
                 JnatsQuery query = await().ignoreException(QueryFault.class)
-                        .until(() -> JnatsQuery.connect(new ConnectionSettings(List.of("nats://127.0.0.1:" + PORT), null, null)), Objects::nonNull)) {
+                        .until(
+                                () -> JnatsQuery.connect(
+                                        new ConnectionSettings(List.of("nats://127.0.0.1:" + PORT), null, null)),
+                                Objects::nonNull)) {
             assertThat(server.isAlive()).isTrue();
             var account = new JetStreamClient(query.connection(), "$JS.API");
-            account.management().addStream(StreamConfiguration.builder().name("S").build());
+            account.management()
+                    .addStream(StreamConfiguration.builder().name("S").build());
             for (int sequence = 1; sequence <= 3; sequence++) {
                 account.publish("S", "message");
                 if (sequence > kept) {

@@ -178,7 +178,9 @@ final class AlertsIT {
         String deletions = problem.formatted("deletions_not_mirrored", 1);
 
         assertAlerts("Healthy", deletions + problem.formatted("checkpoint_stale", 0));
-        assertAlerts("Mirrors keep deleted messages, because checkpoints fail", deletions + problem.formatted("checkpoint_stale", 1));
+        assertAlerts(
+                "Mirrors keep deleted messages, because checkpoints fail",
+                deletions + problem.formatted("checkpoint_stale", 1));
     }
 
     @Test

@@ -1,10 +1,10 @@
 package io.stretchc.real;
 
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import static io.stretchc.real.MirroredSequence.EAST;
 import static io.stretchc.real.MirroredSequence.WEST;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.stretchc.lab.ledger.ContentAudit;
 import io.stretchc.lab.ledger.ContentViolation;
 import io.stretchc.lab.load.CheckedApplications;
@@ -66,7 +66,7 @@ final class ExactCopyIT {
     @TempDir
     private Path home = Path.of("");
 
-    @Tag("slow")
+    @Tag("mirrored")
     @Test
     void applicationsFindWhatTheirCallsImply() throws Exception {
         run(System.getProperty(VERSION_PROPERTY, "2.15.4"), Long.getLong(SEED_PROPERTY, 1));

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Lets {@code apply} run into trouble on two mirrored sites of one real server each. */
-@Tag("slow")
+@Tag("mirrored")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 final class MirroredApplyIT {
     private static final int EAST_PORT = 27_441;

@@ -1,35 +1,36 @@
 package io.stretchc.real;
 
-import io.nats.client.api.ConsumerConfiguration;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.io.ByteArrayOutputStream;
-import java.util.concurrent.CompletableFuture;
-import java.time.Duration;
-import io.stretchc.application.session.ExitCode;
-import java.util.stream.IntStream;
-import io.nats.client.JetStreamManagement;
-import java.util.List;
-import io.nats.client.api.MessageInfo;
-import java.nio.file.Path;
-import io.nats.client.api.PublishAck;
-import io.nats.client.PurgeOptions;
-import io.nats.client.api.StreamConfiguration;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static io.stretchc.real.MirroredPair.EAST;
 import static io.stretchc.real.MirroredPair.WEST;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import io.nats.client.Connection;
 import io.nats.client.JetStream;
-import java.util.function.IntFunction;
+import io.nats.client.JetStreamManagement;
+import io.nats.client.PurgeOptions;
+import io.nats.client.api.ConsumerConfiguration;
 import io.nats.client.api.KeyValuePurgeOptions;
+import io.nats.client.api.MessageInfo;
+import io.nats.client.api.PublishAck;
+import io.nats.client.api.StreamConfiguration;
+import io.stretchc.application.session.ExitCode;
+import java.io.ByteArrayOutputStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Covers each way in which a checkpoint finds and removes messages, and the cases in which it must not. */
-@Tag("slow")
+@Tag("mirrored")
 final class MirroredDeletionsIT {
     private static final String VERSION = System.getProperty("mirrored.version", "2.15.4");
     private static final int FIRST_PORT = 25300;
@@ -69,9 +70,16 @@ final class MirroredDeletionsIT {
             CommandRun plan = pair.failOverFrom(EAST);
 
             for (int i = 0; i < streams.size(); i++) {
-                assertThat(read(west, streams.get(i))).as(streams.get(i)).isNotEmpty().isEqualTo(expected.get(i));
+                assertThat(read(west, streams.get(i)))
+                        .as(streams.get(i))
+                        .isNotEmpty()
+                        .isEqualTo(expected.get(i));
             }
-            assertThat(west.jetStreamManagement().getStreamInfo("EVENTS").getConfiguration().getMaxMsgs()).isEqualTo(100);
+            assertThat(west.jetStreamManagement()
+                            .getStreamInfo("EVENTS")
+                            .getConfiguration()
+                            .getMaxMsgs())
+                    .isEqualTo(100);
             assertThat(plan.out()).contains("OBJ_DOCS` are nearly");
             var report = new ByteArrayOutputStream();
             west.objectStore("DOCS").get("report", report);
@@ -113,11 +121,17 @@ final class MirroredDeletionsIT {
         east.keyValue("HOT").delete("second");
         publish(east, 60_000, index -> "$KV.HOT.key" + index % 10);
         awaitMirror(east, west, "KV_HOT");
-        east.keyValue("HOT").purgeDeletes(KeyValuePurgeOptions.builder().deleteMarkersNoThreshold().build());
+        east.keyValue("HOT")
+                .purgeDeletes(KeyValuePurgeOptions.builder()
+                        .deleteMarkersNoThreshold()
+                        .build());
     }
 
     private static void purgeWithoutRoomForAConsumer(Connection east, Connection west) throws Exception {
-        east.jetStreamManagement().createConsumer("KV_BUSY", ConsumerConfiguration.builder().durable("only").build());
+        east.jetStreamManagement()
+                .createConsumer(
+                        "KV_BUSY",
+                        ConsumerConfiguration.builder().durable("only").build());
         publish(east, 3, index -> "$KV.BUSY.key" + index);
         awaitMirror(east, west, "KV_BUSY");
         east.jetStreamManagement().purgeStream("KV_BUSY", PurgeOptions.subject("$KV.BUSY.key1"));
@@ -155,7 +169,8 @@ final class MirroredDeletionsIT {
         JetStream jetStream = connection.jetStream();
         for (int first = 0; first < count; first += 1000) {
             List<CompletableFuture<PublishAck>> acknowledgements = IntStream.range(first, Math.min(count, first + 1000))
-                    .mapToObj(index -> jetStream.publishAsync(subject.apply(index), Integer.toString(index).getBytes(UTF_8)))
+                    .mapToObj(index -> jetStream.publishAsync(
+                            subject.apply(index), Integer.toString(index).getBytes(UTF_8)))
                     .toList();
             for (CompletableFuture<PublishAck> acknowledgement : acknowledgements) {
                 acknowledgement.get();
@@ -164,10 +179,17 @@ final class MirroredDeletionsIT {
     }
 
     private static void awaitMirror(Connection east, Connection west, String stream) throws Exception {
-        long end = east.jetStreamManagement().getStreamInfo(stream).getStreamState().getLastSequence();
+        long end = east.jetStreamManagement()
+                .getStreamInfo(stream)
+                .getStreamState()
+                .getLastSequence();
         await().atMost(Duration.ofMinutes(1))
                 .pollInterval(Duration.ofMillis(20))
-                .until(() -> west.jetStreamManagement().getStreamInfo(stream).getStreamState().getLastSequence() >= end);
+                .until(() -> west.jetStreamManagement()
+                                .getStreamInfo(stream)
+                                .getStreamState()
+                                .getLastSequence()
+                        >= end);
     }
 
     private static List<String> read(Connection connection, String stream) throws Exception {

@@ -86,7 +86,11 @@ final class MirroredOnLoopback extends Operator implements MirroredSequence.Envi
                 .formatted(number, port(EAST_CLIENT, number), port(EAST_ROUTE, number), port(EAST_LEAF, number)));
         String west = servers(number -> "{ name: west_%d, ports: { client: %d, cluster: %d } }"
                 .formatted(number, port(WEST_CLIENT, number), port(WEST_ROUTE, number)));
-        Files.writeString(file(TOPOLOGY), TEMPLATE.formatted(version, east, west).replace("{home}", home.toAbsolutePath().toString()) + streams);
+        Files.writeString(
+                file(TOPOLOGY),
+                TEMPLATE.formatted(version, east, west)
+                                .replace("{home}", home.toAbsolutePath().toString())
+                        + streams);
         compile();
         openProxies();
     }

@@ -1,29 +1,29 @@
 package io.stretchc.real;
 
-import org.yaml.snakeyaml.Yaml;
-import java.util.ArrayList;
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.stretchc.compiler.resolve.ClusterModel;
-import java.util.stream.Collectors;
-import java.nio.file.Files;
-import java.util.HashMap;
-import java.io.IOException;
-import java.util.stream.IntStream;
-import io.stretchc.platform.json.JsonText;
-import io.stretchc.driver.LinkVariables;
-import java.util.List;
-import io.stretchc.recovery.plan.context.Lists;
-import java.util.Map;
-import io.stretchc.compiler.mirroring.MirroredTopology;
-import java.util.Objects;
-import io.nats.client.Options;
-import java.nio.file.Path;
-import io.stretchc.language.topology.SiteName;
-import io.stretchc.compiler.mirroring.SiteView;
-import io.stretchc.Topologies;
-import java.util.TreeMap;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.nats.client.Connection;
+import io.nats.client.Options;
+import io.stretchc.Topologies;
+import io.stretchc.compiler.mirroring.MirroredTopology;
+import io.stretchc.compiler.mirroring.SiteView;
+import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.driver.LinkVariables;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.plan.context.Lists;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.yaml.snakeyaml.Yaml;
 
 /** Two mirrored sites on loopback, whose servers start from compiled files. The commands run in this process. */
 public final class MirroredPair implements AutoCloseable {
@@ -58,7 +58,8 @@ public final class MirroredPair implements AutoCloseable {
      * @param firstPort the first of 30 ports
      * @param streams the items of the list of streams
      */
-    public MirroredPair(Path home, String version, int serversPerSite, int firstPort, String streams) throws IOException {
+    public MirroredPair(Path home, String version, int serversPerSite, int firstPort, String streams)
+            throws IOException {
         this.home = home;
         this.version = version;
         String text = TEMPLATE.formatted(
@@ -72,9 +73,13 @@ public final class MirroredPair implements AutoCloseable {
 
     private static String declareServers(String site, int count, int firstPort) {
         return IntStream.range(0, count)
-                .mapToObj(index -> "{ name: %s_%d, ports: { client: %d, cluster: %d%s } }".formatted(
-                        site, index + 1, firstPort + index, firstPort + 10 + index,
-                        site.equals(EAST) ? ", leaf: " + (firstPort + 20 + index) : ""))
+                .mapToObj(index -> "{ name: %s_%d, ports: { client: %d, cluster: %d%s } }"
+                        .formatted(
+                                site,
+                                index + 1,
+                                firstPort + index,
+                                firstPort + 10 + index,
+                                site.equals(EAST) ? ", leaf: " + (firstPort + 20 + index) : ""))
                 .collect(Collectors.joining(", "));
     }
 
@@ -109,7 +114,9 @@ public final class MirroredPair implements AutoCloseable {
     }
 
     private Options optionsFor(String site, String user) {
-        return RealCluster.clientOptions(clusterOf(site).clientUrls().toArray(String[]::new)).userInfo(user, PASSWORD).build();
+        return RealCluster.clientOptions(clusterOf(site).clientUrls().toArray(String[]::new))
+                .userInfo(user, PASSWORD)
+                .build();
     }
 
     /** Returns a connection of the application, which is closed with the pair. */
@@ -146,12 +153,17 @@ public final class MirroredPair implements AutoCloseable {
     }
 
     private CommandRun planAndApply(List<String> planOptions, List<String> applyOptions) throws IOException {
-        String file = Files.createTempDirectory(home, "plan").resolve("plan.yaml").toString();
-        CommandRun plan = run("plan", Lists.concat(planOptions, List.of("-o", file)).toArray(String[]::new));
+        String file =
+                Files.createTempDirectory(home, "plan").resolve("plan.yaml").toString();
+        CommandRun plan =
+                run("plan", Lists.concat(planOptions, List.of("-o", file)).toArray(String[]::new));
         assertThat(plan.code()).as("%s", plan).isZero();
-        String id = new Yaml().<Map<String, String>>load(Files.readString(Path.of(file))).get("id");
+        String id = new Yaml()
+                .<Map<String, String>>load(Files.readString(Path.of(file)))
+                .get("id");
         CommandRun apply = stretchc(Lists.concat(
-                List.of("apply", file, "--topology", home.resolve("t.yaml").toString(), "--approve", id), applyOptions));
+                List.of("apply", file, "--topology", home.resolve("t.yaml").toString(), "--approve", id),
+                applyOptions));
         assertThat(apply.code()).as("%s", apply).isZero();
         return plan;
     }

@@ -61,7 +61,7 @@ final class MirroredSettingsIT {
     private int round;
 
     @Test
-    @Tag("slow")
+    @Tag("mirrored")
     void supportedSettingsSurviveEveryPromotion() throws Exception {
         runSupportedCases("2.15.4", 3);
     }
@@ -272,7 +272,7 @@ final class MirroredSettingsIT {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("mirrored")
     void unsupportedSettingsAreNamedAndRefuseASwitchover() throws Exception {
         List<UnsupportedCase> cases = Lists.concat(UnsupportedCase.OF_STREAMS, UnsupportedCase.OF_CONSUMERS);
         List<String> streams = Lists.concat(

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Applications that create or update their streams at every start, with three real servers in each site. */
-@Tag("slow")
+@Tag("mirrored")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 final class MirroredStartUpIT {
     private static final int FIRST_PORT = 27_840;

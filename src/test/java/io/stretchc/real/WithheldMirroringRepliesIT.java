@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Applies {@link ReplyWithholding} to the comparison of two mirrored clusters. */
-@Tag("slow")
+@Tag("mirrored")
 final class WithheldMirroringRepliesIT {
     private static final String VERSION = "2.15.4";
     private static final String PASSWORD = "withheld";

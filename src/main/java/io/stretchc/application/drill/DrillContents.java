@@ -193,7 +193,9 @@ final class DrillContents implements AutoCloseable {
         ContentAudit audit = applications.audit();
         ledger.flush();
         List<String> problems = Stream.concat(
-                audit.violations().stream().filter(reported::add).map(ContentViolation::describe), failures.stream()).toList();
+                        audit.violations().stream().filter(reported::add).map(ContentViolation::describe),
+                        failures.stream())
+                .toList();
         if (!problems.isEmpty()) {
             session.results()
                     .recordViolation("After " + operation + ", applications do not find what their calls imply. See "

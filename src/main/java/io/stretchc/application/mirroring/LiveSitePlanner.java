@@ -1,6 +1,5 @@
 package io.stretchc.application.mirroring;
 
-import java.util.Set;
 import io.stretchc.application.plan.PlanCreator;
 import io.stretchc.application.plan.PlanRequest;
 import io.stretchc.application.session.CommandExitException;
@@ -41,6 +40,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 
@@ -50,7 +50,8 @@ import java.util.function.Function;
  * @param goals creates the goal of a site from its console and its creator of plans
  * @param responding the sites that are known to run. Their stores may be relative to another working directory
  */
-record LiveSitePlanner(Console console, Connection connection, MirroredFile file, SiteGoal goals, Set<SiteName> responding)
+record LiveSitePlanner(
+        Console console, Connection connection, MirroredFile file, SiteGoal goals, Set<SiteName> responding)
         implements SitePlanner {
 
     @Override

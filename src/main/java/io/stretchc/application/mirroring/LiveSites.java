@@ -203,7 +203,8 @@ final class LiveSites implements Sites {
     }
 
     @Override
-    public void removeMessages(SiteName site, StreamId stream, SequenceSet unwanted, SequenceSet stored) throws QueryFault {
+    public void removeMessages(SiteName site, StreamId stream, SequenceSet unwanted, SequenceSet stored)
+            throws QueryFault {
         new MessageRemoval(connections.accounts(site).client(stream.account()), history.reader(site, stream))
                 .remove(unwanted, stored);
     }

@@ -3,8 +3,8 @@ package io.stretchc.application.mirroring;
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.MessageReader;
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.cluster.snapshot.StoredSequences;
 import io.stretchc.cluster.snapshot.StoredMessage;
+import io.stretchc.cluster.snapshot.StoredSequences;
 import io.stretchc.compiler.mirroring.ControlBucket;
 import io.stretchc.language.jetstream.ApiValues;
 import io.stretchc.language.topology.SiteName;
@@ -90,7 +90,9 @@ record LiveStreamHistory(AccountConnections connections) implements StreamHistor
 
     @Override
     public Instant readCreationTime(SiteName site, StreamId stream) throws QueryFault {
-        return ApiValues.parseTime(reader(site, stream).readInfo().path("created").asText()).orElseThrow();
+        return ApiValues.parseTime(
+                        reader(site, stream).readInfo().path("created").asText())
+                .orElseThrow();
     }
 
     @Override

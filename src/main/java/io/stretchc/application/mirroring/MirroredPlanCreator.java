@@ -1,6 +1,5 @@
 package io.stretchc.application.mirroring;
 
-import io.stretchc.recovery.mirroring.MirroredState;
 import io.stretchc.application.plan.PlanCreator;
 import io.stretchc.application.plan.PlanRequest;
 import io.stretchc.application.session.Console;
@@ -15,6 +14,7 @@ import io.stretchc.recovery.codec.PlanCodec;
 import io.stretchc.recovery.mirroring.MirroredPlan;
 import io.stretchc.recovery.mirroring.MirroredPlanResult;
 import io.stretchc.recovery.mirroring.MirroredPlanner;
+import io.stretchc.recovery.mirroring.MirroredState;
 import io.stretchc.recovery.mirroring.codec.MirroredPlanCodec;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanResult;
@@ -57,9 +57,14 @@ public record MirroredPlanCreator(Console console, PlanRequest request, Mirrored
             var input = new MirroredPlanner.Input(
                     file.topology(),
                     file.source(),
-state,
+                    state,
                     new LiveSites(console, request.connection(), file, connections, LiveSites.Writes.WITHOUT_PLAN),
-                    new LiveSitePlanner(console, request.connection(), file, goal, state.sites().keySet()),
+                    new LiveSitePlanner(
+                            console,
+                            request.connection(),
+                            file,
+                            goal,
+                            state.sites().keySet()),
                     console.clock());
             MirroredPlanResult result = planning.run(input);
             return result instanceof MirroredPlanResult.Refused refused

@@ -1,6 +1,5 @@
 package io.stretchc.application.mirroring;
 
-import java.util.Set;
 import io.stretchc.application.apply.ApplicablePlan;
 import io.stretchc.application.apply.ApplyOptions;
 import io.stretchc.application.apply.ApplyRun;
@@ -27,6 +26,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 

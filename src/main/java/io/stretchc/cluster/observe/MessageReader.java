@@ -135,7 +135,7 @@ public record MessageReader(ClusterQuery account, String apiPrefix, String strea
                 message.path("subject").asText(),
                 time,
                 StoredMessage.Provenance.parse(headersOf(message)).orElse(null),
- StoredMessage.parseTtl(headersOf(message))));
+                StoredMessage.parseTtl(headersOf(message))));
     }
 
     private static String headersOf(JsonNode message) {

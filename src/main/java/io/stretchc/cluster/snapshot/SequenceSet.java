@@ -34,7 +34,9 @@ public record SequenceSet(List<Range> ranges) {
     }
 
     public long size() {
-        return ranges.stream().mapToLong(range -> range.last() - range.first() + 1).sum();
+        return ranges.stream()
+                .mapToLong(range -> range.last() - range.first() + 1)
+                .sum();
     }
 
     /** Returns the lowest sequence of a set that is not empty. */
@@ -48,7 +50,8 @@ public record SequenceSet(List<Range> ranges) {
     }
 
     public boolean contains(long sequence) {
-        int found = Collections.binarySearch(ranges, new Range(sequence, sequence), Comparator.comparingLong(Range::first));
+        int found =
+                Collections.binarySearch(ranges, new Range(sequence, sequence), Comparator.comparingLong(Range::first));
         int candidate = found >= 0 ? found : -found - 2;
         return candidate >= 0 && ranges.get(candidate).last() >= sequence;
     }

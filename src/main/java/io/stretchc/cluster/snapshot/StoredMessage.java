@@ -1,14 +1,15 @@
 package io.stretchc.cluster.snapshot;
 
+import java.time.temporal.ChronoUnit;
 import io.stretchc.language.topology.Age;
-import java.util.Comparator;
 import java.time.Duration;
-import java.util.stream.Stream;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +22,8 @@ public record StoredMessage(
         long sequence,
         String subject,
         Instant time,
-        @Nullable Provenance provenance, String ttl) {
+        @Nullable Provenance provenance,
+        String ttl) {
     private static final Pattern TTL_HEADER = Pattern.compile("\r\nNats-TTL: ?([^\r]*)");
 
     /** Creates a message without a TTL of its own. */
@@ -39,7 +41,7 @@ public record StoredMessage(
     public static Duration durationOfTtl(String ttl) {
         return Age.parseServerSyntax(ttl)
                 .or(() -> Age.parseServerSyntax(ttl + "s"))
-                .map(age -> Duration.ofNanos(age.nanoseconds().longValue()).withNanos(0))
+                .map(age -> Duration.ofNanos(age.nanoseconds().longValue()).truncatedTo(ChronoUnit.SECONDS))
                 .orElse(Duration.ZERO);
     }
 

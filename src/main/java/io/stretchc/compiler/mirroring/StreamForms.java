@@ -41,17 +41,19 @@ public final class StreamForms {
      * consumer_limits}, the copies of consumers would expire.
      */
     public static final List<String> ORIGIN_SETTINGS = Stream.concat(
-            INPUT_SETTINGS.stream(), Stream.of("duplicate_window", "allow_atomic", "allow_batched", "consumer_limits", DENY_PURGE)).toList();
+                    INPUT_SETTINGS.stream(),
+                    Stream.of("duplicate_window", "allow_atomic", "allow_batched", "consumer_limits", DENY_PURGE))
+            .toList();
 
     /** The settings that a mirror gets only where they cannot evict or reject a message that its origin has. */
     public static final List<String> LIMIT_SETTINGS =
             List.of(MAX_MESSAGES, MAX_BYTES, MAX_PER_SUBJECT, DISCARD, DISCARD_PER_SUBJECT);
 
     /** All settings in which the forms differ. */
-    public static final List<String> ROLE_SETTINGS =
-            Stream.of(ORIGIN_SETTINGS, LIMIT_SETTINGS, List.of("mirror", "mirror_direct", ROLLUPS))
-                    .flatMap(List::stream)
-                    .toList();
+    public static final List<String> ROLE_SETTINGS = Stream.of(
+                    ORIGIN_SETTINGS, LIMIT_SETTINGS, List.of("mirror", "mirror_direct", ROLLUPS))
+            .flatMap(List::stream)
+            .toList();
 
     private StreamForms() {}
 

@@ -102,7 +102,10 @@ record ExpectedContents(ApplicationEntry.Began limits, List<ExpectedMessage> mes
     ExpectedContents append(ExpectedMessage write) {
         Predicate<ExpectedMessage> hasSubject = message -> message.subject().equals(write.subject());
         ExpectedContents before = write.replacesSubject() ? remove(hasSubject, write.presence()) : this;
-        ExpectedContents added = new ExpectedContents(limits, Stream.concat(before.messages.stream(), Stream.of(write)).toList())
+        ExpectedContents added = new ExpectedContents(
+                        limits,
+                        Stream.concat(before.messages.stream(), Stream.of(write))
+                                .toList())
                 .discardOldest(ExpectedMessage::isCertain, hasSubject, limits.perSubject(), Presence.CERTAIN)
                 .discardOldest(message -> true, hasSubject, limits.perSubject(), Presence.POSSIBLE);
         return added.discardOldest(message -> true, message -> true, limits.capacity(), Presence.POSSIBLE);

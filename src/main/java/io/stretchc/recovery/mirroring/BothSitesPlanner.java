@@ -84,7 +84,8 @@ final class BothSitesPlanner {
         }
         draft.warn(new MirroringWarning.FurtherChangesDeferred(refusals.get(0).problem()));
         if (checks.findEndangeredMirrors().isEmpty()) {
-            handover.addMirroring(standby.viewWithout(declared -> standby.there(declared).isEmpty()));
+            handover.addMirroring(
+                    standby.viewWithout(declared -> standby.there(declared).isEmpty()));
         }
         return draft.finish(handover.nameCompletion(), null);
     }

@@ -1,9 +1,9 @@
 package io.stretchc.recovery.mirroring;
 
-import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.steps.StreamId;
@@ -63,18 +63,25 @@ record CheckpointWork(Sites sites, StageContext context, boolean isBeforeSwitcho
         } else if (isBeforeSwitchover) {
             requireNone(Lists.concat(obstacles, readiness.findObstacles()));
         }
-        obstacles.stream().filter(obstacle -> obstacle.kind() != MirrorObstacle.Kind.NO_LEADER).forEach(obstacle -> warnings.accept(Messages.format(
-                "A failover could bring deleted messages back: %s. %s", obstacle.describe(), obstacle.describeRemedy(context))));
+        obstacles.stream()
+                .filter(obstacle -> obstacle.kind() != MirrorObstacle.Kind.NO_LEADER)
+                .forEach(obstacle -> warnings.accept(Messages.format(
+                        "A failover could bring deleted messages back: %s. %s",
+                        obstacle.describe(), obstacle.describeRemedy(context))));
         return obstacles.stream().map(MirrorObstacle::stream).toList();
     }
 
     private void requireNone(List<MirrorObstacle> obstacles) throws ApplyFailure, QueryFault {
         for (MirrorObstacle obstacle : obstacles) {
             if (!obstacle.isTemporary()) {
-                throw ApplyFailure.refused(ApplyFailure.Reason.UNMIRRORED_MESSAGES, """
+                throw ApplyFailure.refused(
+                        ApplyFailure.Reason.UNMIRRORED_MESSAGES,
+                        """
                         a switchover could lose or bring back messages: %s
 
-                        %s""", obstacle.describe(), obstacle.describeRemedy(context));
+                        %s""",
+                        obstacle.describe(),
+                        obstacle.describeRemedy(context));
             }
         }
         if (!obstacles.isEmpty()) {

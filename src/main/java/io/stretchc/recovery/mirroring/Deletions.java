@@ -1,13 +1,13 @@
 package io.stretchc.recovery.mirroring;
 
-import java.util.List;
-import io.stretchc.platform.text.Messages;
-import java.util.Optional;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.cluster.snapshot.StoredSequences;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.steps.StreamId;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Removes from each mirror the messages that its origin has deleted, purged or discarded. nats-server mirrors only appended
@@ -29,9 +29,12 @@ record Deletions(Sites sites, StageContext context) {
             return Optional.of(MirrorObstacle.of(id, MirrorObstacle.Kind.NO_LEADER));
         }
         try {
-            return provesNoDeletions(pair.origin().stored(), pair.mirror().stored()) ? Optional.empty() : compareAndRemove(pair);
+            return provesNoDeletions(pair.origin().stored(), pair.mirror().stored())
+                    ? Optional.empty()
+                    : compareAndRemove(pair);
         } catch (QueryFault e) {
-            return Optional.of(new MirrorObstacle(id, MirrorObstacle.Kind.REQUEST_FAILED, Messages.toOneLine(e.getMessage())));
+            return Optional.of(
+                    new MirrorObstacle(id, MirrorObstacle.Kind.REQUEST_FAILED, Messages.toOneLine(e.getMessage())));
         }
     }
 
@@ -51,12 +54,15 @@ record Deletions(Sites sites, StageContext context) {
         }
         StoredSequences origin = history.readSequences(context.otherSite(), id);
         // A key that was overwritten must not lose its old value before the mirror has the new one.
-        long end = history.findLast(context.otherSite(), id).map(StoredMessage::sequence).orElse(0L);
+        long end = history.findLast(context.otherSite(), id)
+                .map(StoredMessage::sequence)
+                .orElse(0L);
         if (!history.awaitSequence(context.site(), id, end)) {
             return Optional.of(MirrorObstacle.of(id, MirrorObstacle.Kind.BEHIND));
         }
         SequenceSet mirrored = history.readSequences(context.site(), id).stored();
-        SequenceSet deleted = mirrored.upTo(origin.lastSequence()).minus(origin.stored()).minus(origin.lost());
+        SequenceSet deleted =
+                mirrored.upTo(origin.lastSequence()).minus(origin.stored()).minus(origin.lost());
         if (deleted.isEmpty()) {
             return Optional.empty();
         }

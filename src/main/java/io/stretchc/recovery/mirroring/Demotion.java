@@ -274,13 +274,22 @@ final class Demotion {
          * has returned in part could delete a stream, but not create its mirror.
          */
         private void requireServersFor(StreamSpec declared) throws ApplyFailure {
-            int servers = context.state().site(context.site()).orElseThrow().respondingServers().orElse(declared.replicas());
+            int servers = context.state()
+                    .site(context.site())
+                    .orElseThrow()
+                    .respondingServers()
+                    .orElse(declared.replicas());
             if (servers < declared.replicas() && plan.stages().stream().anyMatch(this::savesTails)) {
-                throw ApplyFailure.stopped(ApplyFailure.Reason.PLAN_NO_LONGER_POSSIBLE, """
+                throw ApplyFailure.stopped(
+                        ApplyFailure.Reason.PLAN_NO_LONGER_POSSIBLE,
+                        """
                         stream `%s` was not replaced with a mirror: it has %s replicas, but only %s [server responds|servers respond] in site `%s`
 
                         It stays parked, with its messages. Start the other servers, then run this command again to resume.""",
-                        declared.qualifiedName(), declared.replicas(), servers, context.site());
+                        declared.qualifiedName(),
+                        declared.replicas(),
+                        servers,
+                        context.site());
             }
         }
 

@@ -66,7 +66,8 @@ record FailoverOutlooks(StageContext context, StreamHistory history, PlanDraft d
                 MirroringWarning.PromotedReplicasDiffer::new);
     }
 
-    private void warnOfMirrors(BiPredicate<StreamSpec, SiteStream> isAffected, Function<List<StreamId>, MirroringWarning> warning) {
+    private void warnOfMirrors(
+            BiPredicate<StreamSpec, SiteStream> isAffected, Function<List<StreamId>, MirroringWarning> warning) {
         List<StreamId> affected = context.declaredStreams().stream()
                 .filter(declared -> context.here(declared)
                         .filter(mirror -> mirror.isMirror() && mirror.hasLeader() && isAffected.test(declared, mirror))
@@ -82,7 +83,8 @@ record FailoverOutlooks(StageContext context, StreamHistory history, PlanDraft d
     private void warnOfUnfinishedTails() {
         List<StreamId> tails = context.state().site(context.site()).stream()
                 .flatMap(site -> site.streams().values().stream())
-                .filter(stream -> !stream.isParked() && SavedTail.findOrigin(stream).isPresent())
+                .filter(stream ->
+                        !stream.isParked() && SavedTail.findOrigin(stream).isPresent())
                 .map(SiteStream::id)
                 .toList();
         if (!tails.isEmpty()) {

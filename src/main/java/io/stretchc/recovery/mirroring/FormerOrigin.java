@@ -32,7 +32,9 @@ public record FormerOrigin(SiteStream stream, OptionalLong firstUnmirrored, bool
                 && successor != null
                 && successor.hasLeader()
                 && stream.stored().replicas() == ReplicaAgreement.COMPLETE
-                && new MissingMessages(roles.primary(), successor, site, stream, history).findFirst().isEmpty();
+                && new MissingMessages(roles.primary(), successor, site, stream, history)
+                        .findFirst()
+                        .isEmpty();
         return new FormerOrigin(stream, firstUnmirrored, isPrefix);
     }
 

@@ -1,10 +1,10 @@
 package io.stretchc.recovery.mirroring;
 
-import java.util.ArrayList;
-import java.util.List;
-import io.stretchc.platform.text.Messages;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.platform.text.Messages;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Makes room in the object stores that a failover has promoted, and that are still parked. */
 record FullObjectStores(Sites sites, StageContext context) {

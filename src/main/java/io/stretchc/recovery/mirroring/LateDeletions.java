@@ -1,10 +1,10 @@
 package io.stretchc.recovery.mirroring;
 
-import java.util.Optional;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.SequenceSet;
-import io.stretchc.language.topology.SiteName;
 import io.stretchc.cluster.snapshot.StoredSequences;
+import io.stretchc.language.topology.SiteName;
+import java.util.Optional;
 
 /**
  * Repeats in the new primary the deletions that clients have made in the former one during a switchover. A parked stream
@@ -15,7 +15,8 @@ import io.stretchc.cluster.snapshot.StoredSequences;
 record LateDeletions(Sites sites, StageContext context) {
     void copy() throws QueryFault {
         sites.history().queryEach(context.formerOrigins(), former -> {
-            SiteStream successor = context.state().find(context.otherSite(), former.id()).orElseThrow();
+            SiteStream successor =
+                    context.state().find(context.otherSite(), former.id()).orElseThrow();
             if (former.isParked() && isComplete(former) && successor.acceptsWrites() && isComplete(successor)) {
                 copy(former, successor);
             }
@@ -30,17 +31,21 @@ record LateDeletions(Sites sites, StageContext context) {
     private void copy(SiteStream former, SiteStream successor) throws QueryFault {
         StreamHistory history = sites.history();
         SiteName primary = context.otherSite();
-        if (new MissingMessages(primary, successor, context.site(), former, history).findFirst().isEmpty()) {
+        if (new MissingMessages(primary, successor, context.site(), former, history)
+                .findFirst()
+                .isEmpty()) {
             return;
         }
-        Optional<Fork> fork = new Promotions(context.state(), primary, history).findFork(context.roles().epoch(), successor);
+        Optional<Fork> fork = new Promotions(context.state(), primary, history)
+                .findFork(context.roles().epoch(), successor);
         StoredSequences left = history.readSequences(context.site(), former.id());
         // A stream that ends before the fork has lost messages, which is no deletion.
         if (fork.isEmpty() || left.lastSequence() < fork.get().sequence()) {
             return;
         }
         SequenceSet stored = history.readSequences(primary, former.id()).stored();
-        SequenceSet deleted = stored.upTo(fork.get().sequence()).minus(left.stored()).minus(left.lost());
+        SequenceSet deleted =
+                stored.upTo(fork.get().sequence()).minus(left.stored()).minus(left.lost());
         if (!deleted.isEmpty()) {
             sites.removeMessages(primary, former.id(), deleted, stored);
         }

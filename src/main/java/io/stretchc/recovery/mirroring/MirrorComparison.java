@@ -1,7 +1,7 @@
 package io.stretchc.recovery.mirroring;
 
-import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.cluster.snapshot.StreamEnds;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.language.topology.SiteName;
@@ -180,9 +180,12 @@ record MirrorComparison(
         Optional<StoredMessage> evicted =
                 new MissingMessages(roles.primary(), origin, standby, mirror, history).findEvicted(state.time());
         if (evicted.isPresent()) {
-            problems.add(MirroringProblem.ofStream(Kind.DIVERGED, id, Messages.format(
-                    "A failover would lose messages: the mirror in site `%s` lacks message %s, and will not fetch it again.",
-                    standby, evicted.get().sequence())));
+            problems.add(MirroringProblem.ofStream(
+                    Kind.DIVERGED,
+                    id,
+                    Messages.format(
+                            "A failover would lose messages: the mirror in site `%s` lacks message %s, and will not fetch it again.",
+                            standby, evicted.get().sequence())));
             return MirrorStatus.withoutLag(id, State.DIVERGED);
         }
         long deleted = mirror.countDeletedOnlyIn(origin) - countExpiring(origin, mirror);

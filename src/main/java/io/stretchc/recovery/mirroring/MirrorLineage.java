@@ -1,11 +1,10 @@
 package io.stretchc.recovery.mirroring;
 
-import java.time.Instant;
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.language.topology.SiteName;
-import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.cluster.snapshot.StoredMessage;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.steps.StreamId;
+import java.time.Instant;
 
 /** Tells whether the messages of a mirror came from its present origin, and not from an earlier stream of that name. */
 record MirrorLineage(StageContext context, StreamHistory history) {
@@ -20,7 +19,8 @@ record MirrorLineage(StageContext context, StreamHistory history) {
         if (oldest == null) {
             return true;
         }
-        StoredMessage original = history.findNext(originSite, id, oldest.sequence()).orElse(null);
+        StoredMessage original =
+                history.findNext(originSite, id, oldest.sequence()).orElse(null);
         if (original != null && original.sequence() == oldest.sequence()) {
             return original.time().equals(oldest.time());
         }
@@ -39,7 +39,8 @@ record MirrorLineage(StageContext context, StreamHistory history) {
 
     private boolean hasOtherMessageUnder(StreamId id, StoredMessage original) throws QueryFault {
         return history.findNext(context.site(), id, original.sequence())
-                .filter(copy -> copy.sequence() == original.sequence() && !copy.time().equals(original.time()))
+                .filter(copy ->
+                        copy.sequence() == original.sequence() && !copy.time().equals(original.time()))
                 .isPresent();
     }
 }

@@ -1,11 +1,11 @@
 package io.stretchc.recovery.mirroring;
 
-import io.stretchc.recovery.manual.CliCommands;
-import io.stretchc.platform.text.Messages;
-import java.util.Optional;
-import io.stretchc.language.topology.SiteName;
 import io.stretchc.compiler.mirroring.SiteView;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.manual.CliCommands;
 import io.stretchc.recovery.steps.StreamId;
+import java.util.Optional;
 
 /**
  * Why a mirror is not known to have exactly the messages of its origin.
@@ -59,7 +59,9 @@ record MirrorObstacle(StreamId stream, Kind kind, String detail) {
                 Messages.format("the replicas of `%s` in site `%s` could not be compared", stream, detail);
             case REPLICA_DAMAGED -> Messages.format("a replica of `%s` in site `%s` lacks messages", stream, detail);
             case RECREATED ->
-                Messages.format("the mirror of `%s` has messages that its origin never had, as after the origin was recreated", stream);
+                Messages.format(
+                        "the mirror of `%s` has messages that its origin never had, as after the origin was recreated",
+                        stream);
             case NOT_REMOVED -> Messages.format("the mirror of `%s` has not removed message %s", stream, detail);
             case LACKS_MESSAGE ->
                 Messages.format("the mirror of `%s` lacks message %s, and will not fetch it again", stream, detail);
@@ -68,13 +70,16 @@ record MirrorObstacle(StreamId stream, Kind kind, String detail) {
 
     /** Returns what the operator can do, as sentences. */
     String describeRemedy(StageContext mirrors) {
-        var commands = new CliCommands(mirrors.topology().resolve(SiteView.ofServers(mirrors.site())).backbone());
+        var commands = new CliCommands(
+                mirrors.topology().resolve(SiteView.ofServers(mirrors.site())).backbone());
         return switch (kind) {
-            case NO_LEADER, REQUEST_FAILED, BEHIND, REPLICAS_NOT_COMPARED -> "`stretchc status` shows the state of the sites.";
+            case NO_LEADER, REQUEST_FAILED, BEHIND, REPLICAS_NOT_COMPARED ->
+                "`stretchc status` shows the state of the sites.";
             case REPLICA_DAMAGED -> "Run `plan`, which repairs the replica.";
-            case RECREATED, NOT_REMOVED, LACKS_MESSAGE -> Messages.format(
-                    "Back up what you need of the mirror, and delete it with `%s`. Then run `plan`, which copies the stream again.",
-                    commands.forStream(stream, "rm"));
+            case RECREATED, NOT_REMOVED, LACKS_MESSAGE ->
+                Messages.format(
+                        "Back up what you need of the mirror, and delete it with `%s`. Then run `plan`, which copies the stream again.",
+                        commands.forStream(stream, "rm"));
         };
     }
 }

@@ -248,7 +248,8 @@ public final class MirroringAssessment {
     }
 
     private boolean hasUncopiedDeletions(StreamId id) {
-        return problems.stream().anyMatch(problem -> problem.kind() == Kind.DELETIONS_NOT_MIRRORED && id.equals(problem.stream()));
+        return problems.stream()
+                .anyMatch(problem -> problem.kind() == Kind.DELETIONS_NOT_MIRRORED && id.equals(problem.stream()));
     }
 
     private boolean hasPositions(StreamId id) {

@@ -1,20 +1,21 @@
 package io.stretchc.recovery.mirroring;
 
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.snapshot.ParsedStreamConfig;
+import io.stretchc.cluster.snapshot.SequenceSet;
+import io.stretchc.cluster.snapshot.StoredMessage;
+import io.stretchc.cluster.snapshot.StoredSequences;
+import io.stretchc.language.topology.SiteName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import io.stretchc.cluster.snapshot.ParsedStreamConfig;
-import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.cluster.snapshot.SequenceSet;
-import io.stretchc.language.topology.SiteName;
-import io.stretchc.cluster.snapshot.StoredMessage;
-import io.stretchc.cluster.snapshot.StoredSequences;
 
 /**
  * Finds the messages of a stream that its copy in the other site has passed without keeping them. A mirror never fetches
  * these again. Both streams need a leader.
  */
-record MissingMessages(SiteName originSite, SiteStream origin, SiteName copySite, SiteStream copy, StreamHistory history) {
+record MissingMessages(
+        SiteName originSite, SiteStream origin, SiteName copySite, SiteStream copy, StreamHistory history) {
     /** Each server expires messages by its own clock and timer. */
     private static final Duration EXPIRY_TOLERANCE = Duration.ofSeconds(30);
 
@@ -33,7 +34,10 @@ record MissingMessages(SiteName originSite, SiteStream origin, SiteName copySite
 
     /** Looks only before the first message of the copy, which is where a limit evicts. That takes no listing. */
     Optional<StoredMessage> findEvicted(Instant now) throws QueryFault {
-        return findLasting(SequenceSet.between(origin.stored().startSequence(), copy.stored().startSequence() - 1), now);
+        return findLasting(
+                SequenceSet.between(
+                        origin.stored().startSequence(), copy.stored().startSequence() - 1),
+                now);
     }
 
     /** Returns the first of these messages that the origin still has, and that is not about to expire. */
@@ -42,11 +46,13 @@ record MissingMessages(SiteName originSite, SiteStream origin, SiteName copySite
         ParsedStreamConfig config = origin.parsedConfig();
         SequenceSet rest = candidates;
         while (!rest.isEmpty()) {
-            StoredMessage next = history.findNext(originSite, origin.id(), rest.first()).orElse(null);
+            StoredMessage next =
+                    history.findNext(originSite, origin.id(), rest.first()).orElse(null);
             if (next == null) {
                 break;
             }
-            if (rest.contains(next.sequence()) && next.expiryIn(config).filter(expiringUntil::isAfter).isEmpty()) {
+            if (rest.contains(next.sequence())
+                    && next.expiryIn(config).filter(expiringUntil::isAfter).isEmpty()) {
                 return Optional.of(next);
             }
             rest = rest.from(Math.max(next.sequence() + 1, skipExpiring(config, expiringUntil)));

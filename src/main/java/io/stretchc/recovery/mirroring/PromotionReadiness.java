@@ -1,8 +1,8 @@
 package io.stretchc.recovery.mirroring;
 
+import io.stretchc.cluster.observe.QueryFault;
 import java.util.List;
 import java.util.Optional;
-import io.stretchc.cluster.observe.QueryFault;
 
 /**
  * Checks before a switchover that no mirror would lose a message by taking the place of its origin.
@@ -20,9 +20,12 @@ record PromotionReadiness(StageContext context, StreamHistory history) {
         return findObstacles(pair -> hasSameCounts(pair) ? Optional.empty() : findMissing(pair));
     }
 
-    private List<MirrorObstacle> findObstacles(StreamHistory.Query<StageContext.Pair, Optional<MirrorObstacle>> comparison) throws QueryFault {
-        List<StageContext.Pair> pairs = context.mirrors().stream().filter(StageContext.Pair::hasLeaders).toList();
-        return history.queryEach(pairs, pair -> {
+    private List<MirrorObstacle> findObstacles(
+            StreamHistory.Query<StageContext.Pair, Optional<MirrorObstacle>> comparison) throws QueryFault {
+        List<StageContext.Pair> pairs =
+                context.mirrors().stream().filter(StageContext.Pair::hasLeaders).toList();
+        return history
+                .queryEach(pairs, pair -> {
                     Optional<MirrorObstacle> damage = MirrorObstacle.ofReplicas(context, pair);
                     return damage.isPresent() ? damage : comparison.run(pair);
                 })

@@ -2,10 +2,10 @@ package io.stretchc.recovery.mirroring;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ComparedReplicas;
-import java.util.Optional;
 import io.stretchc.cluster.snapshot.ReplicaDamage;
 import io.stretchc.cluster.snapshot.ReplicaReadings;
 import io.stretchc.cluster.snapshot.StreamState;
+import java.util.Optional;
 
 /** What the comparison of the reachable replicas of a stream says about the messages that its leader reports. */
 public enum ReplicaAgreement {

@@ -1,6 +1,5 @@
 package io.stretchc.recovery.mirroring;
 
-import java.util.OptionalInt;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.CheckResult;
 import io.stretchc.cluster.snapshot.SequenceSet;
@@ -30,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -101,7 +101,14 @@ abstract class SimulatedSites implements Sites, StreamHistory, Clock {
                 var identities = new HashMap<StreamId, AssetIdentity>();
                 streamsOf(site).forEach((id, stream) -> identities.put(id, stream.identifyAt(now)));
                 observed.put(
-                        site, new SiteState(site, /* hasMetaLeader= */ true, streams, CheckResult.YES, identities, countRespondingServers(site)));
+                        site,
+                        new SiteState(
+                                site,
+                                /* hasMetaLeader= */ true,
+                                streams,
+                                CheckResult.YES,
+                                identities,
+                                countRespondingServers(site)));
             } else {
                 unreachable.put(site, "");
             }

@@ -1,6 +1,5 @@
 package io.stretchc.recovery.mirroring;
 
-import java.util.OptionalInt;
 import io.stretchc.cluster.snapshot.CheckResult;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Evidence;
@@ -12,6 +11,7 @@ import io.stretchc.recovery.steps.StreamId;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -30,7 +30,7 @@ public record SiteState(
         SortedMap<StreamId, SiteStream> streams,
         CheckResult evidence,
         Map<StreamId, AssetIdentity> identities,
- OptionalInt respondingServers) {
+        OptionalInt respondingServers) {
     /** Creates the state of a site from which no reply is missing. */
     public SiteState(SiteName site, boolean hasMetaLeader, SortedMap<StreamId, SiteStream> streams) {
         this(site, hasMetaLeader, streams, CheckResult.YES, Map.of(), OptionalInt.empty());
@@ -49,7 +49,13 @@ public record SiteState(
         snapshot.streams()
                 .forEach(stream ->
                         AssetIdentity.of(stream).ifPresent(found -> identities.put(StreamId.of(stream), found)));
-        return new SiteState(site, hasMetaLeader, streams, evidence, identities, OptionalInt.of(snapshot.ownClusterServers().size()));
+        return new SiteState(
+                site,
+                hasMetaLeader,
+                streams,
+                evidence,
+                identities,
+                OptionalInt.of(snapshot.ownClusterServers().size()));
     }
 
     /** Returns what tells a stream from an earlier one of its name; empty if that is unknown. */

@@ -154,9 +154,15 @@ final class StageWork {
         Map<StreamId, List<StreamId>> readers = new DerivedStreams(context).findPlaceholderReaders();
         promoted.stream()
                 .filter(stream -> readers.containsKey(stream.id()))
-                .map(stream -> new MirroringWarning.MessageIdsNotRegistered(stream.id(), readers.getOrDefault(stream.id(), List.of())).text())
+                .map(stream -> new MirroringWarning.MessageIdsNotRegistered(
+                                stream.id(), readers.getOrDefault(stream.id(), List.of()))
+                        .text())
                 .forEach(warnings);
-        return registration.register(context, promoted.stream().filter(stream -> !readers.containsKey(stream.id())).toList());
+        return registration.register(
+                context,
+                promoted.stream()
+                        .filter(stream -> !readers.containsKey(stream.id()))
+                        .toList());
     }
 
     /** The opening does not wait for the leader of a consumer, because the clients are moved only after it. */

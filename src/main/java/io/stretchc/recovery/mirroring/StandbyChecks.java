@@ -35,13 +35,19 @@ record StandbyChecks(StageContext standby, StreamHistory history) {
 
     /** The plan of a site repairs a damaged replica, and the switchover compares the replicas again after it. */
     private List<Refusal> findInexactMirrors() throws QueryFault {
-        return new PromotionReadiness(standby, history).findObstacles().stream()
-                .filter(obstacle -> !obstacle.isTemporary() && obstacle.kind() != MirrorObstacle.Kind.REPLICA_DAMAGED)
-                .map(obstacle -> Refusal.ofLiteral(Refusal.Reason.PRECONDITION_UNMET, """
+        return new PromotionReadiness(standby, history)
+                .findObstacles().stream()
+                        .filter(obstacle ->
+                                !obstacle.isTemporary() && obstacle.kind() != MirrorObstacle.Kind.REPLICA_DAMAGED)
+                        .map(obstacle -> Refusal.ofLiteral(
+                                Refusal.Reason.PRECONDITION_UNMET,
+                                """
                         A switchover could lose or bring back messages: %s.
 
-                        %s""", obstacle.describe(), obstacle.describeRemedy(standby)))
-                .toList();
+                        %s""",
+                                obstacle.describe(),
+                                obstacle.describeRemedy(standby)))
+                        .toList();
     }
 
     private List<Refusal> refuse(List<StreamId> streams, String cause) {

@@ -1,8 +1,8 @@
 package io.stretchc.recovery.mirroring;
 
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.cluster.snapshot.StoredSequences;
 import io.stretchc.cluster.snapshot.StoredMessage;
+import io.stretchc.cluster.snapshot.StoredSequences;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Instant;

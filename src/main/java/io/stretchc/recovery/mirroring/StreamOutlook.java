@@ -28,7 +28,9 @@ public record StreamOutlook(
         @JsonProperty("messages") @Stored(optional = true) long messages,
         @JsonProperty("bytes") @Stored(optional = true) long bytes,
         @JsonProperty("consumers") @Stored(optional = true) List<ConsumerOutlook> consumers,
-        @JsonProperty("saved_in") @Stored(optional = true) @Nullable String savedIn) {
+
+        @JsonProperty("saved_in") @Stored(optional = true) @Nullable
+        String savedIn) {
     public StreamOutlook(
             StreamId stream,
             Phase phase,
@@ -40,7 +42,6 @@ public record StreamOutlook(
             List<ConsumerOutlook> consumers) {
         this(stream, phase, outcome, sequence, time, messages, bytes, consumers, null);
     }
-
 
     /** The parts of a plan that have outlooks. A failback can have a rejoin and then a switchover. */
     public enum Phase {

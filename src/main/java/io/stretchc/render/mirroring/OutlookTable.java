@@ -1,6 +1,5 @@
 package io.stretchc.render.mirroring;
 
-import java.util.Objects;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.mirroring.MirroredPlan;
@@ -13,6 +12,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -88,7 +88,9 @@ record OutlookTable(String heading, List<String> columns, List<List<String>> row
             return List.of(
                     stream,
                     "up to " + number + ", from sequence " + outlook.sequence(),
-                    Objects.requireNonNullElse(outlook.savedIn(), SavedTail.idOf(outlook.stream(), epoch).name()),
+                    Objects.requireNonNullElse(
+                            outlook.savedIn(),
+                            SavedTail.idOf(outlook.stream(), epoch).name()),
                     copy);
         }
         return outlook.outcome() == StreamOutlook.Outcome.COPIED_AGAIN

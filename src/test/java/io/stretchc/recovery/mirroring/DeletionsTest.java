@@ -1,23 +1,24 @@
 package io.stretchc.recovery.mirroring;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import io.stretchc.recovery.run.ApplyFailure;
-import org.junit.jupiter.api.BeforeEach;
-import java.time.Duration;
-import org.junit.jupiter.params.provider.EnumSource;
-import java.time.Instant;
-import java.util.List;
-import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.language.topology.SiteName;
-import io.stretchc.language.diag.StretchcException;
-import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static io.stretchc.recovery.mirroring.ModelSites.EAST;
 import static io.stretchc.recovery.mirroring.ModelSites.ORDERS;
 import static io.stretchc.recovery.mirroring.ModelSites.WEST;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.language.diag.StretchcException;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.run.ApplyFailure;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DeletionsTest {
     private final ModelOperator operator = new ModelOperator();
@@ -181,7 +182,9 @@ class DeletionsTest {
     private void assertStopsBeforeParking(ModelOperator.Saved plan, String cause) {
         sites.hook = step -> assertThat(sites.acceptsWrites(EAST, ORDERS)).isTrue();
 
-        assertThatThrownBy(() -> operator.apply(plan)).isInstanceOf(ApplyFailure.class).hasMessageContaining(cause);
+        assertThatThrownBy(() -> operator.apply(plan))
+                .isInstanceOf(ApplyFailure.class)
+                .hasMessageContaining(cause);
     }
 
     private List<Long> sequencesIn(SiteName site) {

@@ -29,7 +29,9 @@ class FinalCheckTest {
 
         assertThat(new ModelApply(operator.copy(), plan.withoutJournal()).run()).isEmpty();
 
-        List<String> violations = new ModelApply(operator, plan.without(Stage.Kind.CREATE_MIRRORS).without(Stage.Kind.AWAIT_MIRRORS)).run();
+        List<String> violations = new ModelApply(
+                        operator, plan.without(Stage.Kind.CREATE_MIRRORS).without(Stage.Kind.AWAIT_MIRRORS))
+                .run();
 
         assertThat(violations)
                 .anySatisfy(text -> assertThat(text).contains("IV503", "OPS/KV_SETTINGS", "has no mirror"));

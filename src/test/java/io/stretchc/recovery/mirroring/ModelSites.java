@@ -1,6 +1,5 @@
 package io.stretchc.recovery.mirroring;
 
-import java.util.OptionalInt;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.mirroring.SiteView;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
