@@ -76,7 +76,7 @@ final class CommandCatalog {
                     new Entry(ObserveCommand.class, "Save a snapshot of the cluster's state", "Querying the cluster")),
             group(
                     "Recover (to fail over, use status, plan --lost and apply)",
-                    new Entry(CheckpointCommand.class, "Save consumer positions in a mirrored standby", "Saving"),
+                    new Entry(CheckpointCommand.class, "Copy positions and deletions to a mirrored standby", "Saving"),
                     new Entry(ReplayCommand.class, "Replay the messages that a failback has saved", "Replaying"),
                     new Entry(BackupCommand.class, "Back up streams and their consumers", "Backing up"),
                     new Entry(RestoreStreamCommand.class, "Restore streams from backups", "Verifying the backups"),

@@ -12,14 +12,7 @@ import java.util.Optional;
  * left the fork there too, and so does an opening that cannot write to the bucket.
  */
 record Promotions(MirroredState state, SiteName site, StreamHistory history) {
-    /** Returns whether this very stream was promoted in an epoch. One that was deleted and created again was not. */
-    boolean wasPromotedIn(long epoch, SiteStream stream) throws QueryFault {
-        return read(stream)
-                .filter(record -> record.epoch() == epoch)
-                .map(record -> isOf(stream, record))
-                .orElseGet(() -> stream.wasPromotedIn(epoch));
-    }
-
+    /** Returns whether this very stream was promoted. One that was deleted and created again was not. */
     boolean wasEverPromoted(SiteStream stream) throws QueryFault {
         return Fork.fromMetadata(stream.metadata()).isPresent()
                 || read(stream).filter(record -> isOf(stream, record)).isPresent();

@@ -142,7 +142,8 @@ class PromotionsTest {
     private static boolean wasPromoted(ModelOperator operator, long epoch) throws QueryFault {
         MirroredState state = operator.sites.observe(List.of(WEST));
         return new Promotions(state, WEST, operator.sites)
-                .wasPromotedIn(epoch, state.find(WEST, ORDERS).orElseThrow());
+                .findFork(epoch, state.find(WEST, ORDERS).orElseThrow())
+                .isPresent();
     }
 
     private static void assertFailbackSavesOnlyUnmirrored(ModelOperator operator) throws StretchcException {
