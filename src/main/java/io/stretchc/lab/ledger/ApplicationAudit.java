@@ -36,8 +36,7 @@ final class ApplicationAudit {
     /** The values that the consumer was done with, and since when. */
     private final Map<Long, Long> belowAckFloor = new HashMap<>();
 
-    /** The values that were erased in a parked stream during the present operation. */
-    private final Set<Long> deferredErasures = new HashSet<>();
+    private final RecentRemovals recentRemovals = new RecentRemovals();
 
     private ExpectedContents expected;
     private ExpectedReplay pendingReplay = ExpectedReplay.NOTHING;
@@ -81,18 +80,17 @@ final class ApplicationAudit {
         if (kind == ApplicationCall.Kind.ACKNOWLEDGE) {
             processed.add(called.call().value());
         }
-        if (called.result().is(CallResult.Outcome.DEFERRED)) {
-            deferredErasures.add(called.call().value());
+        if (kind == ApplicationCall.Kind.START_UP) {
+            expected = recentRemovals.putInDoubt(expected);
         }
         calls.add(new AppliedCall(called, expected));
         written.addAll(expected.writesOf(called));
+        recentRemovals.add(called, expected);
         expected = expected.after(called, NOTHING_LOST, NOTHING_LOST);
     }
 
     private void check(Reading reading) {
-        expected = expected.remove(
-                message -> deferredErasures.contains(message.value()),
-                reading.isBetweenOperations() ? ExpectedMessage.Presence.CERTAIN : ExpectedMessage.Presence.POSSIBLE);
+        expected = recentRemovals.applyBefore(reading, expected);
         var comparison = new ReadingComparison(
                 expected,
                 reading,
@@ -102,7 +100,6 @@ final class ApplicationAudit {
         expected = comparison.contents();
         readings.add(reading);
         if (reading.isBetweenOperations()) {
-            deferredErasures.clear();
             checkSettings(reading);
         }
         if (reading.isConsumerDone()) {
@@ -184,7 +181,7 @@ final class ApplicationAudit {
     }
 
     private void deriveAgain(long writesKeptUntil, long removalsKeptUntil) {
-        deferredErasures.clear();
+        recentRemovals.clear();
         List<AppliedCall> inDoubt = calls.stream()
                 .dropWhile(call -> call.called().endedAt() <= Math.min(writesKeptUntil, removalsKeptUntil))
                 .toList();

@@ -18,9 +18,6 @@ public record CallResult(
     public enum Outcome {
         @JsonProperty("acknowledged")
         ACKNOWLEDGED,
-        /** A parked stream has acknowledged a deletion. It must hold in the new primary when the switchover has ended. */
-        @JsonProperty("deferred")
-        DEFERRED,
         /** The server has refused the call, so it had no effect. */
         @JsonProperty("rejected")
         REJECTED,
@@ -31,10 +28,6 @@ public record CallResult(
 
     public static CallResult acknowledged(long sequence) {
         return new CallResult(Outcome.ACKNOWLEDGED, sequence, "");
-    }
-
-    public static CallResult deferred() {
-        return new CallResult(Outcome.DEFERRED, 0, "");
     }
 
     public static CallResult rejected(String reason) {

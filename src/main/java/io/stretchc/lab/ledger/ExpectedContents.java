@@ -77,7 +77,7 @@ record ExpectedContents(ApplicationEntry.Began limits, List<ExpectedMessage> mes
         return contents.remove(removedBy(called.call()), isCertain ? Presence.CERTAIN : Presence.POSSIBLE);
     }
 
-    private static Predicate<ExpectedMessage> removedBy(ApplicationCall call) {
+    static Predicate<ExpectedMessage> removedBy(ApplicationCall call) {
         return message -> switch (call.kind()) {
             case PURGE -> call.subject().isEmpty() || message.subject().equals(call.subject());
             case ERASE -> message.sequence() == call.target();

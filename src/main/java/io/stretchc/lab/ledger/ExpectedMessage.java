@@ -70,6 +70,12 @@ record ExpectedMessage(
         return subject.equals(read.subject()) && value == read.value();
     }
 
+    /** Returns the message as it may be there again, without the effect that it had as a rollup. */
+    ExpectedMessage asRestored() {
+        return new ExpectedMessage(
+                subject, value, sequence, position, /* replacesSubject= */ false, expiry, Presence.POSSIBLE);
+    }
+
     ExpectedMessage inDoubt() {
         return new ExpectedMessage(subject, value, sequence, position, replacesSubject, expiry, Presence.POSSIBLE);
     }

@@ -214,6 +214,10 @@ final class CallChooser {
         return chosen;
     }
 
+    void learnErasedWhileParked(long value) {
+        erasedWhileParked.add(value);
+    }
+
     void learnReconnect() {
         reconnects++;
         batch++;
@@ -227,9 +231,6 @@ final class CallChooser {
     void learn(ApplicationCall call, CallResult result) {
         if (call.ttlSeconds() > 0) {
             expiring.add(call.value());
-        }
-        if (result.is(CallResult.Outcome.DEFERRED)) {
-            erasedWhileParked.add(call.value());
         }
         if (!result.is(CallResult.Outcome.ACKNOWLEDGED)
                 || call.subject().startsWith(LEASE)

@@ -160,7 +160,10 @@ final class CheckedApplication {
             restartAfterReconnect();
             result = CallResult.unanswered("the application was moved during the call");
         }
-        recordCall(start, erasure, result.is(CallResult.Outcome.ACKNOWLEDGED) ? CallResult.deferred() : result);
+        recordCall(start, erasure, result);
+        if (result.is(CallResult.Outcome.ACKNOWLEDGED)) {
+            chooser.learnErasedWhileParked(erasure.value());
+        }
     }
 
     private void recordCall(long start, ApplicationCall call, CallResult result) {

@@ -167,6 +167,19 @@ class CheckedApplicationTest {
     }
 
     @Test
+    void aDeletionThatAWriteHasFollowedMustHoldAtTheReconnect() {
+        var run = new Run(CheckedStream.MAX_MSGS, 1);
+        run.stream.park();
+        run.work(10);
+        Runnable repeatDeletions = run.stream.switchOver();
+        run.stream.resurrectFirstRemoved();
+        run.work(2);
+        repeatDeletions.run();
+
+        assertThat(run.check()).containsExactly(Kind.RESURRECTED);
+    }
+
+    @Test
     void aFailoverMustNotResurrectWhatWasDeletedBeforeTheCheckpoint() {
         var run = new Run(CheckedStream.MAX_MSGS, 1);
         run.failOver();
