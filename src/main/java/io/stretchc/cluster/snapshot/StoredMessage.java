@@ -1,9 +1,9 @@
 package io.stretchc.cluster.snapshot;
 
-import java.time.temporal.ChronoUnit;
 import io.stretchc.language.topology.Age;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
