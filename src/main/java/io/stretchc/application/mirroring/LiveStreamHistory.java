@@ -32,6 +32,9 @@ record LiveStreamHistory(AccountConnections connections) implements StreamHistor
     /** A mirror that has not advanced in so many polls has lost its origin. */
     private static final int MAX_IDLE_POLLS = 100;
 
+    /** A mirror that copies a whole stream can advance for hours, and must not hold up a checkpoint for that long. */
+    private static final int MAX_POLLS = 400;
+
     /** Provides the connection to an account in a site. */
     interface AccountConnections {
         ClusterQuery find(SiteName site, String account) throws QueryFault;
@@ -99,7 +102,7 @@ record LiveStreamHistory(AccountConnections connections) implements StreamHistor
     public boolean awaitSequence(SiteName site, StreamId mirror, long sequence) throws QueryFault {
         long reached = readLastSequence(site, mirror);
         int idlePolls = 0;
-        while (reached < sequence && idlePolls < MAX_IDLE_POLLS) {
+        for (int poll = 0; poll < MAX_POLLS && idlePolls < MAX_IDLE_POLLS && reached < sequence; poll++) {
             connections.find(site, mirror.account()).pause(POLL_INTERVAL);
             long later = readLastSequence(site, mirror);
             idlePolls = later > reached ? 0 : idlePolls + 1;

@@ -54,7 +54,7 @@ record MirrorObstacle(StreamId stream, Kind kind, String detail) {
         return switch (kind) {
             case NO_LEADER -> Messages.format("stream `%s` has no leader in one of the sites", stream);
             case REQUEST_FAILED -> Messages.format("a request for stream `%s` failed (%s)", stream, detail);
-            case BEHIND -> Messages.format("the mirror of `%s` is behind its origin, and does not advance", stream);
+            case BEHIND -> Messages.format("the mirror of `%s` is behind its origin", stream);
             case REPLICAS_NOT_COMPARED ->
                 Messages.format("the replicas of `%s` in site `%s` could not be compared", stream, detail);
             case REPLICA_DAMAGED -> Messages.format("a replica of `%s` in site `%s` lacks messages", stream, detail);

@@ -65,6 +65,7 @@ final class StageWork {
             case SAVE_UNMIRRORED -> run.converge(demotion::findChangesToSaveTails);
             case DEMOTE -> {
                 if (isPartOfSwitchover(stage)) {
+                    observations.discard(); // Clients may have deleted messages until they were moved.
                     run.repeat(this::copyLateDeletions);
                 }
                 run.repeat(context -> demotion.replaceStreams(run, context));

@@ -29,7 +29,7 @@ public interface StreamHistory {
     /** Returns when a stream was created, by the clock of its site. */
     Instant readCreationTime(SiteName site, StreamId stream) throws QueryFault;
 
-    /** Waits for as long as a mirror advances, and returns whether it has reached a sequence. */
+    /** Waits for some seconds while a mirror advances, and returns whether it has reached a sequence. */
     boolean awaitSequence(SiteName site, StreamId mirror, long sequence) throws QueryFault;
 
     /** Returns the last checkpoint of an account in a site. */

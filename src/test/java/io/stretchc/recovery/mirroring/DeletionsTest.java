@@ -99,7 +99,7 @@ class DeletionsTest {
         operator.changePrimary();
         ModelOperator.Saved plan = operator.plan();
         sites.hook = step -> {
-            if (sites.acceptsWrites(WEST, ORDERS)) {
+            if (sites.clients.equals(WEST)) {
                 sites.deleteMessages(EAST, 2);
                 sites.publish(WEST, ORDERS);
                 sites.hook = later -> {};
