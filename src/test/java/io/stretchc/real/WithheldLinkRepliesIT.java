@@ -1,6 +1,7 @@
 package io.stretchc.real;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.Topologies;
@@ -118,7 +119,21 @@ final class WithheldLinkRepliesIT {
         try (var view = SystemView.connect(
                 RealCluster.clientOptions(url).userInfo("sys", PASSWORD).build())) {
             east.awaitMetaGroup(view, List.of("e1", "e2", "e3", "w1", "w2"));
+            moveMetaLeaderToEast(view);
         }
         return CheckedCluster.connect(Topologies.resolve(EAST), url, PASSWORD);
+    }
+
+    /** Only its greeting tells a silent leader from one that is down, and the topology has no address to ask in west. */
+    private static void moveMetaLeaderToEast(SystemView view) {
+        await().until(() -> {
+            List<String> clusters = view.metaLeaders().stream()
+                    .map(leader -> leader.at("/server/cluster").asText())
+                    .toList();
+            if (clusters.equals(List.of("west"))) {
+                view.requestAll("$JS.API.META.LEADER.STEPDOWN", "{\"placement\":{\"cluster\":\"east\"}}");
+            }
+            return clusters.equals(List.of("east"));
+        });
     }
 }
