@@ -183,7 +183,7 @@ runs:
         stretchc apply "$PLAN" --topology "$TOPOLOGY" --approve "$APPROVE" \
           ${LOST:+--attest-lost "$LOST" --reason "$REASON"} "${options[@]}"
         # Record the revision only if the cluster now matches it. An upgrade or a failover can leave changes pending.
-        kind=$(stretchc show "$PLAN" --format json | jq -r .scenario.kind)
+        kind=$(stretchc show "$PLAN" --format json | jq -r '.scenario.kind // .kind')
         if [ -n "$LOST" ] || [ "$kind" != converge ] || [[ $OPTIONS == *--dry-run* ]]; then
           echo "::notice::This revision is not recorded as applied. Run the workflow again to plan the pending changes."
         elif ! git push -q --force origin "HEAD:$APPLIED"; then

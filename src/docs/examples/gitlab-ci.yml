@@ -118,7 +118,7 @@ apply:
       ${LOST:+--attest-lost "$LOST" --reason "$REASON"} "${options[@]}"
     # Record the revision only if the cluster now matches it. An upgrade or a failover can leave changes pending.
     - |
-      kind=$(stretchc show plan.yaml --format json | jq -r .scenario.kind)
+      kind=$(stretchc show plan.yaml --format json | jq -r '.scenario.kind // .kind')
       if [ -n "$LOST" ] || [ "$kind" != converge ] || [[ $APPLY_OPTIONS == *--dry-run* ]]; then
         echo "This revision is not recorded as applied. Run a new pipeline to plan the pending changes."
       elif ! git push -q --force origin "HEAD:$applied"; then

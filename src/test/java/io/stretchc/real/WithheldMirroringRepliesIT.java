@@ -8,6 +8,7 @@ import io.stretchc.application.mirroring.StreamHistories;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.status.Verdict;
 import io.stretchc.compiler.mirroring.ControlBucket;
+import io.stretchc.compiler.mirroring.GuardStream;
 import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.compiler.resolve.ResolvedTopology;
@@ -97,6 +98,7 @@ final class WithheldMirroringRepliesIT {
                     WithheldMirroringRepliesIT::outdateRolesOfWest, passing -> !passing.contains("IV501"));
 
             west.request("$JS.API.CONSUMER.DELETE.ORDERS.billing", "");
+            west.request("$JS.API.STREAM.DELETE." + GuardStream.name(WEST), "");
             west.request("$JS.API.STREAM.CREATE.JOBS", """
                     {"name":"JOBS","subjects":["jobs"],"retention":"workqueue"}""");
             withholding.withholdEach(WithheldMirroringRepliesIT::keep, passesAllBut("IV502", "IV505"));

@@ -65,14 +65,11 @@ class SchemaTest {
                 "Plan for mirrored clusters",
                 "A plan that stretchc plan creates from a topology with cluster.mirroring. Its stages run in order. A stage that"
                         + " changes one cluster contains the plan of that cluster. stretchc show --format json has the same keys.");
-        Map<String, Object> kind = Map.of("enum", List.of(MirroredPlanCodec.CONVERGE, MirroredPlanCodec.PARTIAL));
-        Map<String, Object> scenario = type("object");
-        scenario.put(
-                "description", "Only in JSON. The kind is converge if both sites have the whole topology afterwards.");
-        scenario.put("required", List.of("kind"));
-        scenario.put("properties", Map.of("kind", kind));
-        Map<String, Object> plan = object(MirroredPlan.class, head, Map.of("scenario", scenario));
-        ((List<?>) Objects.requireNonNull(plan.get("required"))).remove("scenario");
+        var kind = new LinkedHashMap<String, Object>();
+        kind.put("description", "Only in JSON. It is converge if both sites have the whole topology afterwards.");
+        kind.put("enum", List.of(MirroredPlanCodec.CONVERGE, MirroredPlanCodec.PARTIAL));
+        Map<String, Object> plan = object(MirroredPlan.class, head, Map.of("kind", kind));
+        ((List<?>) Objects.requireNonNull(plan.get("required"))).remove("kind");
         schema.putAll(plan);
         schema.put("definitions", definitions);
         mustHold("schema/mirrored-plan.schema.json", schema);

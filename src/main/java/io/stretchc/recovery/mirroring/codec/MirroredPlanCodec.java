@@ -46,10 +46,10 @@ public final class MirroredPlanCodec {
         return new PlanCodec.Encoded(id, PlanFormat.header(FORMAT, id) + body.toString(StandardCharsets.UTF_8));
     }
 
-    /** Formats the plan as JSON, with the keys of the YAML file, and the {@code scenario.kind} that pipelines read. */
+    /** Formats the plan as JSON, with the keys of the YAML file, and the {@code kind} that pipelines read. */
     public static String json(Saved saved) {
         ObjectNode tree = PlanFormat.recordToTree(saved.plan(), FORMAT, saved.id());
-        tree.putObject("scenario").put("kind", saved.plan().deploysTopology() ? CONVERGE : PARTIAL);
+        tree.put("kind", saved.plan().deploysTopology() ? CONVERGE : PARTIAL);
         return PlanFormat.toJson(tree);
     }
 

@@ -39,9 +39,9 @@ class MirroredPlanCodecTest {
 
         String json = MirroredPlanCodec.json(read(yaml));
 
-        assertThat(JsonText.parseOrMissing(json).at("/scenario/kind").asText())
+        assertThat(JsonText.parseOrMissing(json).at("/kind").asText())
                 .isEqualTo(situation.name().startsWith("FAILOVER") ? "partial" : "converge");
-        assertThat(yaml).doesNotContain("\nscenario:", "consumers_at_risk", "defers_changes");
+        assertThat(yaml).doesNotContain("\nkind:", "consumers_at_risk", "defers_changes");
     }
 
     @Test
