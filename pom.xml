@@ -599,7 +599,7 @@
       <properties>
         <skipTests>true</skipTests>
         <skipITs>true</skipITs>
-        <!-- or ObservationBench; or BackupBench, FailoverBench or SwitchoverBench, which need the nats CLI -->
+        <!-- or ObservationBench or CheckpointBench; or BackupBench, FailoverBench or SwitchoverBench, which need the nats CLI -->
         <bench.main>io.stretchc.bench.Benchmark</bench.main>
       </properties>
       <build>
