@@ -2,6 +2,7 @@ package io.stretchc.recovery.mirroring;
 
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.StoredMessage;
+import io.stretchc.compiler.mirroring.ControlBucket;
 import io.stretchc.language.topology.AccountName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.plan.warning.MirroringWarning;
@@ -27,7 +28,7 @@ record FailoverOutlooks(StageContext context, StreamHistory history, PlanDraft d
     void add() throws QueryFault {
         var checkpoints = new TreeMap<String, Checkpoint>();
         for (AccountName account : context.topology().streamAccounts()) {
-            history.findCheckpoint(context.site(), account.text())
+            findCheckpoint(account)
                     .filter(checkpoint -> checkpoint.epoch() == context.roles().epoch() - 1)
                     .ifPresent(checkpoint -> checkpoints.put(account.text(), checkpoint));
         }
@@ -41,6 +42,15 @@ record FailoverOutlooks(StageContext context, StreamHistory history, PlanDraft d
         }
         warnOfUnfinishedTails();
         draft.warn(new MirroringWarning.NoStandbyUntilFailback(context.otherSite()));
+    }
+
+    /** A bucket without a leader does not respond. The plan then says that the time of the checkpoint is unknown. */
+    private Optional<Checkpoint> findCheckpoint(AccountName account) throws QueryFault {
+        boolean lacksLeader = context.state()
+                .find(context.site(), new StreamId(account.text(), ControlBucket.streamName(context.site())))
+                .filter(bucket -> !bucket.hasLeader())
+                .isPresent();
+        return lacksLeader ? Optional.empty() : history.findCheckpoint(context.site(), account.text());
     }
 
     private void warnOfPromotion(Map<String, Checkpoint> checkpoints) {

@@ -184,7 +184,9 @@ record LossCheck(Coordinator.Setup setup, Observations observations, SitePlanner
                 setup.clock()));
         new RejoinOutlooks(rejoining, setup.sites().history(), draft).add();
         return draft.outlooks().stream()
-                .filter(outlook -> outlook.outcome() == StreamOutlook.Outcome.TAIL_SAVED && !isShown(outlook))
+                .filter(outlook -> outlook.outcome() == StreamOutlook.Outcome.TAIL_SAVED
+                        && outlook.sequence() > 0
+                        && !isShown(outlook))
                 .map(outlook -> Messages.format(
                         "stream `%s` in site `%s` has unmirrored messages from sequence %s, which the plan does not show",
                         outlook.stream(), rejoining.site(), outlook.sequence()))

@@ -7,6 +7,7 @@ import io.stretchc.recovery.plan.warning.MirroringWarning;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Predicts what becomes of the messages of a former primary when it rejoins as the standby.
@@ -29,6 +30,17 @@ record RejoinOutlooks(StageContext context, StreamHistory history, PlanDraft dra
     }
 
     private Optional<StreamOutlook> predict(StreamSpec declared, TailNames names) throws QueryFault {
+        if (cannotBeCompared(declared)) {
+            return Optional.of(new StreamOutlook(
+                    StreamId.of(declared),
+                    StreamOutlook.Phase.REJOIN,
+                    StreamOutlook.Outcome.TAIL_SAVED,
+                    0,
+                    null,
+                    0,
+                    0,
+                    List.of()));
+        }
         SiteStream stream = context.here(declared)
                 .filter(found -> found.hasLeader() && !found.isMirror())
                 .orElse(null);
@@ -60,6 +72,14 @@ record RejoinOutlooks(StageContext context, StreamHistory history, PlanDraft dra
         return successor
                 .filter(found -> !former.keepsMessages() && found.stored().messages() > 0)
                 .map(found -> StreamOutlook.of(found, StreamOutlook.Phase.REJOIN, StreamOutlook.Outcome.COPIED_AGAIN));
+    }
+
+    /** The streams of a site that has just started are still electing their leaders. */
+    private boolean cannotBeCompared(StreamSpec declared) {
+        return declared.isMirrored()
+                && context.here(declared).filter(stream -> !stream.isMirror()).isPresent()
+                && Stream.concat(context.here(declared).stream(), context.there(declared).stream())
+                        .anyMatch(stream -> !stream.hasLeader());
     }
 
     /** An interrupted failback may have begun to save the same messages. */

@@ -73,7 +73,7 @@ public record StreamOutlook(
         /** About {@code messages} were deleted or purged in the origin only. Only plans of earlier versions have it. */
         @JsonProperty("deletions_undone")
         DELETIONS_UNDONE,
-        /** Up to {@code messages} from {@code sequence} on are saved, and the stream is copied again. */
+        /** Up to {@code messages} from {@code sequence} on are saved, and the stream is copied again. With sequence 0, it is unknown which. */
         @JsonProperty("tail_saved")
         TAIL_SAVED,
         /** Nothing needs to be saved, but the stream is copied again between the sites. */

@@ -85,13 +85,14 @@ record OutlookTable(String heading, List<String> columns, List<List<String>> row
         String copy = "copied in full (" + ByteSizes.format(outlook.bytes()) + ")";
         String number = Messages.formatNumber(outlook.messages());
         if (outlook.outcome() == StreamOutlook.Outcome.TAIL_SAVED) {
+            boolean isUnknown = outlook.sequence() == 0;
             return List.of(
                     stream,
-                    "up to " + number + ", from sequence " + outlook.sequence(),
+                    isUnknown ? "unknown: no leader" : "up to " + number + ", from sequence " + outlook.sequence(),
                     Objects.requireNonNullElse(
                             outlook.savedIn(),
                             SavedTail.idOf(outlook.stream(), epoch).name()),
-                    copy);
+                    isUnknown ? "may be copied in full" : copy);
         }
         return outlook.outcome() == StreamOutlook.Outcome.COPIED_AGAIN
                 ? List.of(stream, "none", "-", copy)

@@ -261,4 +261,15 @@ class FailbackTest {
         operator.sites.respondingServers = OptionalInt.empty();
         operator.settleAndCheck();
     }
+
+    @Test
+    void planThatWasCreatedDuringAnElectionStillApplies() throws StretchcException {
+        ModelOperator operator = Situation.FAILBACK.arrange();
+        operator.sites.leaderless.add(ORDERS);
+        ModelOperator.Saved plan = operator.plan();
+        operator.sites.leaderless.clear();
+
+        assertThat(new ModelApply(operator, plan).run()).isEmpty();
+        assertThat(operator.sites.rules().findTails()).isNotEmpty();
+    }
 }
