@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.compiler.mirroring.ControlBucket;
 import io.stretchc.language.diag.StretchcException;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.steps.StreamId;
@@ -197,5 +198,15 @@ class FailoverTest {
         operator.sites.hook = step -> {
             throw new AssertionError("unexpected step " + step);
         };
+    }
+
+    @Test
+    void isPlannedWithoutTheCheckpointOfABucketThatHasNoLeader() throws StretchcException {
+        ModelOperator operator = Situation.FAILOVER.arrange();
+        assertThat(operator.planWithout(EAST).plan().warnings()).anyMatch(text -> text.contains("were saved at"));
+
+        operator.sites.leaderless.add(new StreamId("APP", ControlBucket.streamName(WEST)));
+
+        assertThat(operator.planWithout(EAST).plan().warnings()).anyMatch(text -> text.contains("unknown when"));
     }
 }
