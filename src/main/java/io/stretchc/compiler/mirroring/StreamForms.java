@@ -77,8 +77,8 @@ public final class StreamForms {
     }
 
     /**
-     * Returns the parked form of a mirror that no longer follows its origin, and whose message IDs can be registered. Of
-     * the limits, it has only that for each subject, which must apply first: the others would count what it removes.
+     * Returns the parked form of a promoted mirror, in which its message IDs can be registered. Of the limits, it has
+     * only that for each subject, which must apply first: the others would count what it removes.
      */
     public static StreamSpec promoted(StreamSpec declared) {
         return edit(

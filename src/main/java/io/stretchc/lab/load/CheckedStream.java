@@ -13,9 +13,9 @@ public enum CheckedStream {
     EVENTS(Type.STREAM),
     /** Batches are published and purged behind a few old messages, which a copy without the purges would discard. */
     MAX_MSGS(Type.STREAM),
-    /** The same, with a limit on the bytes. */
+    /** Batches are purged behind a few old messages, under a limit on the bytes. */
     MAX_BYTES(Type.STREAM),
-    /** The same, with a limit for each subject. Further messages have a time to live. */
+    /** Messages are deleted under a limit for each subject, and some have a time to live. */
     PER_SUBJECT(Type.STREAM),
     /** Messages expire, and are now and then all purged. */
     MAX_AGE(Type.STREAM),

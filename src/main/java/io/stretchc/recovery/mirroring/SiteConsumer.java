@@ -154,7 +154,7 @@ public record SiteConsumer(String name, String config, OptionalLong ackFloor, lo
     }
 
     /**
-     * Returns the next configuration on the way back to that of its original. A pause is a request of its own, so a saved
+     * Returns the next step in restoring the configuration of its original. A pause is a request of its own, so a saved
      * one is restored before its record is removed.
      */
     String configWhenOpening() {
