@@ -4,6 +4,7 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.cluster.snapshot.StoredSequences;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.platform.text.Messages;
 import java.util.Optional;
 
 /**
@@ -46,8 +47,14 @@ record LateDeletions(Sites sites, StageContext context) {
         SequenceSet stored = history.readSequences(primary, former.id()).stored();
         SequenceSet deleted =
                 stored.upTo(fork.get().sequence()).minus(left.stored()).minus(left.lost());
-        if (!deleted.isEmpty()) {
-            sites.removeMessages(primary, former.id(), deleted, stored);
+        if (deleted.isEmpty()) {
+            return;
+        }
+        sites.removeMessages(primary, former.id(), deleted, stored);
+        SequenceSet kept = history.readSequences(primary, former.id()).stored().intersect(deleted);
+        if (!kept.isEmpty()) {
+            throw QueryFault.lost(Messages.format(
+                    "stream `%s` in site `%s` has not removed message %s", former.id(), primary, kept.first()));
         }
     }
 }
