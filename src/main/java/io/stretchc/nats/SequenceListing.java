@@ -37,8 +37,10 @@ public record SequenceListing(
             return fromDeleted(reader.readInfoWithDeleted());
         }
         boolean isListCheaper = deleted <= info.at("/state/messages").asLong() * DELETED_PER_MESSAGE;
+        // Only the list says which messages the store has lost. With several replicas, their comparison shows that.
+        boolean hasOneReplica = info.at("/config/num_replicas").asInt() <= 1;
         synchronized (LARGE_LISTING) {
-            return deleted <= MAX_DELETED && isListCheaper
+            return deleted <= MAX_DELETED && (isListCheaper || hasOneReplica)
                     ? fromDeleted(reader.readInfoWithDeleted())
                     : fromMessages(info);
         }

@@ -40,12 +40,12 @@ final class MirroredDeletionsIT {
 
     @Test
     void failoverFindsTheStateOfTheLastCheckpoint() throws Exception {
-        try (var pair = new MirroredPair(home, VERSION, 1, FIRST_PORT, """
-                - { name: EVENTS, account: APP, subjects: ["events.>"], max_msgs: 100, max_msgs_per_subject: 60 }
-                - { name: BULK, account: APP, subjects: ["bulk.>"] }
-                - { kv: HOT, account: APP }
-                - { kv: BUSY, account: APP, max_consumers: 1 }
-                - { object: DOCS, account: APP, max_bytes: 1MB }
+        try (var pair = new MirroredPair(home, VERSION, 3, FIRST_PORT, """
+                - { name: EVENTS, account: APP, subjects: ["events.>"], replicas: 1, max_msgs: 100, max_msgs_per_subject: 60 }
+                - { name: BULK, account: APP, subjects: ["bulk.>"], replicas: 1 }
+                - { kv: HOT, account: APP, replicas: 3 }
+                - { kv: BUSY, account: APP, max_consumers: 1, replicas: 1 }
+                - { object: DOCS, account: APP, max_bytes: 1MB, replicas: 1 }
                 """)) {
             pair.deploy();
             Connection east = pair.connect(EAST);
@@ -162,6 +162,32 @@ final class MirroredDeletionsIT {
             assertThat(checkpoint.err()).contains("recreated");
             assertThat(plan.code()).as("%s", plan).isEqualTo(ExitCode.REFUSED.number());
             assertThat(read(west, "S")).containsAll(lastCopies);
+        }
+    }
+
+    @Test
+    void purgeInTheStandbyIsReportedUnlessItRemovesAFailedUpload() throws Exception {
+        try (var pair = new MirroredPair(home, VERSION, 1, FIRST_PORT, "- { object: DOCS, account: APP }")) {
+            pair.deploy();
+            Connection east = pair.connect(EAST);
+            Connection west = pair.connect(WEST);
+            east.objectStore("DOCS").put("report", contentOf((byte) 1));
+            publish(east, 2, index -> "$O.DOCS.C.failed");
+            east.objectStore("DOCS").put("note", contentOf((byte) 2));
+            awaitMirror(east, west, "OBJ_DOCS");
+
+            west.jetStreamManagement().purgeStream("OBJ_DOCS", PurgeOptions.subject("$O.DOCS.C.failed"));
+            CommandRun harmless = pair.run("checkpoint");
+            assertThat(harmless.code()).as("%s", harmless).isZero();
+            pair.setPrimary(WEST);
+            pair.planAndApply();
+            assertThat(read(east, "OBJ_DOCS")).hasSize(4).isEqualTo(read(west, "OBJ_DOCS"));
+
+            east.jetStreamManagement().deleteMessage("OBJ_DOCS", 5);
+            CommandRun checkpoint = pair.run("checkpoint");
+            assertThat(checkpoint.code()).as("%s", checkpoint).isNotZero();
+            assertThat(checkpoint.err()).contains("A failover would lose messages", "lacks message 5");
+            assertThat(pair.run("status").out()).contains("A failover would lose messages");
         }
     }
 

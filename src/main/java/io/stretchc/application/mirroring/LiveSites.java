@@ -1,5 +1,6 @@
 package io.stretchc.application.mirroring;
 
+import io.nats.client.PurgeOptions;
 import io.stretchc.application.session.Connection;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LiveTopology;
@@ -23,7 +24,6 @@ import io.stretchc.nats.JetStreamClient;
 import io.stretchc.nats.MessageIdRegistration;
 import io.stretchc.nats.MessageRemoval;
 import io.stretchc.nats.StreamComparer;
-import io.stretchc.nats.UnreferencedChunks;
 import io.stretchc.platform.process.ProcessResult;
 import io.stretchc.platform.process.ProcessRunner;
 import io.stretchc.platform.system.Threads;
@@ -211,11 +211,13 @@ final class LiveSites implements Sites {
 
     @Override
     public void purgeUnreferencedChunks(SiteName site, StreamId store) throws QueryFault {
-        new UnreferencedChunks(
-                        connections.accounts(site).client(store.account()),
-                        history.reader(site, store),
-                        new StreamName(store.name()).bucketName())
-                .purge();
+        JetStreamClient account = connections.accounts(site).client(store.account());
+        for (String subject : history.listUnreferencedChunks(site, store)) {
+            account.retry(
+                    "Stream " + Messages.quote(store.name()),
+                    Duration.ZERO,
+                    () -> account.management().purgeStream(store.name(), PurgeOptions.subject(subject)));
+        }
     }
 
     @Override

@@ -1,5 +1,8 @@
 package io.stretchc.application.mirroring;
 
+import java.util.Set;
+import io.stretchc.language.topology.StreamName;
+import io.stretchc.cluster.observe.UnreferencedChunks;
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.MessageReader;
 import io.stretchc.cluster.observe.QueryFault;
@@ -89,6 +92,11 @@ record LiveStreamHistory(AccountConnections connections) implements StreamHistor
     @Override
     public StoredSequences readSequences(SiteName site, StreamId stream) throws QueryFault {
         return new SequenceListing(reader(site, stream), connections.findClient(site, stream.account())).read();
+    }
+
+    @Override
+    public Set<String> listUnreferencedChunks(SiteName site, StreamId store) throws QueryFault {
+        return new UnreferencedChunks(reader(site, store), new StreamName(store.name()).bucketName()).list();
     }
 
     @Override

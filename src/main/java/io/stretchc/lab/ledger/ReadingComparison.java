@@ -53,7 +53,7 @@ final class ReadingComparison {
         return differences;
     }
 
-    /** Returns what was read, which settles every doubt. A violation is therefore reported once. */
+    /** Returns what was read, so that a violation is reported once. */
     ExpectedContents contents() {
         return new ExpectedContents(expected.limits(), List.copyOf(found));
     }
@@ -74,7 +74,15 @@ final class ReadingComparison {
         if (match.expiry().latest() < overdueBefore) {
             report(Kind.NOT_EXPIRED, read.subject(), read.value());
         }
-        return match.confirmedBy(read);
+        return isUnreferencedChunk(match) && !match.isCertain() ? match : match.confirmedBy(read);
+    }
+
+    /** The client library purges the chunks of a failed upload in its own site, which may have become the standby. */
+    private boolean isUnreferencedChunk(ExpectedMessage message) {
+        return message.isChunk()
+                && reading.messages().stream()
+                        .noneMatch(read -> read.value() == message.value()
+                                && !ApplicationCall.isChunk(read.subject(), read.value()));
     }
 
     private ExpectedMessage reportSurplus(ReadMessage read, Predicate<ReadMessage> wasWritten) {

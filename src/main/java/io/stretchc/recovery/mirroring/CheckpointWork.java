@@ -66,8 +66,7 @@ record CheckpointWork(Sites sites, StageContext context, boolean isBeforeSwitcho
         obstacles.stream()
                 .filter(obstacle -> obstacle.kind() != MirrorObstacle.Kind.NO_LEADER)
                 .forEach(obstacle -> warnings.accept(Messages.format(
-                        "A failover could bring deleted messages back: %s. %s",
-                        obstacle.describe(), obstacle.describeRemedy(context))));
+                        "%s: %s. %s", obstacle.describeImpact(), obstacle.describe(), obstacle.describeRemedy(context))));
         return obstacles.stream().map(MirrorObstacle::stream).toList();
     }
 

@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param context the site of the mirrors
  */
 record Deletions(Sites sites, StageContext context) {
-    /** Returns an obstacle for each mirror that may still have such messages. The other mirrors are verified to have none. */
+    /** Returns an obstacle for each mirror that may still have such messages, or that turns out to lack one. */
     List<MirrorObstacle> copy() throws QueryFault {
         return sites.history().queryEach(context.mirrors(), this::copy).stream()
                 .flatMap(Optional::stream)
@@ -29,20 +29,28 @@ record Deletions(Sites sites, StageContext context) {
             return Optional.of(MirrorObstacle.of(id, MirrorObstacle.Kind.NO_LEADER));
         }
         try {
-            return provesNoDeletions(pair.origin().stored(), pair.mirror().stored())
-                    ? Optional.empty()
-                    : compareAndRemove(pair);
+            return isEqualByCounts(pair) ? Optional.empty() : compareAndRemove(pair);
         } catch (QueryFault e) {
             return Optional.of(
                     new MirrorObstacle(id, MirrorObstacle.Kind.REQUEST_FAILED, Messages.toOneLine(e.getMessage())));
         }
     }
 
-    /** Holds for a mirror that lacks no message of its origin. A mirror that was read later may have gaps of its own. */
-    private static boolean provesNoDeletions(SiteStream.Contents origin, SiteStream.Contents mirror) {
-        boolean hasSameGaps = origin.countGaps() == mirror.countGaps()
-                && (origin.countGaps() == 0 || mirror.lastSequence() <= origin.lastSequence());
-        return mirror.messages() == 0 || (origin.startSequence() == mirror.startSequence() && hasSameGaps);
+    /**
+     * A mirror that was read later may have gaps of its own, and so may that of an object store, where {@link
+     * MissingMessages} tolerates them.
+     */
+    private static boolean isEqualByCounts(StageContext.Pair pair) {
+        SiteStream.Contents origin = pair.origin().stored();
+        SiteStream.Contents mirror = pair.mirror().stored();
+        if (mirror.messages() == 0) {
+            return origin.messages() == 0 || origin.startSequence() > mirror.lastSequence();
+        }
+        boolean areGapsComparable =
+                mirror.lastSequence() <= origin.lastSequence() && !pair.origin().isObjectStore();
+        return origin.startSequence() == mirror.startSequence()
+                && origin.countGaps() == mirror.countGaps()
+                && (origin.countGaps() == 0 || areGapsComparable);
     }
 
     private Optional<MirrorObstacle> compareAndRemove(StageContext.Pair pair) throws QueryFault {
@@ -60,7 +68,20 @@ record Deletions(Sites sites, StageContext context) {
         if (!history.awaitSequence(context.site(), id, end)) {
             return Optional.of(MirrorObstacle.of(id, MirrorObstacle.Kind.BEHIND));
         }
-        SequenceSet mirrored = history.readSequences(context.site(), id).stored();
+        StoredSequences mirror = history.readSequences(context.site(), id);
+        Optional<MirrorObstacle> obstacle = removeDeleted(pair, origin, mirror.stored());
+        if (obstacle.isPresent()) {
+            return obstacle;
+        }
+        return new MissingMessages(context.otherSite(), pair.origin(), context.site(), pair.mirror(), history)
+                .findFirst(origin, mirror)
+                .map(message -> MirrorObstacle.ofMissing(id, message));
+    }
+
+    private Optional<MirrorObstacle> removeDeleted(StageContext.Pair pair, StoredSequences origin, SequenceSet mirrored)
+            throws QueryFault {
+        StreamHistory history = sites.history();
+        StreamId id = pair.origin().id();
         SequenceSet deleted =
                 mirrored.upTo(origin.lastSequence()).minus(origin.stored()).minus(origin.lost());
         if (deleted.isEmpty()) {

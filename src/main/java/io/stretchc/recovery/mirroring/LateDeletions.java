@@ -1,5 +1,7 @@
 package io.stretchc.recovery.mirroring;
 
+import java.util.List;
+import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.cluster.snapshot.StoredSequences;
@@ -14,47 +16,57 @@ import java.util.Optional;
  * @param context the former primary, whose mirrors had exactly its messages when they were promoted
  */
 record LateDeletions(Sites sites, StageContext context) {
-    void copy() throws QueryFault {
-        sites.history().queryEach(context.formerOrigins(), former -> {
-            SiteStream successor =
-                    context.state().find(context.otherSite(), former.id()).orElseThrow();
-            if (former.isParked() && isComplete(former) && successor.acceptsWrites() && isComplete(successor)) {
-                copy(former, successor);
-            }
-            return former;
-        });
+    /** Returns a warning for each stream whose deletions could not be repeated. */
+    List<String> copy() throws QueryFault {
+        List<SiteStream> parked =
+                context.formerOrigins().stream().filter(SiteStream::isParked).toList();
+        return sites.history().queryEach(parked, this::copy).stream()
+                .flatMap(Optional::stream)
+                .map(obstacle -> Messages.format(
+                        "Site `%s` may still have messages that clients deleted in site `%s` during the switchover: %s.",
+                        context.otherSite(), context.site(), obstacle.describe()))
+                .toList();
     }
 
-    private static boolean isComplete(SiteStream stream) {
-        return stream.hasLeader() && stream.stored().replicas() == ReplicaAgreement.COMPLETE;
-    }
-
-    private void copy(SiteStream former, SiteStream successor) throws QueryFault {
+    private Optional<MirrorObstacle> copy(SiteStream former) throws QueryFault {
         StreamHistory history = sites.history();
         SiteName primary = context.otherSite();
-        if (new MissingMessages(primary, successor, context.site(), former, history)
-                .findFirst()
-                .isEmpty()) {
-            return;
+        SiteStream successor = context.state().find(primary, former.id()).orElseThrow();
+        if (!former.hasLeader() || !successor.hasLeader()) {
+            return Optional.of(MirrorObstacle.of(former.id(), MirrorObstacle.Kind.NO_LEADER));
+        }
+        if (former.stored().hasAllFrom(successor.stored().startSequence())) {
+            return Optional.empty();
         }
         Optional<Fork> fork = new Promotions(context.state(), primary, history)
                 .findFork(context.roles().epoch(), successor);
         StoredSequences left = history.readSequences(context.site(), former.id());
         // A stream that ends before the fork has lost messages, which is no deletion.
         if (fork.isEmpty() || left.lastSequence() < fork.get().sequence()) {
-            return;
+            return Optional.empty();
         }
         SequenceSet stored = history.readSequences(primary, former.id()).stored();
         SequenceSet deleted =
                 stored.upTo(fork.get().sequence()).minus(left.stored()).minus(left.lost());
-        if (deleted.isEmpty()) {
-            return;
+        if (new MissingMessages(primary, successor, context.site(), former, history)
+                .findLasting(deleted, left.time())
+                .isEmpty()) {
+            return Optional.empty();
         }
-        sites.removeMessages(primary, former.id(), deleted, stored);
-        SequenceSet kept = history.readSequences(primary, former.id()).stored().intersect(deleted);
+        Optional<MirrorObstacle> damage = MirrorObstacle.ofReplicas(context.site(), former);
+        if (damage.isEmpty()) {
+            remove(former.id(), deleted, stored);
+        }
+        return damage;
+    }
+
+    private void remove(StreamId id, SequenceSet deleted, SequenceSet stored) throws QueryFault {
+        SiteName primary = context.otherSite();
+        sites.removeMessages(primary, id, deleted, stored);
+        SequenceSet kept = sites.history().readSequences(primary, id).stored().intersect(deleted);
         if (!kept.isEmpty()) {
-            throw QueryFault.lost(Messages.format(
-                    "stream `%s` in site `%s` has not removed message %s", former.id(), primary, kept.first()));
+            throw QueryFault.lost(
+                    Messages.format("stream `%s` in site `%s` has not removed message %s", id, primary, kept.first()));
         }
     }
 }

@@ -177,15 +177,15 @@ record MirrorComparison(
         if (lag.hasDiverged()) {
             return diverged(id, "was recreated or has lost messages", problems);
         }
-        Optional<StoredMessage> evicted =
-                new MissingMessages(roles.primary(), origin, standby, mirror, history).findEvicted(state.time());
-        if (evicted.isPresent()) {
+        Optional<StoredMessage> missing =
+                new MissingMessages(roles.primary(), origin, standby, mirror, history).findEvident(state.time());
+        if (missing.isPresent()) {
             problems.add(MirroringProblem.ofStream(
                     Kind.DIVERGED,
                     id,
                     Messages.format(
                             "A failover would lose messages: the mirror in site `%s` lacks message %s, and will not fetch it again.",
-                            standby, evicted.get().sequence())));
+                            standby, missing.get().sequence())));
             return MirrorStatus.withoutLag(id, State.DIVERGED);
         }
         long deleted = mirror.countDeletedOnlyIn(origin) - countExpiring(origin, mirror);

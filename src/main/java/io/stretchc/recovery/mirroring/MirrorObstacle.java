@@ -1,5 +1,6 @@
 package io.stretchc.recovery.mirroring;
 
+import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
@@ -28,6 +29,10 @@ record MirrorObstacle(StreamId stream, Kind kind, String detail) {
         return new MirrorObstacle(stream, kind, "");
     }
 
+    static MirrorObstacle ofMissing(StreamId stream, StoredMessage message) {
+        return new MirrorObstacle(stream, Kind.LACKS_MESSAGE, Long.toString(message.sequence()));
+    }
+
     /** What a leader reports is evidence only if its followers agree. Both streams need a leader. */
     static Optional<MirrorObstacle> ofReplicas(StageContext context, StageContext.Pair pair) {
         return ofReplicas(context.otherSite(), pair.origin()).or(() -> ofReplicas(context.site(), pair.mirror()));
@@ -47,6 +52,13 @@ record MirrorObstacle(StreamId stream, Kind kind, String detail) {
             case NO_LEADER, REQUEST_FAILED, BEHIND, REPLICAS_NOT_COMPARED, NOT_REMOVED -> true;
             case REPLICA_DAMAGED, RECREATED, LACKS_MESSAGE -> false;
         };
+    }
+
+    /** Returns what it means for a failover, as a clause. */
+    String describeImpact() {
+        return kind == Kind.LACKS_MESSAGE
+                ? "A failover would lose messages"
+                : "A failover could bring deleted messages back";
     }
 
     /** Returns the cause, as a clause. */

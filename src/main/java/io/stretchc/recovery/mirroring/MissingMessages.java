@@ -1,5 +1,6 @@
 package io.stretchc.recovery.mirroring;
 
+import java.util.Set;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ParsedStreamConfig;
 import io.stretchc.cluster.snapshot.SequenceSet;
@@ -21,27 +22,52 @@ record MissingMessages(
 
     /** Compares the sequences of both streams, unless their counts prove that nothing is missing. */
     Optional<StoredMessage> findFirst() throws QueryFault {
-        SiteStream.Contents copied = copy.stored();
-        if (copied.countGaps() == 0 && copied.startSequence() <= origin.stored().startSequence()) {
+        if (copy.stored().hasAllFrom(origin.stored().startSequence())) {
             return Optional.empty();
         }
         // In this order, a message that is removed in both streams meanwhile does not look missing.
         StoredSequences ofCopy = history.readSequences(copySite, copy.id());
-        StoredSequences ofOrigin = history.readSequences(originSite, origin.id());
-        SequenceSet candidates = ofOrigin.stored().upTo(ofCopy.lastSequence()).minus(ofCopy.stored());
-        return findLasting(candidates, ofOrigin.time());
+        return findFirst(history.readSequences(originSite, origin.id()), ofCopy);
     }
 
-    /** Looks only before the first message of the copy, which is where a limit evicts. That takes no listing. */
-    Optional<StoredMessage> findEvicted(Instant now) throws QueryFault {
-        return findLasting(
-                SequenceSet.between(
-                        origin.stored().startSequence(), copy.stored().startSequence() - 1),
-                now);
+    /** Compares sequences that were listed just now. */
+    Optional<StoredMessage> findFirst(StoredSequences ofOrigin, StoredSequences ofCopy) throws QueryFault {
+        return findNeeded(ofOrigin.stored().upTo(ofCopy.lastSequence()).minus(ofCopy.stored()), ofOrigin.time());
+    }
+
+    /**
+     * Lists the sequences only if the counts say that a message is missing. Otherwise it looks before the first message of
+     * the copy, which is where a limit evicts.
+     */
+    Optional<StoredMessage> findEvident(Instant now) throws QueryFault {
+        SiteStream.Contents original = origin.stored();
+        SiteStream.Contents copied = copy.stored();
+        if (copied.lastSequence() == original.lastSequence() && copied.messages() < original.messages()) {
+            return findFirst();
+        }
+        return findNeeded(SequenceSet.between(original.startSequence(), copied.startSequence() - 1), now);
+    }
+
+    /**
+     * No client reads a chunk that belongs to no object. A client library purges those of a failed upload in the site that
+     * it is connected to, which has become the standby if a switchover made the upload fail.
+     */
+    private Optional<StoredMessage> findNeeded(SequenceSet candidates, Instant now) throws QueryFault {
+        Optional<StoredMessage> first = findLasting(candidates, now);
+        if (first.isEmpty() || !origin.isObjectStore()) {
+            return first;
+        }
+        Set<String> unreferenced = history.listUnreferencedChunks(originSite, origin.id());
+        // The origin may have purged the first one before that listing.
+        Optional<StoredMessage> missing = findLasting(candidates, now);
+        while (missing.isPresent() && unreferenced.contains(missing.get().subject())) {
+            missing = findLasting(candidates.from(missing.get().sequence() + 1), now);
+        }
+        return missing;
     }
 
     /** Returns the first of these messages that the origin still has, and that is not about to expire. */
-    private Optional<StoredMessage> findLasting(SequenceSet candidates, Instant now) throws QueryFault {
+    Optional<StoredMessage> findLasting(SequenceSet candidates, Instant now) throws QueryFault {
         Instant expiringUntil = now.plus(EXPIRY_TOLERANCE);
         ParsedStreamConfig config = origin.parsedConfig();
         SequenceSet rest = candidates;

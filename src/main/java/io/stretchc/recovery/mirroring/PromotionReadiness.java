@@ -51,7 +51,6 @@ record PromotionReadiness(StageContext context, StreamHistory history) {
     private Optional<MirrorObstacle> findMissing(StageContext.Pair pair) throws QueryFault {
         return new MissingMessages(context.otherSite(), pair.origin(), context.site(), pair.mirror(), history)
                 .findFirst()
-                .map(message -> new MirrorObstacle(
-                        pair.origin().id(), MirrorObstacle.Kind.LACKS_MESSAGE, Long.toString(message.sequence())));
+                .map(message -> MirrorObstacle.ofMissing(pair.origin().id(), message));
     }
 }

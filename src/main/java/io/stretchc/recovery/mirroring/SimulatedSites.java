@@ -215,6 +215,11 @@ abstract class SimulatedSites implements Sites, StreamHistory, Clock {
 
     /** A simulated message has no subject. */
     @Override
+    public Set<String> listUnreferencedChunks(SiteName site, StreamId store) {
+        return Set.of();
+    }
+
+    @Override
     public void purgeUnreferencedChunks(SiteName site, StreamId store) {}
 
     /** A simulated stream has no followers. */

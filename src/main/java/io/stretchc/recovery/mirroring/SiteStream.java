@@ -1,5 +1,6 @@
 package io.stretchc.recovery.mirroring;
 
+import io.stretchc.language.topology.StreamName;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
@@ -76,10 +77,19 @@ public record SiteStream(
             return messages == 0 ? lastSequence + 1 : firstSequence;
         }
 
+        /** Returns whether no message is missing from a sequence up to the last. */
+        boolean hasAllFrom(long sequence) {
+            return countGaps() == 0 && startSequence() <= sequence;
+        }
+
         /** Returns how many sequences between the first and the last have no message. */
         long countGaps() {
             return lastSequence - startSequence() + 1 - messages;
         }
+    }
+
+    boolean isObjectStore() {
+        return new StreamName(id.name()).isObjectStore();
     }
 
     static SiteStream of(ClusterSnapshot snapshot, StreamState stream) {

@@ -85,7 +85,7 @@ final class StageWork {
     }
 
     private List<String> copyLateDeletions(StageContext context) throws QueryFault {
-        new LateDeletions(sites, context).copy();
+        new LateDeletions(sites, context).copy().forEach(warnings);
         return List.of();
     }
 

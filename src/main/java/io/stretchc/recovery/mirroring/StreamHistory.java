@@ -1,5 +1,6 @@
 package io.stretchc.recovery.mirroring;
 
+import java.util.Set;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.cluster.snapshot.StoredSequences;
@@ -25,6 +26,9 @@ public interface StreamHistory {
 
     /** Returns the sequences of all messages. It takes longer the more gaps the stream has. */
     StoredSequences readSequences(SiteName site, StreamId stream) throws QueryFault;
+
+    /** Returns the subjects of the chunks that belong to no object. It takes longer the more objects the store has. */
+    Set<String> listUnreferencedChunks(SiteName site, StreamId store) throws QueryFault;
 
     /** Returns when a stream was created, by the clock of its site. */
     Instant readCreationTime(SiteName site, StreamId stream) throws QueryFault;

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.mirroring;
 
+import java.util.stream.LongStream;
 import static io.stretchc.recovery.mirroring.ModelSites.EAST;
 import static io.stretchc.recovery.mirroring.ModelSites.ORDERS;
 import static io.stretchc.recovery.mirroring.ModelSites.WEST;
@@ -109,6 +110,54 @@ class DeletionsTest {
         operator.apply(plan);
 
         assertThat(sequencesIn(WEST)).hasSize(5).startsWith(1L, 3L, 4L, 5L).isEqualTo(sequencesIn(EAST));
+    }
+
+    @Test
+    void switchoverWarnsOfALateDeletionThatTheFollowersDoNotConfirm() throws StretchcException {
+        operator.changePrimary();
+        ModelOperator.Saved plan = operator.plan();
+        sites.hook = step -> {
+            if (sites.clients.equals(WEST)) {
+                sites.deleteMessages(EAST, 2);
+                sites.replicas.put(EAST, ReplicaAgreement.FOLLOWER_INCOMPLETE);
+                sites.hook = later -> sites.replicas.clear();
+            }
+        };
+
+        operator.apply(plan);
+
+        assertThat(sequencesIn(WEST)).contains(2L);
+        assertThat(operator.warnings)
+                .singleElement()
+                .asString()
+                .contains("may still have messages that clients deleted", "`APP/ORDERS`");
+    }
+
+    @Test
+    void switchoverFailsIfTheNewPrimaryKeepsALateDeletion() throws StretchcException {
+        operator.changePrimary();
+        ModelOperator.Saved plan = operator.plan();
+        sites.hook = step -> {
+            if (sites.clients.equals(WEST)) {
+                sites.deleteMessages(EAST, 2);
+                sites.ignoresRemovals = true;
+                sites.hook = later -> {};
+            }
+        };
+
+        assertThatThrownBy(() -> operator.apply(plan)).hasMessageContaining("has not removed message 2");
+        assertThat(sites.get(EAST, ORDERS).describe().isParked()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 5})
+    void checkpointReportsMessagesThatAClientHasDeletedInTheMirror(long count) throws StretchcException {
+        LongStream.rangeClosed(1, count).forEach(index -> sites.get(WEST, ORDERS).messages.remove(index % 5 + 1));
+
+        operator.saveCheckpoint();
+
+        assertThat(sequencesIn(EAST)).hasSize(5);
+        assertThat(operator.warnings).singleElement().asString().contains("would lose messages", "stream rm");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.mirroring;
 
+import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.mirroring.SiteView;
@@ -48,6 +49,9 @@ public class ModelSites extends SimulatedSites {
 
     /** When ORDERS was created, for each site in which that matters. */
     final Map<SiteName, Instant> creationTimes = new TreeMap<>();
+
+    /** Whether a request to remove messages succeeds without an effect. */
+    boolean ignoresRemovals;
 
     OptionalInt respondingServers = OptionalInt.empty();
     Ledger ledger = new Ledger();
@@ -259,6 +263,13 @@ public class ModelSites extends SimulatedSites {
                 stored.lastSequence(),
                 result);
         return new SiteStream(stream.id(), stream.form(), contents, stream.hasOriginContact(), stream.consumers());
+    }
+
+    @Override
+    public void removeMessages(SiteName site, StreamId stream, SequenceSet unwanted, SequenceSet stored) {
+        if (!ignoresRemovals) {
+            super.removeMessages(site, stream, unwanted, stored);
+        }
     }
 
     @Override

@@ -309,6 +309,11 @@ public final class StatusFixture implements StreamHistory {
     }
 
     @Override
+    public Set<String> listUnreferencedChunks(SiteName site, StreamId store) {
+        return Set.of();
+    }
+
+    @Override
     public Instant readCreationTime(SiteName site, StreamId stream) {
         return Instant.EPOCH;
     }

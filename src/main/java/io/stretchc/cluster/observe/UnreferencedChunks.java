@@ -1,24 +1,19 @@
-package io.stretchc.nats;
+package io.stretchc.cluster.observe;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.nats.client.PurgeOptions;
-import io.stretchc.cluster.observe.MessageReader;
-import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.language.jetstream.Subjects;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.text.Messages;
-import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The chunks of an object store that belong to no object. A client purges those of an object that it replaces or deletes,
- * but a mirror keeps them until the next checkpoint.
- *
- * @param reader that of a store to which no client writes
+ * The chunks of an object store that belong to no object: those of replaced and deleted objects that are not purged yet,
+ * and those of uploads that have failed or are under way.
  */
-public record UnreferencedChunks(JetStreamClient account, MessageReader reader, String bucket) {
-    public void purge() throws QueryFault {
+public record UnreferencedChunks(MessageReader reader, String bucket) {
+    /** Returns their subjects. It takes one request for each object. */
+    public Set<String> list() throws QueryFault {
         String chunkPrefix = "$O." + bucket + ".C.";
         var unreferenced = new TreeSet<>(listSubjects(chunkPrefix + "*"));
         for (String object : listSubjects("$O." + bucket + ".M.>")) {
@@ -32,12 +27,7 @@ public record UnreferencedChunks(JetStreamClient account, MessageReader reader, 
             }
         }
         unreferenced.removeIf(Subjects::hasWildcard);
-        for (String subject : unreferenced) {
-            account.retry(
-                    "Stream " + Messages.quote(reader.stream()),
-                    Duration.ZERO,
-                    () -> account.management().purgeStream(reader.stream(), PurgeOptions.subject(subject)));
-        }
+        return unreferenced;
     }
 
     private Set<String> listSubjects(String filter) throws QueryFault {
