@@ -1,5 +1,6 @@
 package io.stretchc.cluster.observe;
 
+import io.stretchc.cluster.snapshot.ReplicaReadings;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -62,20 +63,27 @@ record JetStreamReader(
 
     /**
      * Queries all servers and adds the streams of the cluster to {@code streams}. A leader that seems to be behind a
-     * follower is queried again, because messages may have arrived between the two requests.
+     * follower is queried again: messages may have arrived between the two requests, and on a busy server a leader can store
+     * a committed message later than its follower (2.14.11).
      */
     List<ServerReport> readAll(List<ServerState> servers, StreamCollector streams) throws QueryFault {
         List<ServerReport> reports = readServers(servers, Detail.FULL, streams);
-        SortedSet<ServerName> leadersBehind = streams.findLeadersBehind();
-        if (!leadersBehind.isEmpty()) {
-            var secondReading = new StreamCollector();
+        for (int round = 1; round < ReplicaReadings.CONCLUSIVE_COUNT; round++) {
+            SortedSet<ServerName> leadersBehind = streams.findLeadersBehind();
+            if (leadersBehind.isEmpty()) {
+                break;
+            }
+            if (round > 1) {
+                system.pause(ReplicaReadings.INTERVAL);
+            }
+            var laterReading = new StreamCollector();
             readServers(
                     servers.stream()
                             .filter(s -> leadersBehind.contains(s.name()))
                             .toList(),
                     Detail.REPLICAS,
-                    secondReading);
-            streams.updateLeaders(secondReading);
+                    laterReading);
+            streams.updateLeaders(laterReading);
         }
         return reports;
     }

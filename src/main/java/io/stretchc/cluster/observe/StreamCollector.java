@@ -109,8 +109,7 @@ final class StreamCollector {
     }
 
     /**
-     * Replaces the replicas of those leaders with a later reading. A leader that is still behind then really lacks
-     * messages.
+     * Replaces the replicas of those leaders with a later reading.
      */
     synchronized void updateLeaders(StreamCollector later) {
         later.entries.forEach((key, entry) -> Optional.ofNullable(entries.get(key))

@@ -19,7 +19,8 @@ record MirrorObstacle(StreamId stream, Kind kind, String detail) {
         REQUEST_FAILED,
         BEHIND,
         REPLICAS_NOT_COMPARED,
-        REPLICA_DAMAGED,
+        FOLLOWER_DAMAGED,
+        LEADER_DAMAGED,
         RECREATED,
         NOT_REMOVED,
         LACKS_MESSAGE
@@ -39,18 +40,23 @@ record MirrorObstacle(StreamId stream, Kind kind, String detail) {
     }
 
     static Optional<MirrorObstacle> ofReplicas(SiteName site, SiteStream stream) {
-        ReplicaAgreement replicas = stream.stored().replicas();
-        Kind kind = replicas.isDamaged() ? Kind.REPLICA_DAMAGED : Kind.REPLICAS_NOT_COMPARED;
-        return replicas == ReplicaAgreement.COMPLETE
-                ? Optional.empty()
-                : Optional.of(new MirrorObstacle(stream.id(), kind, site.text()));
+        return switch (stream.stored().replicas()) {
+            case COMPLETE -> Optional.empty();
+            case FOLLOWER_INCOMPLETE -> Optional.of(new MirrorObstacle(stream.id(), Kind.FOLLOWER_DAMAGED, site.text()));
+            case LEADER_INCOMPLETE -> Optional.of(new MirrorObstacle(stream.id(), Kind.LEADER_DAMAGED, site.text()));
+            case UNKNOWN -> Optional.of(new MirrorObstacle(stream.id(), Kind.REPLICAS_NOT_COMPARED, site.text()));
+        };
+    }
+
+    boolean isDamage() {
+        return kind == Kind.FOLLOWER_DAMAGED || kind == Kind.LEADER_DAMAGED;
     }
 
     /** Returns whether another attempt may succeed without a repair. */
     boolean isTemporary() {
         return switch (kind) {
             case NO_LEADER, REQUEST_FAILED, BEHIND, REPLICAS_NOT_COMPARED, NOT_REMOVED -> true;
-            case REPLICA_DAMAGED, RECREATED, LACKS_MESSAGE -> false;
+            case FOLLOWER_DAMAGED, LEADER_DAMAGED, RECREATED, LACKS_MESSAGE -> false;
         };
     }
 
@@ -69,7 +75,8 @@ record MirrorObstacle(StreamId stream, Kind kind, String detail) {
             case BEHIND -> Messages.format("the mirror of `%s` is behind its origin", stream);
             case REPLICAS_NOT_COMPARED ->
                 Messages.format("the replicas of `%s` in site `%s` could not be compared", stream, detail);
-            case REPLICA_DAMAGED -> Messages.format("a replica of `%s` in site `%s` lacks messages", stream, detail);
+            case LEADER_DAMAGED -> Messages.format("the leader of `%s` in site `%s` lacks messages", stream, detail);
+case FOLLOWER_DAMAGED -> Messages.format("a replica of `%s` in site `%s` lacks messages", stream, detail);
             case RECREATED ->
                 Messages.format(
                         "the mirror of `%s` has messages that its origin never had, as after the origin was recreated",
@@ -87,7 +94,7 @@ record MirrorObstacle(StreamId stream, Kind kind, String detail) {
         return switch (kind) {
             case NO_LEADER, REQUEST_FAILED, BEHIND, REPLICAS_NOT_COMPARED ->
                 "`stretchc status` shows the state of the sites.";
-            case REPLICA_DAMAGED -> "Run `plan`, which repairs the replica.";
+            case FOLLOWER_DAMAGED, LEADER_DAMAGED -> "Run `plan`, which repairs the replica.";
             case RECREATED, NOT_REMOVED, LACKS_MESSAGE ->
                 Messages.format(
                         "Back up what you need of the mirror, and delete it with `%s`. Then run `plan`, which copies the stream again.",

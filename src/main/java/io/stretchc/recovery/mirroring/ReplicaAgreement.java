@@ -28,8 +28,4 @@ public enum ReplicaAgreement {
                 && ReplicaReadings.of(snapshot, stream).mayLeaderBeIncomplete();
         return isUndecided ? UNKNOWN : COMPLETE;
     }
-
-    boolean isDamaged() {
-        return this == FOLLOWER_INCOMPLETE || this == LEADER_INCOMPLETE;
-    }
 }

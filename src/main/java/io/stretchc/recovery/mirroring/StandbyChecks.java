@@ -38,7 +38,7 @@ record StandbyChecks(StageContext standby, StreamHistory history) {
         return new PromotionReadiness(standby, history)
                 .findObstacles().stream()
                         .filter(obstacle ->
-                                !obstacle.isTemporary() && obstacle.kind() != MirrorObstacle.Kind.REPLICA_DAMAGED)
+                                !obstacle.isTemporary() && !obstacle.isDamage())
                         .map(obstacle -> Refusal.ofLiteral(
                                 Refusal.Reason.PRECONDITION_UNMET,
                                 """

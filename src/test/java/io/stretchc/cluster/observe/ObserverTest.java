@@ -563,7 +563,11 @@ final class ObserverTest {
     }
 
     /** Two replicas of a stream. The follower is queried after further messages have arrived. */
-    private record Arriving(AtomicInteger asked, int later) implements Snapshots.Answers {
+    private record Arriving(AtomicInteger asked, int later, int readingsToCatchUp) implements Snapshots.Answers {
+        Arriving(AtomicInteger asked, int later) {
+            this(asked, later, 2);
+        }
+
         @Override
         public List<String> ping() {
             return List.of(ObserverTest.ping("a"), ObserverTest.ping("b"));
@@ -577,7 +581,7 @@ final class ObserverTest {
             String name = server.substring(1);
             long last = 20;
             if (name.equals("a")) {
-                last = asked.getAndIncrement() % 2 == 0 ? 10 : later;
+                last = asked.incrementAndGet() % readingsToCatchUp == 0 ? later : 10;
             }
             return "{\"server\":" + ObserverTest.server(name, "2.10.27")
                     + ",\"data\":{\"accounts\":1,\"account_details\":[{\"id\":\"A\",\"stream_detail\":[{\"name\":\"S\","
@@ -588,7 +592,14 @@ final class ObserverTest {
     }
 
     @Test
-    void leaderIsBehindOnlyIfASecondQueryConfirmsIt() throws QueryFault {
+    void leaderThatStoresAMessageLaterThanItsFollowerIsNotBehind() throws QueryFault {
+        ClusterSnapshot slowLeader = Snapshots.of(new Arriving(new AtomicInteger(), 20, 5));
+
+        assertThat(slowLeader.streams().get(0).findReplicaAheadOfLeader()).isEmpty();
+    }
+
+    @Test
+    void leaderIsBehindOnlyIfLaterQueriesConfirmIt() throws QueryFault {
         ClusterSnapshot busy = Snapshots.of(new Arriving(new AtomicInteger(), 25));
         ClusterSnapshot behind = Snapshots.of(new Arriving(new AtomicInteger(), 10));
 
