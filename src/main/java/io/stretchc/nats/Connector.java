@@ -217,6 +217,7 @@ public final class Connector {
                 .reconnectWait(Duration.ofMillis(100))
                 .reconnectJitter(Duration.ofMillis(50))
                 .noRandomize()
+                .supportUTF8Subjects()
                 .hostnameResolveMode(Options.HostnameResolveMode.HappyEyeballs)
                 .serverPool(new GreetedServerPool(settings, greeted))
                 .dataPortType(HostVerifyingDataPort.class.getName());

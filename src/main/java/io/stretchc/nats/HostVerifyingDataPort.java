@@ -5,6 +5,7 @@ import io.nats.client.impl.SocketDataPort;
 import io.stretchc.compiler.resolve.HostPort;
 import io.stretchc.platform.tls.CertificateNames;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.Socket;
 import java.security.cert.X509Certificate;
 import java.util.List;
@@ -15,11 +16,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A socket that verifies the host name of a server's certificate, which the client library does not do. It is public
- * because the library instantiates it by name.
+ * because the library instantiates it by name. The library reads it through a {@link ScanDeliveryFilter}.
  */
 public final class HostVerifyingDataPort extends SocketDataPort {
     private @Nullable GreetedServerPool servers;
     private @Nullable Socket plainSocket;
+    private @Nullable InputStream filteredInput;
+    private @Nullable ScanDeliveryFilter filter;
 
     @Override
     public void afterConstruct(Options options) {
@@ -43,6 +46,16 @@ public final class HostVerifyingDataPort extends SocketDataPort {
         if (names.stream().noneMatch(certificateNames::matchesHost)) {
             throw new SSLPeerUnverifiedException(certificateNames.describeMismatch(names));
         }
+    }
+
+    /** The TLS handshake replaces the input. A server sends nothing between its greeting and that handshake. */
+    @Override
+    public int read(byte[] destination, int offset, int length) throws IOException {
+        if (filter == null || !in.equals(filteredInput)) {
+            filteredInput = in;
+            filter = new ScanDeliveryFilter(in);
+        }
+        return filter.read(destination, offset, length);
     }
 
     /** Shuts down the underlying socket, so that closing a TLS connection does not wait for the server. */

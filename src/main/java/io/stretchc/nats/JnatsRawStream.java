@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.nats.client.JetStreamStatusException;
 import io.nats.client.Message;
-import io.nats.client.impl.Headers;
 import io.stretchc.cluster.observe.ClusterQuery.Reply;
 import io.stretchc.cluster.observe.ErrorCode;
 import io.stretchc.cluster.observe.JetStreamApiError;
@@ -32,8 +31,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Implements {@link RawStream} with requests to the JetStream API, whose responses have the headers in Base64. A consumer
- * would be faster, but the client library drops its connection when it receives a header that is not ASCII (jnats 2.26.4).
+ * Implements {@link RawStream} with requests to the JetStream API, whose responses have the headers in Base64.
  */
 public record JnatsRawStream(JetStreamClient account, String name) implements RawStream {
     private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(10);
@@ -215,36 +213,5 @@ public record JnatsRawStream(JetStreamClient account, String name) implements Ra
 
     private static QueryFault interrupted() {
         return QueryFault.lost("Interrupted while querying the cluster.");
-    }
-
-    /** Headers that are sent as they are. The library's own would reorder them, and reject all but ASCII. */
-    private static final class HeaderBlock extends Headers {
-        private final byte[] block;
-
-        HeaderBlock(RawHeaders headers) {
-            block = headers.toBytes();
-        }
-
-        @Override
-        public boolean isEmpty() {
-            return block.length == 0;
-        }
-
-        /** The library would otherwise make a copy, which has none of the headers. */
-        @Override
-        public boolean isReadOnly() {
-            return true;
-        }
-
-        @Override
-        public int serializedLength() {
-            return block.length;
-        }
-
-        @Override
-        public int serializeToArray(int position, byte[] destination) {
-            System.arraycopy(block, 0, destination, position, block.length);
-            return block.length;
-        }
     }
 }

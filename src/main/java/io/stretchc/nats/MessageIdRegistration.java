@@ -6,9 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.nats.client.JetStreamApiException;
 import io.nats.client.Message;
 import io.nats.client.PurgeOptions;
-import io.nats.client.impl.Headers;
 import io.stretchc.cluster.observe.MessageReader;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.observe.RawHeaders;
 import io.stretchc.cluster.snapshot.ParsedStreamConfig;
 import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.language.jetstream.ApiValues;
@@ -22,7 +22,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -42,6 +41,7 @@ public record MessageIdRegistration(
     public static final int MAX_MESSAGES = 100_000;
 
     private static final String ID_HEADER = "Nats-Msg-Id";
+    private static final RawHeaders ROLLUP = new RawHeaders(List.of("Nats-Rollup:sub"));
     private static final int MAX_IN_FLIGHT = 1000;
     private static final Duration ACK_TIMEOUT = Duration.ofSeconds(10);
 
@@ -90,25 +90,20 @@ public record MessageIdRegistration(
         Reading reading = start > end ? new Reading(List.of(), /* isComplete= */ true) : readIds(start);
         List<String> ids = reading.ids();
         long fillers = minLastSequence - end - ids.size() > MAX_MESSAGES ? 0 : Math.max(0, minLastSequence - end);
-        String longestId = ids.stream()
-                .max(Comparator.comparingInt(id -> id.getBytes(UTF_8).length))
-                .orElse("0");
+        String longestId =
+                ids.stream().max(Comparator.comparingInt(String::length)).orElse("0");
         boolean replacesPrevious = needsRollups(config, longestId);
-        Supplier<Headers> newHeaders = replacesPrevious ? MessageIdRegistration::newRollupHeaders : Headers::new;
+        RawHeaders common = replacesPrevious ? ROLLUP : RawHeaders.NONE;
 
         if (!ids.isEmpty() || fillers > 0) {
             // A leader counts the messages that are not stored yet towards the limits too.
             long placeholders = replacesPrevious ? MAX_IN_FLIGHT + 1 : ids.size() + fillers;
-            int size = PLACEHOLDER_OVERHEAD_BYTES + (subject + longestId).getBytes(UTF_8).length;
+            int size = PLACEHOLDER_OVERHEAD_BYTES + subject.getBytes(UTF_8).length + longestId.length();
             headroom.reserve(placeholders, placeholders * size);
         }
-        end = Math.max(
-                end,
-                publish(ids.stream()
-                        .map(id -> newHeaders.get().put(ID_HEADER, id))
-                        .toList()));
+        end = Math.max(end, publish(ids.stream().map(id -> withId(common, id)).toList()));
         if (minLastSequence - end <= MAX_MESSAGES) {
-            publish(Stream.generate(newHeaders)
+            publish(Stream.generate(() -> common)
                     .limit(Math.max(0, minLastSequence - end))
                     .toList());
         }
@@ -126,13 +121,15 @@ public record MessageIdRegistration(
      * that counts towards {@code max_msg_size}.
      */
     private static boolean needsRollups(ParsedStreamConfig config, String longestId) {
-        long size = newRollupHeaders().put(ID_HEADER, longestId).serializedLength();
+        long size = withId(ROLLUP, longestId).toBytes().length;
         return (config.maxMessages() > 0 || config.maxBytes() > 0 || config.discardsNew())
                 && (config.maxMessageSize() == 0 || size <= config.maxMessageSize());
     }
 
-    private static Headers newRollupHeaders() {
-        return new Headers().put("Nats-Rollup", "sub");
+    /** Without a space after the colon, the header is never longer than the one that {@code max_msg_size} has admitted. */
+    private static RawHeaders withId(RawHeaders others, String id) {
+        return new RawHeaders(Stream.concat(others.lines().stream(), Stream.of(ID_HEADER + ":" + id))
+                .toList());
     }
 
     private Optional<Long> findStartOfWindow(JsonNode info) throws QueryFault {
@@ -153,10 +150,8 @@ public record MessageIdRegistration(
         var ids = new LinkedHashSet<String>();
         long deadline = System.nanoTime() + MAX_READING_TIME.toNanos();
         try (var scan = new MessageScan(account, reader, start, last, concurrentStreams)) {
-            for (Optional<Message> message = scan.next(); message.isPresent(); message = scan.next()) {
-                message.map(Message::getHeaders)
-                        .map(headers -> headers.getFirst(ID_HEADER))
-                        .ifPresent(ids::add);
+            for (Optional<MessageScan.Entry> message = scan.next(); message.isPresent(); message = scan.next()) {
+                message.get().headers().find(ID_HEADER).ifPresent(ids::add);
                 if (System.nanoTime() - deadline > 0) {
                     return new Reading(List.copyOf(ids), /* isComplete= */ false);
                 }
@@ -166,11 +161,12 @@ public record MessageIdRegistration(
     }
 
     /** Returns the highest sequence that was acknowledged. */
-    private long publish(List<Headers> placeholders) throws IOException {
+    private long publish(List<RawHeaders> placeholders) throws IOException {
         var inFlight = new ArrayDeque<CompletableFuture<Message>>();
         long highest = 0;
-        for (Headers headers : placeholders) {
-            inFlight.add(account.connection().requestWithTimeout(subject, headers, new byte[0], ACK_TIMEOUT));
+        for (RawHeaders headers : placeholders) {
+            inFlight.add(account.connection()
+                    .requestWithTimeout(subject, new HeaderBlock(headers), new byte[0], ACK_TIMEOUT));
             if (inFlight.size() >= MAX_IN_FLIGHT) {
                 highest = Math.max(highest, awaitSequence(inFlight.remove()));
             }

@@ -6,6 +6,7 @@ import io.nats.client.FetchConsumer;
 import io.nats.client.JetStreamApiException;
 import io.nats.client.JetStreamStatusCheckedException;
 import io.nats.client.Message;
+import io.nats.client.NUID;
 import io.nats.client.api.AckPolicy;
 import io.nats.client.api.ConsumerConfiguration;
 import io.nats.client.api.ConsumerInfo;
@@ -13,6 +14,7 @@ import io.nats.client.api.DeliverPolicy;
 import io.stretchc.cluster.observe.ErrorCode;
 import io.stretchc.cluster.observe.MessageReader;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.observe.RawHeaders;
 import io.stretchc.platform.system.Threads;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -25,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * after the other: the client's continuous iterator stalls when a batch ends at its limit of bytes (jnats 2.26.4).
  */
 final class MessageScan implements AutoCloseable {
+    /** The {@link ScanDeliveryFilter} recognizes the consumer by this start of its name. */
+    static final String CONSUMER_PREFIX = "stretchc_scan_";
+
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration INACTIVE_THRESHOLD = Duration.ofSeconds(30);
 
@@ -67,6 +72,7 @@ final class MessageScan implements AutoCloseable {
         this.position = firstSequence - 1;
         this.lastSequence = lastSequence;
         ConsumerConfiguration.Builder configuration = ConsumerConfiguration.builder()
+                .name(CONSUMER_PREFIX + NUID.nextGlobal())
                 .deliverPolicy(DeliverPolicy.ByStartSequence)
                 .startSequence(firstSequence)
                 .headersOnly(true)
@@ -104,8 +110,11 @@ final class MessageScan implements AutoCloseable {
         }
     }
 
+    /** A message without its payload. */
+    record Entry(long sequence, String subject, RawHeaders headers) {}
+
     /** Returns the next message; empty after the last one. */
-    Optional<Message> next() throws IOException, QueryFault {
+    Optional<Entry> next() throws IOException, QueryFault {
         if (position >= lastSequence || (pending == 0 && isRestGone())) {
             return Optional.empty();
         }
@@ -131,7 +140,7 @@ final class MessageScan implements AutoCloseable {
             }
             position = message.metaData().streamSequence();
             pending = message.metaData().pendingCount();
-            return Optional.of(message);
+            return Optional.of(new Entry(position, message.getSubject(), RawHeaders.parse(message.getData())));
         } catch (JetStreamStatusCheckedException | JetStreamApiException e) {
             throw new IOException(e.getMessage(), e);
         } catch (InterruptedException e) {

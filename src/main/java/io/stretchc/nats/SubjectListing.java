@@ -1,7 +1,6 @@
 package io.stretchc.nats;
 
 import io.nats.client.JetStreamApiException;
-import io.nats.client.Message;
 import io.stretchc.cluster.observe.MessageReader;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.StoredMessage;
@@ -14,7 +13,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Lists the subjects and sequences of the messages in a stream. It reads their headers through a consumer. Where that
- * fails, as at {@code max_consumers} or for a header that the client library rejects, it requests the rest one by one.
+ * fails, as at {@code max_consumers}, it requests the rest one by one.
  *
  * @param account null if no consumer may be created
  */
@@ -40,10 +39,10 @@ record SubjectListing(MessageReader reader, @Nullable JetStreamClient account) {
     private long scan(JetStreamClient client, long first, long last, ObjLongConsumer<String> action) throws QueryFault {
         long next = first;
         try (var scan = new MessageScan(client, reader, first, last, CONCURRENT_SCANS)) {
-            for (Optional<Message> message = scan.next(); message.isPresent(); message = scan.next()) {
-                long sequence = message.get().metaData().streamSequence();
+            for (Optional<MessageScan.Entry> message = scan.next(); message.isPresent(); message = scan.next()) {
+                long sequence = message.get().sequence();
                 if (sequence <= last) {
-                    action.accept(message.get().getSubject(), sequence);
+                    action.accept(message.get().subject(), sequence);
                 }
                 next = sequence + 1;
             }

@@ -3,6 +3,7 @@ package io.stretchc.cluster.observe;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -16,6 +17,9 @@ public record RawHeaders(List<String> lines) {
 
     private static final String VERSION_LINE = "NATS/1.0";
     private static final String LINE_BREAK = "\r\n";
+
+    /** nats-server takes all other white space for a part of the value. */
+    private static final Pattern LEADING_SPACES = Pattern.compile("^ +");
 
     public static RawHeaders parse(byte[] block) {
         return new RawHeaders(Stream.of(new String(block, StandardCharsets.ISO_8859_1).split(LINE_BREAK, -1))
@@ -34,7 +38,8 @@ public record RawHeaders(List<String> lines) {
         String start = name + ":";
         return lines.stream()
                 .filter(line -> line.startsWith(start))
-                .map(line -> line.substring(start.length()).strip())
+                .map(line ->
+                        LEADING_SPACES.matcher(line.substring(start.length())).replaceFirst(""))
                 .toList();
     }
 
