@@ -1,12 +1,17 @@
 package io.stretchc.recovery.mirroring;
 
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.compiler.compile.ConsumerEdit;
 import io.stretchc.compiler.compile.ConsumerLimits;
 import io.stretchc.compiler.compile.StreamSettings;
 import io.stretchc.compiler.mirroring.StreamForms;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.steps.ConsumerAction;
+import io.stretchc.recovery.steps.StreamId;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Finds the changes that give each mirror paused copies of the durable consumers of its origin, at their positions.
@@ -14,19 +19,22 @@ import java.util.List;
  */
 record ConsumerCopies(StageContext context) {
 
-    StreamChanges findChanges() {
+    StreamChanges findChanges(StreamHistory history) throws QueryFault {
         StreamChanges.Builder changes = context.newChanges();
         context.declaredStreams().forEach(declared -> removeConsumerLimits(declared, changes));
-        context.mirrors().stream().filter(StageContext.Pair::hasLeaders).forEach(pair -> {
-            pair.origin().consumers().stream()
-                    .filter(consumer -> consumer.ackFloor().isPresent())
-                    .forEach(consumer -> copy(asResettable(consumer, pair.mirror()), pair.mirror(), changes));
+        for (StageContext.Pair pair :
+                context.mirrors().stream().filter(StageContext.Pair::hasLeaders).toList()) {
+            for (SiteConsumer original : pair.origin().consumers()) {
+                if (original.ackFloor().isPresent()) {
+                    copy(original, pair, history, changes);
+                }
+            }
             pair.mirror().consumers().stream()
                     .filter(copy -> copy.isPausedAsStandby()
                             && pair.origin().consumer(copy.name()).isEmpty())
                     .forEach(copy -> changes.add(
                             new ConsumerAction.DeleteConsumer(pair.mirror().id(), copy.name())));
-        });
+        }
         return changes.build();
     }
 
@@ -71,9 +79,10 @@ record ConsumerCopies(StageContext context) {
 
     /** A copy that started with new messages, or with the last one, would skip those that its original still awaits. */
     static SiteConsumer asResettable(SiteConsumer original, SiteStream mirror) {
-        if (original.canBeReset()) {
-            return original;
-        }
+        return original.canBeReset() ? original : startingAtSequence(original, mirror);
+    }
+
+    private static SiteConsumer startingAtSequence(SiteConsumer original, SiteStream mirror) {
         long next = Math.min(original.ackFloor().orElseThrow(), mirror.stored().lastSequence()) + 1;
         return original.startingAt(mirror.consumer(original.name())
                 .map(SiteConsumer::startSequence)
@@ -81,12 +90,53 @@ record ConsumerCopies(StageContext context) {
                 .orElse(next));
     }
 
-    private void copy(SiteConsumer original, SiteStream mirror, StreamChanges.Builder changes) {
+    /** nats-server refuses to reset a consumer to before the first message since its start time. */
+    private void copy(
+            SiteConsumer original, StageContext.Pair pair, StreamHistory history, StreamChanges.Builder changes)
+            throws QueryFault {
+        SiteStream mirror = pair.mirror();
+        Instant start = original.startTime().orElse(null);
+        if (start == null) {
+            SiteConsumer resettable = asResettable(original, mirror);
+            copy(resettable, resettable.startSequence(), mirror, changes);
+        } else if (original.startsAfter(context.state().time())
+                || awaitsMessageBefore(start, original, pair, history)) {
+            SiteConsumer resettable = startingAtSequence(original, mirror);
+            copy(resettable, resettable.startSequence(), mirror, changes);
+        } else {
+            long first = history.findAfter(context.otherSite(), mirror.id(), start.minusNanos(1))
+                    .map(StoredMessage::sequence)
+                    .orElse(pair.origin().stored().lastSequence() + 1);
+            copy(original, Math.max(first, mirror.stored().firstSequence()), mirror, changes);
+        }
+    }
+
+    /** A consumer that is created before its start time receives all messages from its creation on. */
+    private boolean awaitsMessageBefore(
+            Instant start, SiteConsumer original, StageContext.Pair pair, StreamHistory history) throws QueryFault {
+        Instant created = original.created();
+        if (created == null || !created.isBefore(start)) {
+            return false;
+        }
+        StreamId stream = pair.origin().id();
+        Optional<StoredMessage> next = history.findNext(
+                context.otherSite(), stream, original.ackFloor().orElseThrow() + 1);
+        if (next.filter(message -> message.time().isBefore(created)).isPresent()) {
+            next = history.findAfter(context.otherSite(), stream, created);
+        }
+        return next.filter(message -> message.time().isBefore(start)).isPresent();
+    }
+
+    /**
+     * Copies a consumer that nats-server can reset.
+     *
+     * @param firstSequence the earliest sequence that it can be reset to
+     */
+    private void copy(SiteConsumer original, long firstSequence, SiteStream mirror, StreamChanges.Builder changes) {
         String config = original.configOfCopy(context.state().time());
         long originalFloor = original.ackFloor().orElseThrow();
-        if (original.startsAtTime()) {
-            // nats-server takes a sequence before the first message for one before the start time.
-            originalFloor = Math.max(originalFloor, mirror.stored().firstSequence() - 1);
+        if (original.startTime().isPresent()) {
+            originalFloor = Math.max(originalFloor, firstSequence - 1);
         }
         SiteConsumer copy = mirror.consumer(original.name()).orElse(null);
         if (copy != null && copy.ackFloor().isEmpty()) {
@@ -105,7 +155,7 @@ record ConsumerCopies(StageContext context) {
         }
         // A position beyond the end of the mirror would skip the messages that get those sequences after a failover.
         long wantedFloor = Math.min(originalFloor, mirror.stored().lastSequence());
-        if (wantedFloor != floor && wantedFloor + 1 >= original.startSequence()) {
+        if (wantedFloor != floor && wantedFloor + 1 >= firstSequence) {
             changes.add(new ConsumerAction.ResetConsumer(mirror.id(), original.name(), wantedFloor));
         }
     }

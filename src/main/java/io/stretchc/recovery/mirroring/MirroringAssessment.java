@@ -197,6 +197,9 @@ public final class MirroringAssessment {
                     "A failover would lose the position of consumer `%s`: it has no copy in site `%s`.",
                     original.name(), standby));
         }
+        if (original.startTime().isPresent() && copy.hasReplacedDeliverPolicy()) {
+            return Optional.empty(); // It is reported as unsupported.
+        }
         String wanted = ConsumerCopies.asResettable(original, mirror).configOfCopy(state.time());
         List<String> settings = ConsumerEdit.betweenConfigurations(copy.config(), wanted).stream()
                 .map(StreamSettingChange::setting)

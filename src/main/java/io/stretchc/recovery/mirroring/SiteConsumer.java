@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A durable consumer in one site.
@@ -20,8 +21,14 @@ import java.util.stream.Stream;
  * @param config its configuration, as JSON
  * @param ackFloor the stream sequence up to which it has acknowledged every message; empty without a leader
  * @param ackedAboveFloor an upper bound for the later messages that it has acknowledged, and that a copy delivers again
+ * @param created null if no server reports it
  */
-public record SiteConsumer(String name, String config, OptionalLong ackFloor, long ackedAboveFloor) {
+public record SiteConsumer(
+        String name,
+        String config,
+        OptionalLong ackFloor,
+        long ackedAboveFloor,
+        @Nullable Instant created) {
 
     /** The end of the pause of a consumer whose site is not the primary. It tells that pause from any other. */
     static final Instant STANDBY_PAUSE = Instant.parse("2200-01-01T00:00:00Z");
@@ -38,7 +45,7 @@ public record SiteConsumer(String name, String config, OptionalLong ackFloor, lo
 
     /** Creates a consumer that has acknowledged its messages in order. */
     public SiteConsumer(String name, String config, OptionalLong ackFloor) {
-        this(name, config, ackFloor, 0);
+        this(name, config, ackFloor, 0, null);
     }
 
     static SiteConsumer of(ConsumerState consumer) {
@@ -49,7 +56,8 @@ public record SiteConsumer(String name, String config, OptionalLong ackFloor, lo
                         consumer.name(),
                         consumer.json(),
                         OptionalLong.of(ackFloorOf(live, consumer.json())),
-                        countAckedAboveFloor(live));
+                        countAckedAboveFloor(live),
+                        consumer.created());
     }
 
     /** Stream sequences also count filtered and deleted messages, and consumer sequences count redeliveries. */
@@ -81,7 +89,9 @@ public record SiteConsumer(String name, String config, OptionalLong ackFloor, lo
     SiteConsumer startingAt(long sequence) {
         ObjectNode changed = ParsedConsumerConfig.parse(config).toTree();
         changed.withObjectProperty(METADATA).put(SAVED_POLICY, deliverPolicy());
-        changed.put("deliver_policy", "by_start_sequence").put("opt_start_seq", sequence);
+        changed.put("deliver_policy", "by_start_sequence")
+                .put("opt_start_seq", sequence)
+                .remove("opt_start_time");
         return new SiteConsumer(name, JsonText.toLine(changed), ackFloor);
     }
 
@@ -93,8 +103,13 @@ public record SiteConsumer(String name, String config, OptionalLong ackFloor, lo
                 .isSupportedByMirroring(setting("deliver_policy"));
     }
 
-    boolean startsAtTime() {
-        return deliverPolicy().equals("by_start_time");
+    Optional<Instant> startTime() {
+        return ApiValues.parseTime(setting("opt_start_time").asText());
+    }
+
+    /** nats-server does not wait for such a start time: it delivers the messages that arrive before it too. */
+    boolean startsAfter(Instant now) {
+        return startTime().filter(now::isBefore).isPresent();
     }
 
     boolean deliversAll() {

@@ -3,7 +3,11 @@ package io.stretchc.recovery.mirroring;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.compiler.mirroring.RequiredLimits;
+import io.stretchc.compiler.mirroring.StreamForms;
 import io.stretchc.compiler.mirroring.UnsupportedSetting;
+import io.stretchc.language.jetstream.ApiSetting;
+import io.stretchc.language.jetstream.ApiValues;
+import io.stretchc.language.jetstream.SettingTable;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.text.Messages;
@@ -15,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -28,6 +33,10 @@ import java.util.stream.Stream;
 record UnsupportedStreams(StageContext primary) {
     private static final UnsupportedSetting NO_ROOM_FOR_A_CONSUMER = new UnsupportedSetting(
             "max_consumers", "the limit of the stream or its account leaves no room for the consumer that reads it");
+    private static final UnsupportedSetting EARLY_START = new UnsupportedSetting(
+            "opt_start_time",
+            "it receives messages from before that time, and nats-server cannot reset a consumer to those");
+    private static final String ONLY_IN_ORIGIN = "its mirror has another value, which no update can change";
 
     /**
      * One setting.
@@ -41,6 +50,22 @@ record UnsupportedStreams(StageContext primary) {
             String owner = consumers.isEmpty() ? "the stream" : Messages.format("consumer %s", consumers);
             return Messages.format(
                     "the standby cannot take over `%s` of %s, because %s", setting.name(), owner, setting.cause());
+        }
+
+        /** Returns what makes the stream supported, as a sentence without its full stop. */
+        String describeRemedy() {
+            if (setting.equals(EARLY_START)) {
+                return "Run `checkpoint` once that time has passed and those messages are acknowledged, or delete the consumer";
+            }
+            if (setting.name().equals("deliver_policy")) {
+                return """
+                        Create the consumer again with `deliver_policy: by_start_sequence` and an `opt_start_seq` one above \
+                        its acknowledgement floor, also in its application, or delete it""";
+            }
+            if (setting.cause().equals(ONLY_IN_ORIGIN)) {
+                return "Declare the value that the primary has, and delete the mirror, which the next plan creates again";
+            }
+            return consumers.isEmpty() ? "Change that setting" : "Delete the consumer or create it with another value";
         }
     }
 
@@ -62,6 +87,9 @@ record UnsupportedStreams(StageContext primary) {
         primary.here(declared).filter(live -> !live.isMirror()).ifPresent(live -> {
             if (JsonText.parseOrMissing(live.config()) instanceof ObjectNode config) {
                 ofStream.addAll(UnsupportedSetting.ofStream(config));
+                if (live.hasLeader()) {
+                    ofStream.addAll(findFixedDifferences(declared, config, ofStream));
+                }
             }
             if (UnsupportedSetting.leavesNoConsumer(
                     primary.topology().source(),
@@ -79,11 +107,46 @@ record UnsupportedStreams(StageContext primary) {
                 .forEach(setting -> ofConsumers
                         .computeIfAbsent(setting, key -> new TreeSet<>())
                         .add(consumer.getKey())));
+        findEarlyStarts(declared)
+                .forEach(name -> ofConsumers
+                        .computeIfAbsent(EARLY_START, key -> new TreeSet<>())
+                        .add(name));
         var id = StreamId.of(declared);
         return Stream.concat(
                 ofStream.stream().map(setting -> new Finding(id, List.of(), setting)),
                 ofConsumers.entrySet().stream()
                         .map(entry -> new Finding(id, List.copyOf(entry.getValue()), entry.getKey())));
+    }
+
+    /** Finds the settings that a promotion cannot carry over, because a stream gets them only when it is created. */
+    private List<UnsupportedSetting> findFixedDifferences(
+            StreamSpec declared, JsonNode origin, Set<UnsupportedSetting> known) {
+        JsonNode mirror = primary.there(declared)
+                .filter(live -> live.isMirror() && live.hasLeader())
+                .map(live -> JsonText.parseOrMissing(live.config()))
+                .orElseGet(() -> declared.config().settings().toTree());
+        return SettingTable.STREAM.settings().stream()
+                .filter(setting -> setting.update() == ApiSetting.Update.NEVER)
+                .map(ApiSetting::name)
+                .filter(name -> !StreamForms.ROLE_SETTINGS.contains(name)
+                        && known.stream().noneMatch(other -> other.name().equals(name))
+                        && !ApiValues.areEquivalent(name, origin.path(name), mirror.path(name)))
+                .map(name -> new UnsupportedSetting(name, ONLY_IN_ORIGIN))
+                .toList();
+    }
+
+    /** Once a start time has passed, the copy shows whether the last checkpoint found earlier messages unacknowledged. */
+    private List<String> findEarlyStarts(StreamSpec declared) {
+        return primary.here(declared).filter(live -> !live.isMirror()).stream()
+                .flatMap(live -> live.consumers().stream())
+                .filter(consumer -> consumer.startTime().isPresent())
+                .filter(consumer -> consumer.startsAfter(primary.state().time())
+                        || primary.there(declared)
+                                .flatMap(mirror -> mirror.consumer(consumer.name()))
+                                .filter(SiteConsumer::hasReplacedDeliverPolicy)
+                                .isPresent())
+                .map(SiteConsumer::name)
+                .toList();
     }
 
     /** Returns the warnings of {@code status}. */
@@ -108,9 +171,7 @@ record UnsupportedStreams(StageContext primary) {
                         %s, or set `mirroring: false` on the stream. To plan other changes first, set `primary: %s`.""",
                         finding.stream(),
                         finding.describe(),
-                        finding.consumers().isEmpty()
-                                ? "Change that setting"
-                                : "Delete the consumer or create it with another value",
+                        finding.describeRemedy(),
                         primary.site()))
                 .toList();
     }

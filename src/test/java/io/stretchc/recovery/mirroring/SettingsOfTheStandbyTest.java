@@ -15,7 +15,11 @@ import io.stretchc.language.diag.StretchcException;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.json.JsonText;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
@@ -73,6 +77,29 @@ class SettingsOfTheStandbyTest {
     }
 
     @Test
+    void aStartTimeThatHasPassedIsUnsupportedUntilTheEarlierMessagesAreAcknowledged() throws StretchcException {
+        NavigableMap<Long, Instant> messages = operator.sites.get(EAST, ORDERS).messages;
+        Instant created = Objects.requireNonNull(messages.get(1L));
+        String config = "{\"deliver_policy\":\"by_start_time\",\"opt_start_time\":\"%s\"}".formatted(messages.get(4L));
+        Map<String, SiteConsumer> originals = operator.sites.get(EAST, ORDERS).consumers;
+        messages.headMap(4L).values().forEach(message -> operator.sites.ledger.receive("audit", message));
+        operator.sites.pause(Duration.ofMinutes(1));
+        originals.put("audit", new SiteConsumer("audit", config, OptionalLong.of(2), 0, created));
+        operator.saveCheckpoint();
+        assertThat(audit(WEST).startSequence()).isEqualTo(3);
+        operator.changePrimary();
+        assertThat(operator.tryPlan()).isInstanceOf(MirroredPlanResult.Refused.class);
+
+        originals.put("audit", new SiteConsumer("audit", config, OptionalLong.of(3), 0, created));
+        operator.saveCheckpoint();
+        operator.apply(operator.plan());
+
+        assertThat(ConsumerEdit.betweenConfigurations(audit(WEST).config(), config))
+                .isEmpty();
+        assertThat(audit(WEST).ackFloor()).hasValue(3);
+    }
+
+    @Test
     void aCheckpointTakesTheConsumerLimitsFromAnOlderMirror() throws StretchcException {
         addSetting(WEST, "\"consumer_limits\":{\"inactive_threshold\":60000000000}");
 
@@ -81,16 +108,18 @@ class SettingsOfTheStandbyTest {
         assertThat(operator.sites.get(WEST, ORDERS).form().config()).doesNotContain("inactive_threshold");
     }
 
-    @Test
-    void aSwitchoverIsRefusedForASettingThatOnlyTheLiveStreamHas() throws StretchcException {
-        addSetting(EAST, "\"allow_msg_schedules\":true");
+    @ParameterizedTest
+    @CsvSource({"allow_msg_schedules, true", "persist_mode, \"async\""})
+    void aSwitchoverIsRefusedForASettingThatOnlyTheLiveStreamHas(String setting, String value)
+            throws StretchcException {
+        addSetting(EAST, "\"" + setting + "\":" + value);
         operator.changePrimary();
 
         assertThat(operator.tryPlan())
                 .isInstanceOfSatisfying(
                         MirroredPlanResult.Refused.class,
                         refused -> assertThat(refused.reasons())
-                                .anyMatch(refusal -> refusal.problem().contains("`allow_msg_schedules`")));
+                                .anyMatch(refusal -> refusal.problem().contains("`" + setting + "`")));
     }
 
     @Test
