@@ -31,7 +31,7 @@ record CheckpointWork(Sites sites, StageContext context, boolean isBeforeSwitcho
                     which says what to do.""", diverged));
         }
         SiteView comparable = context.viewWithout(declared -> diverged.contains(StreamId.of(declared)));
-        run.apply(new ConsumerCopies(contextOf(comparable)).findChanges());
+        run.apply(new ConsumerCopies(contextOf(comparable)).findChanges(sites.history()));
         Set<StreamId> skipped = new TreeSet<>(diverged);
         skipped.addAll(copyDeletions(contextOf(comparable)));
         if (context.isStandby()) {
