@@ -140,6 +140,14 @@ public record JetStreamClient(Connection connection, String apiPrefix) {
                 () -> management().purgeStream(stream, before));
     }
 
+    /** Removes the messages of a subject. */
+    public void purgeSubject(String stream, String subject) throws QueryFault {
+        retry(
+                "Stream " + Messages.quote(stream),
+                Duration.ZERO,
+                () -> management().purgeStream(stream, PurgeOptions.subject(subject)));
+    }
+
     /** Requests the state of a stream; empty if it does not exist. */
     public Optional<StreamInfo> findStream(String name, Duration timeout) throws QueryFault {
         return retry("Stream " + Messages.quote(name), timeout, () -> {

@@ -1,6 +1,5 @@
 package io.stretchc.application.mirroring;
 
-import io.nats.client.PurgeOptions;
 import io.stretchc.application.session.Connection;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LiveTopology;
@@ -18,7 +17,6 @@ import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.driver.ManualDriver;
 import io.stretchc.driver.ManualInstructions;
 import io.stretchc.language.topology.SiteName;
-import io.stretchc.language.topology.StreamName;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.nats.JetStreamClient;
 import io.stretchc.nats.MessageIdRegistration;
@@ -213,10 +211,7 @@ final class LiveSites implements Sites {
     public void purgeUnreferencedChunks(SiteName site, StreamId store) throws QueryFault {
         JetStreamClient account = connections.accounts(site).client(store.account());
         for (String subject : history.listUnreferencedChunks(site, store)) {
-            account.retry(
-                    "Stream " + Messages.quote(store.name()),
-                    Duration.ZERO,
-                    () -> account.management().purgeStream(store.name(), PurgeOptions.subject(subject)));
+            account.purgeSubject(store.name(), subject);
         }
     }
 

@@ -1,16 +1,15 @@
 package io.stretchc.application.mirroring;
 
-import java.util.Set;
-import io.stretchc.language.topology.StreamName;
-import io.stretchc.cluster.observe.UnreferencedChunks;
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.MessageReader;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.observe.UnreferencedChunks;
 import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.cluster.snapshot.StoredSequences;
 import io.stretchc.compiler.mirroring.ControlBucket;
 import io.stretchc.language.jetstream.ApiValues;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.language.topology.StreamName;
 import io.stretchc.nats.JetStreamClient;
 import io.stretchc.nats.SequenceListing;
 import io.stretchc.platform.system.Threads;
@@ -21,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 

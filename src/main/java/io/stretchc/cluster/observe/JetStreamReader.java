@@ -1,12 +1,12 @@
 package io.stretchc.cluster.observe;
 
-import io.stretchc.cluster.snapshot.ReplicaReadings;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.cluster.observe.ClusterQuery.Reply;
 import io.stretchc.cluster.snapshot.Gap;
+import io.stretchc.cluster.snapshot.ReplicaReadings;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.ServerState.MetaLog;
 import io.stretchc.language.topology.ServerName;

@@ -66,7 +66,8 @@ record CheckpointWork(Sites sites, StageContext context, boolean isBeforeSwitcho
         obstacles.stream()
                 .filter(obstacle -> obstacle.kind() != MirrorObstacle.Kind.NO_LEADER)
                 .forEach(obstacle -> warnings.accept(Messages.format(
-                        "%s: %s. %s", obstacle.describeImpact(), obstacle.describe(), obstacle.describeRemedy(context))));
+                        "%s: %s. %s",
+                        obstacle.describeImpact(), obstacle.describe(), obstacle.describeRemedy(context))));
         return obstacles.stream().map(MirrorObstacle::stream).toList();
     }
 

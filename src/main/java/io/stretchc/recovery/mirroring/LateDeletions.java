@@ -1,12 +1,12 @@
 package io.stretchc.recovery.mirroring;
 
-import java.util.List;
-import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.cluster.snapshot.StoredSequences;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.List;
 import java.util.Optional;
 
 /**

@@ -42,7 +42,8 @@ record MirrorObstacle(StreamId stream, Kind kind, String detail) {
     static Optional<MirrorObstacle> ofReplicas(SiteName site, SiteStream stream) {
         return switch (stream.stored().replicas()) {
             case COMPLETE -> Optional.empty();
-            case FOLLOWER_INCOMPLETE -> Optional.of(new MirrorObstacle(stream.id(), Kind.FOLLOWER_DAMAGED, site.text()));
+            case FOLLOWER_INCOMPLETE ->
+                Optional.of(new MirrorObstacle(stream.id(), Kind.FOLLOWER_DAMAGED, site.text()));
             case LEADER_INCOMPLETE -> Optional.of(new MirrorObstacle(stream.id(), Kind.LEADER_DAMAGED, site.text()));
             case UNKNOWN -> Optional.of(new MirrorObstacle(stream.id(), Kind.REPLICAS_NOT_COMPARED, site.text()));
         };
@@ -76,7 +77,7 @@ record MirrorObstacle(StreamId stream, Kind kind, String detail) {
             case REPLICAS_NOT_COMPARED ->
                 Messages.format("the replicas of `%s` in site `%s` could not be compared", stream, detail);
             case LEADER_DAMAGED -> Messages.format("the leader of `%s` in site `%s` lacks messages", stream, detail);
-case FOLLOWER_DAMAGED -> Messages.format("a replica of `%s` in site `%s` lacks messages", stream, detail);
+            case FOLLOWER_DAMAGED -> Messages.format("a replica of `%s` in site `%s` lacks messages", stream, detail);
             case RECREATED ->
                 Messages.format(
                         "the mirror of `%s` has messages that its origin never had, as after the origin was recreated",

@@ -1,6 +1,5 @@
 package io.stretchc.recovery.mirroring;
 
-import java.util.Set;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ParsedStreamConfig;
 import io.stretchc.cluster.snapshot.SequenceSet;
@@ -10,6 +9,7 @@ import io.stretchc.language.topology.SiteName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Finds the messages of a stream that its copy in the other site has passed without keeping them. A mirror never fetches

@@ -1,6 +1,5 @@
 package io.stretchc.recovery.mirroring;
 
-import io.stretchc.language.topology.StreamName;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
@@ -13,6 +12,7 @@ import io.stretchc.compiler.mirroring.GuardStream;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.compiler.mirroring.StreamForms;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.language.topology.StreamName;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;

@@ -37,8 +37,7 @@ record StandbyChecks(StageContext standby, StreamHistory history) {
     private List<Refusal> findInexactMirrors() throws QueryFault {
         return new PromotionReadiness(standby, history)
                 .findObstacles().stream()
-                        .filter(obstacle ->
-                                !obstacle.isTemporary() && !obstacle.isDamage())
+                        .filter(obstacle -> !obstacle.isTemporary() && !obstacle.isDamage())
                         .map(obstacle -> Refusal.ofLiteral(
                                 Refusal.Reason.PRECONDITION_UNMET,
                                 """

@@ -1,6 +1,5 @@
 package io.stretchc.recovery.mirroring;
 
-import java.util.Set;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.StoredMessage;
 import io.stretchc.cluster.snapshot.StoredSequences;
@@ -9,6 +8,7 @@ import io.stretchc.recovery.steps.StreamId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Reads single messages of the streams in both sites. Implementations must be thread-safe. */
 public interface StreamHistory {

@@ -1,6 +1,5 @@
 package io.stretchc.recovery.mirroring;
 
-import java.util.stream.LongStream;
 import static io.stretchc.recovery.mirroring.ModelSites.EAST;
 import static io.stretchc.recovery.mirroring.ModelSites.ORDERS;
 import static io.stretchc.recovery.mirroring.ModelSites.WEST;
@@ -15,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -152,7 +152,8 @@ class DeletionsTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 5})
     void checkpointReportsMessagesThatAClientHasDeletedInTheMirror(long count) throws StretchcException {
-        LongStream.rangeClosed(1, count).forEach(index -> sites.get(WEST, ORDERS).messages.remove(index % 5 + 1));
+        LongStream.rangeClosed(1, count)
+                .forEach(index -> sites.get(WEST, ORDERS).messages.remove(index % 5 + 1));
 
         operator.saveCheckpoint();
 

@@ -1,7 +1,7 @@
 package io.stretchc.recovery.mirroring;
 
-import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.language.topology.SiteName;
