@@ -3,6 +3,8 @@ package io.stretchc.cli.common;
 import io.stretchc.application.session.Connection;
 import io.stretchc.application.session.ConnectionOption;
 import io.stretchc.application.session.Console;
+import io.stretchc.application.session.MirroredFile;
+import io.stretchc.application.session.TopologyLoader;
 import io.stretchc.nats.CredentialsException;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -145,5 +147,22 @@ public final class ConnectionOptions {
         return connection()
                 .findDefaultLocalCluster(console)
                 .map(cluster -> cluster.topologyFile().toString());
+    }
+
+    /**
+     * Reads the chosen topology, which must have mirrored clusters.
+     *
+     * @param purpose what needs it, such as "a replay"
+     */
+    public MirroredFile readMirrored(Console console, @Nullable String topologyFile, String purpose)
+            throws CredentialsException {
+        String file = chooseTopologyFile(console, topologyFile);
+        Optional<MirroredFile> mirrored = TopologyLoader.findMirrored(console, file);
+        if (mirrored.isEmpty()) {
+            TopologyLoader.read(console, file, null); // Reports the errors of the file, if that is the cause.
+            throw new UsageException(
+                    purpose + " needs a topology file with `cluster.mirroring`, and both of its sites");
+        }
+        return mirrored.get();
     }
 }

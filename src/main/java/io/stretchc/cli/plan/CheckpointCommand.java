@@ -6,16 +6,13 @@ import io.stretchc.application.session.Connection;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.MirroredFile;
-import io.stretchc.application.session.TopologyLoader;
 import io.stretchc.cli.common.AbstractCommand;
 import io.stretchc.cli.common.ConnectionOptions;
 import io.stretchc.cli.common.OptionChecks;
-import io.stretchc.cli.common.UsageException;
 import io.stretchc.language.diag.StretchcException;
 import io.stretchc.platform.text.Messages;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -55,19 +52,13 @@ public final class CheckpointCommand extends AbstractCommand {
     @Override
     protected ExitCode run(Console console) throws StretchcException {
         OptionChecks.requireInRange("--every", intervalSeconds, 1, 86_400);
-        String file = connectionOptions.chooseTopologyFile(console, topologyFile);
-        Optional<MirroredFile> mirrored = TopologyLoader.findMirrored(console, file);
-        if (mirrored.isEmpty()) {
-            TopologyLoader.read(console, file, null); // Reports the errors of the file, if that is the cause.
-            throw new UsageException(
-                    "a checkpoint needs a topology file with `cluster.mirroring`, and both of its sites");
-        }
+        MirroredFile mirrored = connectionOptions.readMirrored(console, topologyFile, "a checkpoint");
         Connection connection = connectionOptions.connection();
         if (intervalSeconds == null) {
-            console.say(new CheckpointRun(console, connection, mirrored.get()).run());
+            console.say(new CheckpointRun(console, connection, mirrored).run());
             return ExitCode.OK;
         }
-        var topology = new FollowedTopology(console, mirrored.get());
+        var topology = new FollowedTopology(console, mirrored);
         String previous = "";
         while (true) {
             topology.refresh().ifPresent(change -> sayWithTime(console, change));

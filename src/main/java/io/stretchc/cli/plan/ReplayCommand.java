@@ -4,14 +4,11 @@ import io.stretchc.application.mirroring.ReplayRun;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.MirroredFile;
-import io.stretchc.application.session.TopologyLoader;
 import io.stretchc.cli.common.AbstractCommand;
 import io.stretchc.cli.common.ConnectionOptions;
-import io.stretchc.cli.common.UsageException;
 import io.stretchc.language.diag.StretchcException;
 import io.stretchc.recovery.replay.Replay;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -62,14 +59,9 @@ public final class ReplayCommand extends AbstractCommand {
 
     @Override
     protected ExitCode run(Console console) throws StretchcException {
-        String file = connectionOptions.chooseTopologyFile(console, topologyFile);
-        Optional<MirroredFile> mirrored = TopologyLoader.findMirrored(console, file);
-        if (mirrored.isEmpty()) {
-            TopologyLoader.read(console, file, null); // Reports the errors of the file, if that is the cause.
-            throw new UsageException("a replay needs a topology file with `cluster.mirroring`, and both of its sites");
-        }
+        MirroredFile mirrored = connectionOptions.readMirrored(console, topologyFile, "a replay");
         var request = new ReplayRun.Request(streams, new Replay.Choices(overwrite, includeExpired), mode(), noLock);
-        return new ReplayRun(console, connectionOptions.connection(), mirrored.get(), request).run();
+        return new ReplayRun(console, connectionOptions.connection(), mirrored, request).run();
     }
 
     private ReplayRun.Mode mode() {
