@@ -27,10 +27,14 @@ record LossCheck(Coordinator.Setup setup, Observations observations, SitePlanner
     /** Covers the election of a consumer, and a request that fails during that of a stream. */
     private static final Duration PATIENCE = Duration.ofSeconds(12);
 
+    /** A failover cannot begin without a meta leader, so this wait delays nothing. */
+    private static final Duration SURVIVOR_PATIENCE = Duration.ofSeconds(60);
+
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     /** Returns the state in which the approval holds, or refuses. */
     MirroredState run() throws ApplyFailure, QueryFault {
+        awaitSurvivor();
         long deadline = setup.clock().nanos() + PATIENCE.toNanos();
         Predicate<String> hasNeverHadLeader = consumer -> true;
         while (true) {
@@ -64,6 +68,35 @@ record LossCheck(Coordinator.Setup setup, Observations observations, SitePlanner
         }
     }
 
+    /** No stage compares the mirrors with the plan, so a failover must not begin while they are unknown. */
+    private void awaitSurvivor() throws ApplyFailure, QueryFault {
+        long deadline = setup.clock().nanos() + SURVIVOR_PATIENCE.toNanos();
+        while (setup.plan().lostSite() != null) {
+            try {
+                requireSurvivor(observations.current());
+                return;
+            } catch (QueryFault e) {
+                if (setup.clock().nanos() - deadline >= 0 || e.reason() != QueryFault.Reason.LOST) {
+                    throw e;
+                }
+                setup.listener().waits(Messages.toOneLine(e.getMessage()));
+            }
+            StageRun.pause(setup.clock(), POLL_INTERVAL);
+            observations.discard();
+        }
+    }
+
+    private void requireSurvivor(MirroredState state) throws QueryFault {
+        List<SiteName> survivors = setup.plan().stages().stream()
+                .filter(stage -> stage.kind() == Stage.Kind.PROMOTE)
+                .map(Stage::site)
+                .toList();
+        List<String> obstacles = Observations.findUnavailable(state, survivors);
+        if (!obstacles.isEmpty()) {
+            throw QueryFault.lost("cannot compare the mirrors with the plan: " + obstacles.get(0));
+        }
+    }
+
     private static void refuseIfAny(List<String> differences) throws ApplyFailure {
         if (!differences.isEmpty()) {
             throw ApplyFailure.stale(ApplyFailure.Reason.PLAN_STALE, differences);
@@ -83,6 +116,7 @@ record LossCheck(Coordinator.Setup setup, Observations observations, SitePlanner
     private List<String> findDifferences(MirroredState state) throws QueryFault {
         var differences = new ArrayList<String>();
         if (setup.plan().lostSite() != null) {
+            requireSurvivor(state);
             findStage(Stage.Kind.PROMOTE, state).ifPresent(survivor -> differences.addAll(compareFailover(survivor)));
             return differences;
         }

@@ -44,7 +44,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether an approval still holds. It is a pure function, and the only place for that decision: {@code apply}
+ * Decides whether the approval of steps still holds. It is a pure function, and the only place for that decision: {@code apply}
  * asks before its first step, for each successor plan, and before each step's call.
  *
  * <ul>

@@ -59,6 +59,26 @@ class LossCheckTest {
     }
 
     @Test
+    void comparesASurvivorThatRespondsLate() throws StretchcException {
+        ModelOperator start = Situation.FAILOVER.arrange();
+        ModelOperator.Saved plan = start.planWithout(EAST);
+        start.sites.get(WEST, SETTINGS).messages.clear();
+        var observations = new AtomicInteger();
+        ModelOperator operator = start.on(new ModelSites(start.sites) {
+            @Override
+            public MirroredState observe(List<SiteName> sites) throws QueryFault {
+                if (observations.incrementAndGet() == 40) {
+                    hidden.clear();
+                }
+                return super.observe(sites);
+            }
+        });
+        operator.sites.hidden.add(WEST);
+
+        assertStale(operator, plan, "no longer has any message");
+    }
+
+    @Test
     void refusesAFailoverIfTheCopyOfAConsumerIsGone() throws StretchcException {
         ModelOperator operator = Situation.FAILOVER.arrange();
         ModelOperator.Saved plan = operator.planWithout(EAST);
