@@ -34,6 +34,7 @@ final class ReplayCommandIT {
     private static final int WEST_PORT = 27_388;
     private static final int LINK_PORT = 27_389;
     private static final String PASSWORD = "test-password";
+    private static final String LARGE_VALUE = "x".repeat(900_000);
     private static final String TOPOLOGY = """
             format: 1
             cluster:
@@ -89,6 +90,9 @@ final class ReplayCommandIT {
             east.connection().jetStream().publish("orders.new", "unmirrored".getBytes(UTF_8));
             east.connection().keyValue("SETTINGS").put("colour", "saved");
             east.connection().keyValue("SETTINGS").put("size", "saved");
+            // A tail of more than 1 MiB is saved by the demotion.
+            east.connection().keyValue("SETTINGS").put("image", LARGE_VALUE);
+            east.connection().keyValue("SETTINGS").put("manual", LARGE_VALUE);
         }
         stop("east");
         start("west");
@@ -117,6 +121,7 @@ final class ReplayCommandIT {
 
             assertThat(orders(west)).containsExactly("mirrored", "unmirrored");
             assertThat(List.of(value(west, "colour"), value(west, "size"))).containsExactly("newer", "saved");
+            assertThat(List.of(value(west, "image"), value(west, "manual"))).containsOnly(LARGE_VALUE);
             for (String output :
                     List.of(all.err(), run("status", path("shop.yaml")).out())) {
                 assertThat(output.lines().filter(line -> line.contains("nats stream rm")))
@@ -154,6 +159,29 @@ final class ReplayCommandIT {
             assertThat(Files.readString(Path.of(journal))).contains("restored from `APP/ORDERS`");
             assertThat(Path.of(journal + ".backups")).doesNotExist();
             assertThat(orders(east)).containsExactly("mirrored", "newer");
+        }
+    }
+
+    /** The first run takes a backup, and then refuses to delete a stream with a message that the primary lacks. */
+    @Test
+    void aPlanWithAnotherFileNameRestoresTheBackupOfAnInterruptedOne() throws Exception {
+        declarePrimary("west");
+        succeed("plan", path("shop.yaml"), "-o", path("plan.yaml"));
+        assertThat(run(apply("--pause-after", "move-clients-west")).code()).isEqualTo(ExitCode.STOPPED.number());
+        String backups = path("plan.yaml.journal.jsonl.backups");
+        try (TestClient east = connect("east")) {
+            east.connection().jetStream().publish("_stretchc.parked.KV_SETTINGS", new byte[1]);
+            assertThat(run(apply()).code()).isEqualTo(ExitCode.REFUSED.number());
+            succeed("backup", path("shop.yaml"), "--in-site", "east", "--out", backups, "--stream", "ORDERS");
+            east.connection().jetStreamManagement().deleteStream("ORDERS");
+
+            succeed("plan", path("shop.yaml"), "-o", path("rest.yaml"));
+            succeed("apply", path("rest.yaml"), "--approve", PlanFiles.readId(home.resolve("rest.yaml")));
+
+            assertThat(home.resolve("rest.yaml.journal.jsonl")).content().contains("restored from `APP/ORDERS`");
+            assertThat(Path.of(backups)).doesNotExist();
+            assertThat(home.resolve("rest.yaml.journal.jsonl.backups")).doesNotExist();
+            assertThat(orders(east)).containsExactly("mirrored");
         }
     }
 

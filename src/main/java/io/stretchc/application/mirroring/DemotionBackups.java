@@ -48,6 +48,7 @@ final class DemotionBackups implements KeptBackups, AutoCloseable {
     private final Map<StreamId, StoredBackup.Verified> verified = new ConcurrentHashMap<>();
     private final Set<StreamId> restored = ConcurrentHashMap.newKeySet();
     private @Nullable BackupDirectory directory;
+    private @Nullable Owner owner;
 
     DemotionBackups(SiteConnections connections, Clock clock, String directoryName) {
         this.connections = connections;
@@ -62,6 +63,7 @@ final class DemotionBackups implements KeptBackups, AutoCloseable {
                 stream.account(), stream.name(), cluster.name(), Objects.requireNonNull(cluster.version()), List.of());
         try {
             BackupDirectory opened = open();
+            recordOwner(opened);
             BackupManifest.Outcome outcome = new StreamBackups(opened, connections.accounts(site), clock::now, SETTINGS)
                     .backUp(target, Transfer.Scope.MESSAGES_ONLY, bytes -> {});
             if (outcome instanceof BackupManifest.Outcome.Failed failed) {
@@ -70,6 +72,16 @@ final class DemotionBackups implements KeptBackups, AutoCloseable {
             return verifyStored(stream);
         } catch (BackupException e) {
             throw QueryFault.lost(e.getMessage());
+        }
+    }
+
+    private synchronized void recordOwner(BackupDirectory opened) throws QueryFault {
+        try {
+            if (owner != null) {
+                BackupOwnerFile.writeIfMissing(opened.root(), owner);
+            }
+        } catch (IOException e) {
+            throw cannotChange();
         }
     }
 
@@ -94,6 +106,23 @@ final class DemotionBackups implements KeptBackups, AutoCloseable {
     /** Commands that never demote have no directory. */
     private boolean hasDirectory() {
         return !directoryName.isEmpty() && Files.isDirectory(Path.of(directoryName));
+    }
+
+    @Override
+    public synchronized void adopt(Owner current) throws QueryFault {
+        boolean hasSearched = owner != null && owner.isSameAs(current);
+        if (!hasSearched && !directoryName.isEmpty() && !hasDirectory()) {
+            Path own = Path.of(directoryName);
+            Optional<Path> earlier = BackupOwnerFile.findBeside(own, current);
+            try {
+                if (earlier.isPresent()) {
+                    AtomicFile.rename(earlier.get(), own);
+                }
+            } catch (IOException e) {
+                throw cannotChange();
+            }
+        }
+        owner = current;
     }
 
     @Override

@@ -63,6 +63,7 @@ final class MirroredApply implements ApplyTarget {
     private final MirroredFile file;
     private final SiteConnections connections;
     private final SitePlanRuns sitePlans;
+    private final LiveSites sites;
     private final Coordinator coordinator;
     private @Nullable Verification verification;
 
@@ -78,12 +79,12 @@ final class MirroredApply implements ApplyTarget {
         this.connections = new SiteConnections(console, options.connection(), file.topology(), saved.id());
         this.sitePlans = new SitePlanRuns(console, options, file, journal.name);
         var recorder = new StageJournal(journal::write);
-        var sites = new LiveSites(
+        this.sites = new LiveSites(
                 console,
                 options.connection(),
                 file,
                 connections,
-                new LiveSites.Writes(recorder, sitePlans::apply, journal.name + ".backups"));
+                new LiveSites.Writes(recorder, sitePlans::apply, journal.name + BackupOwnerFile.DIRECTORY_SUFFIX));
         this.coordinator = new Coordinator(
                 new Coordinator.Setup(plan, file.topology(), sites, recorder, console.clock(), console),
                 journal.progress);
@@ -266,6 +267,7 @@ final class MirroredApply implements ApplyTarget {
 
     @Override
     public void close() {
+        sites.keptBackups().close();
         connections.close();
     }
 }

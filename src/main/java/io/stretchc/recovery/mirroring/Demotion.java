@@ -49,15 +49,15 @@ final class Demotion {
     /** Further batches may rely on an observation of this age. One for each batch would take quadratic time. */
     private static final Duration MAX_OBSERVATION_AGE = Duration.ofSeconds(2);
 
-    /** How long the other streams wait for a tail to elect a leader, as each new one must. */
-    private static final Duration ELECTION_TIME = Duration.ofSeconds(10);
+    /** How long the other streams wait for a tail that makes no progress. This covers the election of a new one. */
+    private static final Duration TAIL_PATIENCE = Duration.ofSeconds(10);
 
     private final MirroredPlan plan;
     private final Sites sites;
     private final Clock clock;
     private final TailSaving saving;
     private final ProgressListener listener;
-    private final Map<StreamId, Long> leaderlessSinceNanos = new HashMap<>();
+    private final Map<StreamId, TailProgress> tailProgress = new HashMap<>();
 
     /** The streams that were not ready when it was their turn. They come last from then on. */
     private final Set<StreamId> delayed = new HashSet<>();
@@ -73,31 +73,48 @@ final class Demotion {
         this.listener = setup.listener();
     }
 
-    /** Saves and verifies the unmirrored messages. {@link #replaceStreams} does so for streams that have no leader now. */
+    /**
+     * Saves and verifies the unmirrored messages. No stream becomes a mirror meanwhile, so whatever would take long is left
+     * to {@link #replaceStreams}: large tails, those that have stalled, and streams that have no leader now.
+     */
     StreamChanges findChangesToSaveTails(StageContext context) throws ApplyFailure, QueryFault {
         StreamChanges.Builder changes = context.newChanges();
         var names = new TailNames(context);
         Map<StreamId, StreamSpec> declarations = indexDeclarations(context);
         List<SiteStream> ready = withLeaders(context, context.newChanges()).stream()
                 .filter(stream -> !stream.acceptsWrites())
-                .filter(stream -> names.findExisting(stream.id()).stream().noneMatch(this::hasFailedToElect))
+                .filter(stream -> names.findExisting(stream.id()).stream().noneMatch(this::hasStalled))
                 .toList();
         for (FormerOrigin former : sites.history().queryEach(ready, stream -> compare(context, stream))) {
-            if (!saving.isSaved(
-                    context.site(), former, names.findExisting(former.stream().id()))) {
+            if (!hasLargeTail(former)
+                    && !saving.isSaved(
+                            context.site(),
+                            former,
+                            names.findExisting(former.stream().id()))) {
                 saving.addNextChange(context, names, former, declarationOf(former, declarations), changes);
             }
         }
         return changes.build();
     }
 
-    private boolean hasFailedToElect(SiteStream tail) {
-        if (tail.hasLeader()) {
-            leaderlessSinceNanos.remove(tail.id());
+    /** Estimates the size from the average size of the stream's messages. */
+    private static boolean hasLargeTail(FormerOrigin former) {
+        SiteStream.Contents stored = former.stream().stored();
+        return stored.bytes() / Math.max(1, stored.messages()) * former.countUnmirrored() > SMALL_STREAM_BYTES;
+    }
+
+    /** The last sequence of an unfinished tail, which is 0 without a leader, and when it was first seen. */
+    private record TailProgress(long sequence, long sinceNanos) {}
+
+    private boolean hasStalled(SiteStream tail) {
+        if (tail.hasLeader() && tail.isParked()) {
+            tailProgress.remove(tail.id());
             return false;
         }
-        long now = clock.nanos();
-        return now - leaderlessSinceNanos.computeIfAbsent(tail.id(), id -> now) > ELECTION_TIME.toNanos();
+        var now = new TailProgress(tail.hasLeader() ? tail.stored().lastSequence() : 0, clock.nanos());
+        TailProgress last = tailProgress.merge(
+                tail.id(), now, (earlier, later) -> later.sequence() > earlier.sequence() ? later : earlier);
+        return now.sinceNanos() - last.sinceNanos() > TAIL_PATIENCE.toNanos();
     }
 
     /** Returns the former origins that have a leader in both sites. The changes wait for the others. */
@@ -155,7 +172,7 @@ final class Demotion {
         }
         var batches = new Batches(run, context, unmet);
         int done = 0;
-        while (done < streams.size() && (done == 0 || clock.nanos() - deadline < 0)) {
+        while (done < streams.size() && !batches.isSaving && (done == 0 || clock.nanos() - deadline < 0)) {
             List<SiteStream> next = firstBatch(streams.subList(done, streams.size()));
             batches.replace(next);
             done += next.size();
@@ -208,6 +225,9 @@ final class Demotion {
         private final TailNames names;
         private final Map<StreamId, StreamSpec> declarations;
 
+        /** Whether a stream waits for a tail that is being filled. The backup of a larger one would take its turn. */
+        private boolean isSaving;
+
         /** Adds what keeps a stream from being replaced to {@code unmet}. */
         Batches(StageRun run, StageContext context, List<String> unmet) {
             this.run = run;
@@ -224,8 +244,10 @@ final class Demotion {
                 try {
                     if (mayBeDeleted(former, tailChanges)) {
                         deletable.add(former);
-                    } else {
+                    } else if (names.findExisting(former.stream().id()).stream().anyMatch(Demotion.this::hasStalled)) {
                         delayed.add(former.stream().id());
+                    } else {
+                        isSaving = true;
                     }
                 } catch (ApplyFailure e) {
                     refused.put(former.stream().id(), e);

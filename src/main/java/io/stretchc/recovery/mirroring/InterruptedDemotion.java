@@ -1,6 +1,7 @@
 package io.stretchc.recovery.mirroring;
 
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.compiler.mirroring.ControlBucket;
 import io.stretchc.compiler.mirroring.StreamForms;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
@@ -10,6 +11,7 @@ import io.stretchc.recovery.run.ProgressListener;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.StreamId;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,6 +26,10 @@ record InterruptedDemotion(Sites sites, ProgressListener listener, PartialMirror
 
     /** Restores the backups that still fit the primary, and returns what is left to do, as clauses. */
     List<String> restore(StageRun run, StageContext context) throws ApplyFailure, QueryFault, RecorderFault {
+        Optional<KeptBackups.Owner> owner = findOwner(context);
+        if (owner.isPresent()) {
+            sites.keptBackups().adopt(owner.get());
+        }
         StreamChanges.Builder changes = context.newChanges();
         for (StreamSpec declared : context.declaredStreams()) {
             Optional<SiteStream> origin = context.there(declared).filter(stream -> !stream.isMirror());
@@ -38,6 +44,18 @@ record InterruptedDemotion(Sites sites, ProgressListener listener, PartialMirror
         StreamChanges restores = changes.build();
         run.apply(restores);
         return restores.waitingFor();
+    }
+
+    private static Optional<KeptBackups.Owner> findOwner(StageContext context) {
+        SiteName primary = context.otherSite();
+        String demotion = context.topology().name() + "/" + context.site() + "/"
+                + context.roles().epoch();
+        return context.forOtherSite().accountsWithBucket().stream()
+                .min(Comparator.naturalOrder())
+                .flatMap(account -> context.state()
+                        .site(primary)
+                        .flatMap(site -> site.identityOf(new StreamId(account, ControlBucket.streamName(primary)))))
+                .map(bucket -> new KeptBackups.Owner(demotion, bucket));
     }
 
     private void addChange(StageContext context, StreamSpec declared, SiteStream origin, StreamChanges.Builder changes)

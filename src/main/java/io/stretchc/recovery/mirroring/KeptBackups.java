@@ -1,6 +1,7 @@
 package io.stretchc.recovery.mirroring;
 
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.recovery.steps.AssetIdentity;
 import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Instant;
@@ -10,6 +11,9 @@ import java.util.Optional;
 public interface KeptBackups {
     /** For sites that keep nothing between runs. */
     KeptBackups NONE = new KeptBackups() {
+        @Override
+        public void adopt(Owner owner) {}
+
         @Override
         public Optional<End> findEnd(StreamId stream) {
             return Optional.empty();
@@ -35,6 +39,21 @@ public interface KeptBackups {
     /** The last sequence in a backup, and when the message with that sequence was stored. */
     record End(long sequence, Instant time) {}
 
+    /**
+     * The demotion for which backups were taken.
+     *
+     * @param demotion names the clusters, the site and the epoch
+     * @param controlBucket that of the primary, which tells these clusters from others of their name, such as a lab
+     */
+    record Owner(String demotion, AssetIdentity controlBucket) {
+        public boolean isSameAs(Owner other) {
+            return demotion.equals(other.demotion) && controlBucket.isSameAs(other.controlBucket);
+        }
+    }
+
+    /** Takes over the backups that another plan has left of this demotion, and marks new backups for the next plan. */
+    void adopt(Owner owner) throws QueryFault;
+
     /** Returns empty if there is no backup of the stream. */
     Optional<End> findEnd(StreamId stream);
 
@@ -47,4 +66,7 @@ public interface KeptBackups {
     void discard(StreamId stream) throws QueryFault;
 
     void discardAll() throws QueryFault;
+
+    /** Unlocks the backups for another run. */
+    default void close() {}
 }

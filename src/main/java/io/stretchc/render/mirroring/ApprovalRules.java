@@ -44,8 +44,8 @@ record ApprovalRules(MirroredPlan plan) {
         }
         if (stage.kind() == Stage.Kind.SAVE_UNMIRRORED) {
             return Optional.of(Messages.format("""
-                    Stage %s deletes streams in site `%s` only when stage %s has saved and verified every message that \
-                    the primary lacks. Saved messages are not replayed.""", number + 1, stage.site(), number));
+                    Stage %s deletes a stream in site `%s` only when every message that the primary lacks is saved and \
+                    verified. Saved messages are not replayed.""", number + 1, stage.site()));
         }
         if (stage.kind() == Stage.Kind.DEMOTE && belongsToSwitchover(stage)) {
             return Optional.of(Messages.format(

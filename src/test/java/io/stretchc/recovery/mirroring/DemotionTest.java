@@ -5,6 +5,7 @@ import static io.stretchc.recovery.mirroring.ModelSites.ORDERS;
 import static io.stretchc.recovery.mirroring.ModelSites.SETTINGS;
 import static io.stretchc.recovery.mirroring.ModelSites.WEST;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.compiler.compile.StreamRequest;
@@ -20,6 +21,7 @@ import io.stretchc.recovery.steps.StreamId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -90,15 +92,7 @@ class DemotionTest {
     void aSmallStreamIsAMirrorBeforeALargeOneIsBackedUp() throws StretchcException {
         ModelOperator original = Situation.SWITCHOVER.arrange();
         var mirroredBefore = new ArrayList<Boolean>();
-        ModelOperator operator = original.on(new ModelSites(original.sites) {
-            @Override
-            public MirroredState observe(List<SiteName> sites) throws QueryFault {
-                MirroredState state = super.observe(sites);
-                state.site(EAST)
-                        .ifPresent(site -> site.streams().computeIfPresent(ORDERS, (id, stream) -> enlarge(stream)));
-                return state;
-            }
-
+        ModelOperator operator = original.on(new SitesWithLargeOrders(original.sites) {
             @Override
             public Backup backUp(SiteName site, StreamId stream) {
                 if (stream.equals(ORDERS)) {
@@ -111,6 +105,58 @@ class DemotionTest {
         operator.settleAndCheck();
 
         assertThat(mirroredBefore).containsExactly(true);
+    }
+
+    @Test
+    void aSmallStreamIsAMirrorBeforeALargeTailIsSaved() throws StretchcException {
+        ModelOperator original = Situation.FAILBACK.arrange();
+        ModelOperator operator = original.on(new SitesWithLargeOrders(original.sites));
+        var mirroredBefore = new HashSet<Boolean>();
+        operator.sites.hook = step -> {
+            if (step.contains(ORDERS_TAIL.name())) {
+                mirroredBefore.add(operator.sites.get(EAST, SETTINGS).describe().isMirror());
+            }
+        };
+
+        operator.settleAndCheck();
+
+        assertThat(mirroredBefore).containsExactly(true);
+        assertThat(operator.sites.get(EAST, ORDERS_TAIL).messages).hasSize(2);
+    }
+
+    @Test
+    void aTailThatStallsHoldsUpNoOtherStream() throws StretchcException {
+        ModelOperator original = Situation.FAILBACK.arrange();
+        ModelOperator operator = original.on(new SitesWithLargeOrders(original.sites) {
+            @Override
+            void follow(SimulatedStream mirror, SimulatedStream origin, long startSequence) {
+                if (find(EAST, SavedTail.idOf(SETTINGS, 1))
+                        .filter(mirror::equals)
+                        .isEmpty()) {
+                    super.follow(mirror, origin, startSequence);
+                }
+            }
+        });
+        ModelOperator.Saved failback = operator.plan();
+
+        assertThatThrownBy(() -> operator.apply(failback)).hasMessageContaining("SETTINGS_TAIL_1` is at sequence");
+
+        assertThat(operator.sites.get(EAST, ORDERS).describe().isMirror()).isTrue();
+        assertThat(operator.sites.get(EAST, SETTINGS).describe().isMirror()).isFalse();
+    }
+
+    private static class SitesWithLargeOrders extends ModelSites {
+        SitesWithLargeOrders(ModelSites original) {
+            super(original);
+        }
+
+        @Override
+        public MirroredState observe(List<SiteName> sites) throws QueryFault {
+            MirroredState state = super.observe(sites);
+            state.site(EAST)
+                    .ifPresent(site -> site.streams().computeIfPresent(ORDERS, (id, stream) -> enlarge(stream)));
+            return state;
+        }
     }
 
     private static SiteStream enlarge(SiteStream stream) {
@@ -227,6 +273,9 @@ class DemotionTest {
         public KeptBackups keptBackups() {
             return this;
         }
+
+        @Override
+        public void adopt(Owner owner) {}
 
         @Override
         public Optional<End> findEnd(StreamId stream) {
