@@ -224,7 +224,7 @@ abstract class SimulatedSites implements Sites, StreamHistory, Clock {
 
     /** A simulated stream has no followers. */
     @Override
-    public void replicateFirstSequence(SiteName site, SiteStream stream) {}
+    public void replicateFirstSequence(SiteName site, SiteStream stream) throws QueryFault {}
 
     @Override
     public Optional<String> registerMessageIds(SiteName site, SiteStream stream, long minLastSequence)

@@ -14,12 +14,15 @@ import java.util.function.Consumer;
 
 /** Does the work of each kind of stage. All of it is safe to repeat. */
 final class StageWork {
+    private static final int MAX_SKIP_FAILURES = 2;
+
     private final Coordinator.Setup setup;
     private final Sites sites;
     private final Observations observations;
     private final Consumer<String> warnings;
     private final PostponedStreams postponed;
     private final Demotion demotion;
+    private int skipFailures;
 
     StageWork(
             Coordinator.Setup setup, Observations observations, PostponedStreams postponed, Consumer<String> warnings) {
@@ -142,6 +145,19 @@ final class StageWork {
                         });
     }
 
+    /** No stream accepts writes meanwhile, so a request that keeps failing for one must not stop the stage. */
+    private void replicateSkipsOrWarn(StageContext context, List<SiteStream> promoted) throws QueryFault {
+        try {
+            replicateSkips(context, promoted);
+        } catch (QueryFault e) {
+            if (++skipFailures < MAX_SKIP_FAILURES) {
+                throw e;
+            }
+            warnings.accept(Messages.format("""
+                    Consumers of an empty stream may skip messages if its leader changes before the first write: %s.""", Messages.toOneLine(e.getMessage())));
+        }
+    }
+
     private List<String> registerMessageIds(IdRegistration registration, StageContext context) throws QueryFault {
         var roleChanges = new RoleChanges(context);
         List<String> elections = roleChanges.findElectionsBeforeOpening();
@@ -149,7 +165,7 @@ final class StageWork {
             return elections;
         }
         List<SiteStream> promoted = roleChanges.findAwaitingOpening();
-        replicateSkips(context, promoted);
+        replicateSkipsOrWarn(context, promoted);
         new FullObjectStores(sites, context).purgeUnreferencedChunks(promoted).forEach(warnings);
         observations.discard();
         Map<StreamId, List<StreamId>> readers = new DerivedStreams(context).findPlaceholderReaders();

@@ -16,6 +16,7 @@ import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -161,6 +162,41 @@ class PostponedStreamsTest {
 
         assertThat(apply.coordinator.warnings()).hasSize(2).allMatch(warning -> warning.contains("No response"));
         assertThat(STREAMS).allMatch(stream -> operator.sites.acceptsWrites(WEST, stream));
+    }
+
+    @Test
+    void aFollowerThatCannotBeAdvancedKeepsNoStreamClosed() throws StretchcException {
+        ModelOperator start = Situation.FAILOVER.arrange();
+        ModelOperator.Saved plan = start.planWithout(EAST);
+        ModelOperator operator = start.on(new ModelSites(start.sites) {
+            @Override
+            public MirroredState observe(List<SiteName> sites) throws QueryFault {
+                MirroredState state = super.observe(sites);
+                state.site(WEST)
+                        .ifPresent(site -> site.streams()
+                                .computeIfPresent(
+                                        SETTINGS,
+                                        (id, stream) -> stream.isParked() ? withLaggingFollower(stream) : stream));
+                return state;
+            }
+
+            @Override
+            public void replicateFirstSequence(SiteName site, SiteStream stream) throws QueryFault {
+                throw QueryFault.lost("no response");
+            }
+        });
+        var apply = new ModelApply(operator, plan);
+
+        assertThat(apply.run()).isEmpty();
+
+        assertThat(apply.coordinator.warnings()).singleElement().asString().contains("may skip messages");
+        assertThat(STREAMS).allMatch(stream -> operator.sites.acceptsWrites(WEST, stream));
+    }
+
+    private static SiteStream withLaggingFollower(SiteStream stream) {
+        long last = stream.stored().lastSequence();
+        var empty = new SiteStream.Contents(last + 1, last, 0, 0, last - 1, ReplicaAgreement.COMPLETE);
+        return new SiteStream(stream.id(), stream.form(), empty, stream.hasOriginContact(), stream.consumers());
     }
 
     /** Runs a fault once, when a site has recorded that west is the primary. */
