@@ -205,6 +205,31 @@ final class ReplayIT {
         assertThat(prepare(DEFAULTS).preview().count(REPLAYED)).isZero();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void whatTheReplayOfAnotherStreamHasRepublishedIsNotStoredAgain(boolean headersOnly) throws Exception {
+        createInBoth(LOG
+                + ", \"republish\": {\"src\": \"s.>\", \"dest\": \"copy.>\", \"headers_only\": %s}"
+                        .formatted(headersOnly));
+        for (Connection site : connections) {
+            request(site, "STREAM.CREATE.COPY", "{\"name\": \"COPY\", \"subjects\": [\"copy.>\"]}");
+        }
+        publish(former(), "copy.direct", "direct");
+        publish(former(), "s.a", "same");
+        publish(former(), "s.a", "same");
+        await().until(() -> read(raw(former(), "COPY")).size() == 3);
+        save(1);
+        replay(DEFAULTS);
+        await().until(() -> read(raw(primary(), "COPY")).size() == 2);
+        request(former(), "STREAM.DELETE." + tail(), "");
+        stream = "COPY";
+        save(1);
+
+        replay(DEFAULTS);
+
+        assertThat(stored()).extracting(RawMessage::subject).containsExactly("copy.a", "copy.a", "copy.direct");
+    }
+
     @Test
     void whatASourceHasCopiedCountsAsReplayed() throws Exception {
         request(former(), "STREAM.CREATE.OLD", "{\"name\": \"OLD\", " + LOG + "}");

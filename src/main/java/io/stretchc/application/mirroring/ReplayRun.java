@@ -17,6 +17,7 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.mirroring.MirroredState;
 import io.stretchc.recovery.mirroring.ReplayOutcome;
 import io.stretchc.recovery.mirroring.ReplayReport;
+import io.stretchc.recovery.mirroring.Republishing;
 import io.stretchc.recovery.mirroring.SavedTail;
 import io.stretchc.recovery.mirroring.SiteState;
 import io.stretchc.recovery.mirroring.TailReplay;
@@ -90,7 +91,8 @@ public record ReplayRun(Console console, Connection connection, MirroredFile fil
         boolean isIncomplete = warnOfUnseenStreams(advice.state());
         var replayable = new ArrayList<SavedTail>();
         long toPublish = 0;
-        for (SavedTail tail : select(SavedTail.findAll(advice.state()))) {
+        var republishing = new Republishing(advice.state(), advice.primary());
+        for (SavedTail tail : republishing.sortForReplay(select(SavedTail.findAll(advice.state())))) {
             Optional<String> obstacle = advice.findObstacle(tail);
             if (tail.state() == SavedTail.ReplayState.COMPLETE) {
                 print(advice.deletionOf(tail));

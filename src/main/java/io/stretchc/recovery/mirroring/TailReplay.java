@@ -97,6 +97,7 @@ public record TailReplay(MirroredTopology topology, MirroredState state, SiteNam
         if (tail.state() != SavedTail.ReplayState.NOT_BEGUN
                 || findObstacle(tail).isPresent()
                 || hasSiblings(tail)
+                || new Republishing(state, primary).connects(tail, SavedTail.findAll(state))
                 || state.find(primary, tail.stream())
                         .filter(TailReplay::isPlainLog)
                         .isEmpty()) {

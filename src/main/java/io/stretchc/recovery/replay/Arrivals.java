@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out from the messages of the primary which saved ones it has: because they were mirrored after all, an earlier run
- * or a source has replayed them, or their publishers have sent them again.
+ * or a source has replayed them, their publishers have sent them again, or another stream has republished their replay.
  */
 final class Arrivals {
     private final Destination destination;
@@ -28,6 +28,7 @@ final class Arrivals {
     private final Map<Long, MessageOutline> bySequence = new HashMap<>();
     private final Map<String, MessageOutline> byIdentity = new HashMap<>();
     private final Map<String, List<MessageOutline>> byId = new HashMap<>();
+    private final Map<String, List<MessageOutline>> byRepublishedIdentity = new HashMap<>();
     private final Set<Long> arrived = new HashSet<>();
     private final Map<String, Instant> subjectRollups = new HashMap<>();
     private Instant streamRollup = Instant.MIN;
@@ -46,6 +47,10 @@ final class Arrivals {
         for (MessageOutline message : saved) {
             bySequence.put(message.sequence(), message);
             byIdentity.put(message.identity(), message);
+            message.republishedIdentities()
+                    .forEach(identity -> byRepublishedIdentity
+                            .computeIfAbsent(identity, absent -> new ArrayList<>())
+                            .add(message));
             message.id()
                     .ifPresent(id -> byId.computeIfAbsent(id, absent -> new ArrayList<>())
                             .add(message));
@@ -74,8 +79,10 @@ final class Arrivals {
             noteCopy(same, stored);
             return;
         }
-        Optional<MessageOutline> original =
-                findSourced(stored).or(() -> findUnmarked(stored)).or(() -> findRepeated(stored));
+        Optional<MessageOutline> original = findSourced(stored)
+                .or(() -> findUnmarked(stored))
+                .or(() -> findRepublished(stored))
+                .or(() -> findRepeated(stored));
         original.ifPresent(message -> arrived.add(message.sequence()));
         Instant time = stored.originalTime();
         newest = latest(newest, time);
@@ -114,6 +121,13 @@ final class Arrivals {
                 .filter(run -> stored.sequence() > run.primarySequence() && !stored.isMarked())
                 .map(run -> bySequence.get(run.unmarked()))
                 .filter(saved -> saved.digest() == stored.digest());
+    }
+
+    /** A stream republishes a replayed message with its mark. */
+    private Optional<MessageOutline> findRepublished(MessageOutline stored) {
+        return byRepublishedIdentity.getOrDefault(stored.identity(), List.of()).stream()
+                .filter(saved -> !arrived.contains(saved.sequence()) && saved.digest() == stored.digest())
+                .findFirst();
     }
 
     private Optional<MessageOutline> findRepeated(MessageOutline stored) {

@@ -8,7 +8,9 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * A message with a hash in place of its payload.
@@ -40,6 +42,16 @@ record MessageOutline(long sequence, String subject, Instant time, RawHeaders he
     /** Returns what a message has in common with its copies in mirrors and saved streams, and with its replay. */
     String identity() {
         return headers.find(MARK).orElseGet(() -> sequence + " " + time);
+    }
+
+    /** Returns the identities that it had in the streams that have republished it. Each adds its own headers. */
+    List<String> republishedIdentities() {
+        List<String> sequences = headers.values("Nats-Sequence");
+        List<String> times = headers.values("Nats-Time-Stamp");
+        return IntStream.range(0, Math.min(sequences.size(), times.size()))
+                .mapToObj(i -> ApiValues.parseTime(times.get(i)).map(stored -> sequences.get(i) + " " + stored))
+                .flatMap(Optional::stream)
+                .toList();
     }
 
     boolean isMarked() {

@@ -6,6 +6,7 @@ import static io.stretchc.recovery.mirroring.StatusFixture.WEST;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.status.NextStep;
 import io.stretchc.compiler.mirroring.StreamForms;
@@ -86,6 +87,41 @@ class TailReplayTest {
         sites.origin().config.setAll((ObjectNode) JsonText.parseOrMissing(settings));
 
         assertThat(manualCommands()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"copy.>", "copy.{{wildcard(1)}}.x", "{{split(1,-)}}", "copy.$1.x"})
+    void aStreamIsReplayedAfterThoseThatRepublishToIt(String destination) {
+        sites.origin().config.putObject("republish").put("dest", destination);
+        addStreamWithTail("ARCHIVE", "archive.>");
+        addStreamWithTail("COPY", "copy.a.x").config.putObject("republish").put("dest", "archive.all");
+        addStreamWithTail("UNRELATED", "other");
+
+        assertThat(new Republishing(sites.state(), EAST).sortForReplay(SavedTail.findAll(sites.state())))
+                .extracting(saved -> saved.stream().name())
+                .containsExactly("ORDERS", "COPY", "ARCHIVE", "UNRELATED");
+    }
+
+    @Test
+    void noSourceIsOfferedWhereAnotherStreamWouldGetMessagesTwice() {
+        sites.origin().config.putObject("republish").put("dest", "copy.>");
+        assertThat(manualCommands()).isNotEmpty();
+
+        addStreamWithTail("COPY", "copy.>");
+
+        assertThat(manualCommands()).isEmpty();
+    }
+
+    @CanIgnoreReturnValue
+    private StatusFixture.Stored addStreamWithTail(String name, String subject) {
+        var id = new StreamId(ORDERS.account(), name);
+        StreamId tailId = SavedTail.idOf(id, 1);
+        StatusFixture.Stored saved = sites.stream(WEST, tailId);
+        saved.listenOn(StreamForms.parkedSubject(tailId.name()));
+        saved.config.setAll(SavedTail.settingsFor(id));
+        StatusFixture.Stored stream = sites.stream(EAST, id);
+        stream.listenOn(subject);
+        return stream;
     }
 
     @Test
