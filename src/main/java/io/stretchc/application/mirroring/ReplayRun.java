@@ -125,14 +125,12 @@ public record ReplayRun(Console console, Connection connection, MirroredFile fil
                 .keySet()
                 .forEach(site -> console.say(Messages.format(
                         "Warning: site `%s` is lost, so any saved messages that it has are not replayed.", site)));
-        List<SiteName> incomplete = state.sites().values().stream()
-                .filter(site -> !site.hasMetaLeader())
-                .map(SiteState::site)
+        List<SiteState> incomplete = state.sites().values().stream()
+                .filter(site -> !site.evidence().isYes())
                 .toList();
-        if (!incomplete.isEmpty()) {
-            console.say(Messages.format(
-                    "Warning: %s [has|have] no meta leader, so saved streams may be missing.", incomplete));
-        }
+        incomplete.forEach(site -> console.say(Messages.format(
+                "Warning: saved streams of site `%s` may be missing: %s.",
+                site.site(), site.evidence().unknownReason().orElse("its streams could not be listed"))));
         return !incomplete.isEmpty();
     }
 
