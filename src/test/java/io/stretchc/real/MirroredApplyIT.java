@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.nats.client.JetStreamManagement;
 import io.nats.client.Options;
+import io.nats.client.api.PublishAck;
 import io.nats.client.api.StreamConfiguration;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.cli.Main;
@@ -22,12 +23,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Lets {@code apply} run into trouble on two mirrored sites of one real server each. */
+/** Lets {@code apply} run into trouble on two mirrored sites of real servers. */
 @Tag("mirrored")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 final class MirroredApplyIT {
     private static final int EAST_PORT = 27_441;
     private static final int WEST_PORT = 27_442;
+    private static final int FIRST_CLUSTER_PORT = 25_300;
     private static final String LOG = "apply.log";
     private static final String[] ATTESTATION = {"--attest-lost", "east", "--reason", "the test has stopped it"};
     private static final String TOPOLOGY = """
@@ -97,6 +99,21 @@ final class MirroredApplyIT {
     }
 
     /** Without one of its mirrors, the resumed switchover waits until it gets the signal. */
+    @Test
+    void failoverIsPlannedWhileTheSurvivorsStillElectAMetaLeader(@TempDir Path directory) throws Exception {
+        try (var pair = new MirroredPair(
+                directory, "2.15.4", 3, FIRST_CLUSTER_PORT, "- { name: S, account: APP, subjects: [s] }")) {
+            pair.deploy();
+            pair.kill(MirroredSequence.EAST);
+            pair.restart(MirroredSequence.WEST);
+
+            pair.failOverFrom(MirroredSequence.EAST);
+
+            PublishAck stored = pair.connect(MirroredSequence.WEST).jetStream().publish("s", new byte[0]);
+            assertThat(stored.getStream()).isEqualTo("S");
+        }
+    }
+
     private static void interruptASwitchover(Operator operator, JetStreamManagement standby) throws Exception {
         operator.edit("primary: east", "primary: west");
         assertExit(ExitCode.OK, operator.tryPlan());

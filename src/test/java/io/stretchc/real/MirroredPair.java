@@ -130,6 +130,12 @@ public final class MirroredPair implements AutoCloseable {
         Objects.requireNonNull(running.remove(site)).close();
     }
 
+    /** Kills the servers of a site and starts them again. It does not wait for their elections. */
+    public void restart(String site) throws IOException {
+        kill(site);
+        boot(site);
+    }
+
     public void setPrimary(String site) throws IOException {
         Path file = home.resolve("t.yaml");
         Files.writeString(file, Files.readString(file).replaceFirst("primary: \\w+", "primary: " + site));

@@ -171,7 +171,7 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
         return UnsettledGroups.observeAndConfirm(this::pause, () -> observer.observe(LiveCluster.expected(topology)));
     }
 
-    private void pause(Duration duration) throws QueryFault {
+    public void pause(Duration duration) throws QueryFault {
         systemConnection().pause(duration);
     }
 

@@ -53,7 +53,7 @@ public record MirroredPlanCreator(Console console, PlanRequest request, Mirrored
         var output = new PlanCreator(console, request);
         try (var connections = new SiteConnections(console, request.connection(), file.topology(), "")) {
             console.showActivity("Querying the clusters");
-            MirroredState state = connections.observe(observed);
+            MirroredState state = connections.observeAfterElections(observed);
             var input = new MirroredPlanner.Input(
                     file.topology(),
                     file.source(),

@@ -21,10 +21,13 @@ import io.stretchc.recovery.mirroring.MirroredState;
 import io.stretchc.recovery.mirroring.SiteState;
 import io.stretchc.recovery.mirroring.StreamHistory;
 import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.release.Quorum;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -32,6 +35,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The connections to two mirrored clusters. Each is opened on first use, and again after it was released. */
 public final class SiteConnections implements AutoCloseable {
+    /** An election takes up to 9 s, and a split vote repeats it. */
+    private static final Duration MAX_ELECTION_TIME = Duration.ofSeconds(20);
+
+    private static final Duration ELECTION_POLL_INTERVAL = Duration.ofMillis(500);
+
     private final Console console;
     private final Connection connection;
     private final MirroredTopology topology;
@@ -118,6 +126,30 @@ public final class SiteConnections implements AutoCloseable {
         }
         // The previous holder of a lock may have changed the cluster until now.
         return unlocked.isEmpty() ? state : observeWithoutLocking(sites);
+    }
+
+    /** Observes the sites, and again while one of them can be expected to elect a meta leader, as after its restart. */
+    MirroredState observeAfterElections(List<SiteName> sites) throws ApplyFailure, QueryFault {
+        Instant deadline = console.clock().now().plus(MAX_ELECTION_TIME);
+        MirroredState state = observe(sites);
+        Optional<SiteName> electing = findElecting(state);
+        while (electing.isPresent() && console.clock().now().isBefore(deadline)) {
+            console.showActivity(Messages.format("Waiting for a meta leader in site `%s`", electing.get()));
+            cluster(electing.get()).pause(ELECTION_POLL_INTERVAL);
+            state = observe(sites);
+            electing = findElecting(state);
+        }
+        return state;
+    }
+
+    private Optional<SiteName> findElecting(MirroredState state) {
+        return state.sites().values().stream()
+                .filter(site -> !site.hasMetaLeader())
+                .filter(site -> Quorum.isReached(
+                        site.respondingServers().orElse(0),
+                        topologyOf(site.site()).backbone().servers().size()))
+                .map(SiteState::site)
+                .findFirst();
     }
 
     private record Observation(SiteName site, @Nullable ClusterSnapshot snapshot, String failure) {}
