@@ -114,7 +114,7 @@ public final class Coordinator {
 
     /** Refuses if the plan would now lose more than it shows. Returns the state in which it does not. */
     public MirroredState checkApproval(SitePlanner sitePlanner) throws ApplyFailure, QueryFault {
-        return new LossCheck(setup, observations, sitePlanner).run();
+        return new ApprovalWait(setup, observations, sitePlanner).run();
     }
 
     /** Makes the next check or stage observe the sites again. */

@@ -157,7 +157,7 @@ final class PostponedStreams {
         var id = StreamId.of(declared);
         if (plan.lostSite() != null) {
             return plan.outlooks().stream()
-                    .anyMatch(outlook -> outlook.stream().equals(id) && LossCheck.keepsMessages(outlook));
+                    .anyMatch(outlook -> outlook.stream().equals(id) && outlook.keepsMessages());
         }
         boolean savesUnmirrored = plan.stages().stream()
                 .anyMatch(stage -> stage.kind() == Stage.Kind.SAVE_UNMIRRORED

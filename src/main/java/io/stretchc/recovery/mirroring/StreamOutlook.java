@@ -92,6 +92,11 @@ public record StreamOutlook(
             @JsonProperty("resumes_at") @Stored(optional = true)
             long resumesAt) {}
 
+    /** Returns whether the outlook of a failover promises that the stream keeps messages. */
+    boolean keepsMessages() {
+        return (outcome == Outcome.CUT && sequence > 0) || (outcome == Outcome.REOPENED && messages > 0);
+    }
+
     static StreamOutlook ofFailover(StreamId stream, Outcome outcome) {
         return new StreamOutlook(stream, Phase.FAILOVER, outcome, 0, null, 0, 0, List.of());
     }

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.run;
 
+import java.util.function.BiPredicate;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.StreamConfig;
@@ -44,7 +45,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether the approval of steps still holds. It is a pure function, and the only place for that decision: {@code apply}
+ * Decides whether the approval of a plan still holds. It is a pure function, and the only place for that decision: {@code apply}
  * asks before its first step, for each successor plan, and before each step's call.
  *
  * <ul>
@@ -97,24 +98,12 @@ public final class ApprovalCheck {
      * @param snapshot the snapshot in which the risks were found
      */
     public List<String> findExcesses(Risks present, List<Step> pending, ClusterSnapshot snapshot) {
-        var excesses = new ArrayList<String>();
         List<Step> stops =
                 present.steps().stream().filter(ApprovalCheck::stopsServers).toList();
-        present.losses().stream()
-                .filter(loss -> loss.isLostWithMemory() ? !mayEmpty(loss, stops, pending, snapshot) : !covers(loss))
-                .forEach(loss -> excesses.add(Messages.format(
-                        "stream `%s` has data at risk that the plan does not show: %s",
-                        loss.id().path(), loss.reason())));
-        for (ConsumerLoss loss : present.consumers()) {
-            List<String> consumers = findUncoveredConsumers(loss, snapshot);
-            if (!consumers.isEmpty()) {
-                excesses.add(Messages.format(
-                        "the position of %s of stream `%s` is at risk, which the plan does not show",
-                        consumers, loss.streamId().path()));
-            }
-        }
-        findUncoveredEffects(present.messageEffects())
-                .forEach(effect -> excesses.add(Risks.describe(effect) + ", which the plan does not show"));
+        var excesses = new ArrayList<>(findUncoveredData(
+                present,
+                loss -> loss.isLostWithMemory() ? mayEmpty(loss, stops, pending, snapshot) : covers(loss),
+                (stream, consumer) -> wasUnlisted(stream, consumer, snapshot) || mayReset(stream, consumer, snapshot)));
         Set<Action> pendingActions = pending.stream().map(Step::action).collect(Collectors.toSet());
         for (Step step : present.steps()) {
             if (!covers(step, pendingActions, snapshot)) {
@@ -129,6 +118,37 @@ public final class ApprovalCheck {
         }
         actionsByStream(present.steps())
                 .forEach((stream, actions) -> excesses.addAll(findOtherValues(stream, actions, snapshot)));
+        return excesses;
+    }
+
+    /** Does the same for risks without steps, which is how the stages of mirrored clusters are approved. */
+    public List<String> findExcesses(List<LossEntry> losses, List<ConsumerLoss> consumers) {
+        return findUncoveredData(Risks.ofData(losses, consumers), this::covers, (stream, consumer) -> false);
+    }
+
+    /**
+     * Returns one clause for each risk to messages or consumers that is not covered.
+     *
+     * @param mayBeUnnamed the consumers that may lose their position although the plan does not name them
+     */
+    private List<String> findUncoveredData(
+            Risks present, Predicate<LossEntry> isCovered, BiPredicate<StreamId, String> mayBeUnnamed) {
+        var excesses = new ArrayList<String>();
+        present.losses().stream()
+                .filter(isCovered.negate())
+                .forEach(loss -> excesses.add(Messages.format(
+                        "stream `%s` has data at risk that the plan does not show: %s",
+                        loss.id().path(), loss.reason())));
+        for (ConsumerLoss loss : present.consumers()) {
+            List<String> consumers = findUncoveredConsumers(loss, mayBeUnnamed);
+            if (!consumers.isEmpty()) {
+                excesses.add(Messages.format(
+                        "the position of %s of stream `%s` is at risk, which the plan does not show: %s",
+                        consumers, loss.streamId().path(), loss.reason()));
+            }
+        }
+        findUncoveredEffects(present.messageEffects())
+                .forEach(effect -> excesses.add(Risks.describe(effect) + ", which the plan does not show"));
         return excesses;
     }
 
@@ -408,15 +428,15 @@ public final class ApprovalCheck {
     // Consumers
 
     /** An entry for unlisted consumers only says what could not be seen this time. */
-    private List<String> findUncoveredConsumers(ConsumerLoss loss, ClusterSnapshot snapshot) {
+    private List<String> findUncoveredConsumers(ConsumerLoss loss, BiPredicate<StreamId, String> mayBeUnnamed) {
         return loss.consumers().stream()
                 .filter(consumer -> limits != null && !loss.isAboutUnlisted())
-                .filter(consumer -> !covers(loss.streamId(), consumer, loss.outcome(), snapshot))
+                .filter(consumer -> !covers(loss.streamId(), consumer, loss.outcome(), mayBeUnnamed))
                 .toList();
     }
 
     /** A restore and a new replica of an interest stream are risks to the stream's consumers, whichever it then has. */
-    private boolean covers(StreamId stream, String consumer, Outcome outcome, ClusterSnapshot snapshot) {
+    private boolean covers(StreamId stream, String consumer, Outcome outcome, BiPredicate<StreamId, String> mayBeUnnamed) {
         List<String> shown = findShownConsumers(stream, outcome);
         return switch (outcome) {
             case KEPT, WAITS -> true;
@@ -424,8 +444,7 @@ public final class ApprovalCheck {
             case LOST ->
                 shown.contains(consumer)
                         || losesAllMessages(stream)
-                        || wasUnlisted(stream, consumer, snapshot)
-                        || mayReset(stream, consumer, snapshot);
+                        || mayBeUnnamed.test(stream, consumer);
             case GOES_BACK -> !shown.isEmpty() || lossesOf(stream).stream().anyMatch(loss -> loss.backup() != null);
             case MAY_SKIP ->
                 !shown.isEmpty() || losesAllMessages(stream) || allowsFor(Allowance.REPLICATE_INTEREST_STREAMS, stream);

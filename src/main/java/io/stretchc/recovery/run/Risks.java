@@ -29,6 +29,10 @@ public record Risks(
         return new Risks(List.of(), List.of(), List.of(), effects);
     }
 
+    public static Risks ofData(List<LossEntry> losses, List<ConsumerLoss> consumers) {
+        return new Risks(List.of(), losses, consumers, List.of());
+    }
+
     public Risks withSteps(List<Step> others) {
         return new Risks(others, losses, consumers, messageEffects);
     }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-class LossCheckTest {
+class MirroredRisksTest {
     @ParameterizedTest
     @EnumSource
     void busySitesPassTheCheckAndTheVerification(Situation situation) throws StretchcException {
@@ -84,7 +84,7 @@ class LossCheckTest {
         ModelOperator.Saved plan = operator.planWithout(EAST);
         operator.sites.get(WEST, ORDERS).consumers.clear();
 
-        assertStale(operator, plan, "consumer `billing` of `APP/ORDERS` has lost the position");
+        assertStale(operator, plan, "`billing` of stream `APP/ORDERS` is at risk", "has lost the position");
     }
 
     @Test
@@ -93,7 +93,7 @@ class LossCheckTest {
         ModelOperator.Saved plan = operator.plan();
         operator.sites.publish(EAST, ORDERS);
 
-        assertStale(operator, plan, "stream `APP/ORDERS` in site `east` has unmirrored messages");
+        assertStale(operator, plan, "stream `APP/ORDERS`", "unmirrored messages in site `east`");
     }
 
     @Test
@@ -113,7 +113,7 @@ class LossCheckTest {
         ModelOperator.Saved plan = operator.plan();
         operator.removeLeaderOfConsumer(EAST);
 
-        assertStale(operator, plan, "consumer `APP/ORDERS/billing` has no leader");
+        assertStale(operator, plan, "`billing` of stream `APP/ORDERS` is at risk", "has no leader");
 
         assertThat(new ModelApply(operator, operator.plan()).run()).isEmpty();
     }
@@ -138,13 +138,13 @@ class LossCheckTest {
         assertThat(new ModelApply(operator, plan).run()).isEmpty();
     }
 
-    private static void assertStale(ModelOperator operator, ModelOperator.Saved plan, String difference) {
+    private static void assertStale(ModelOperator operator, ModelOperator.Saved plan, String... excess) {
         operator.sites.hook = step -> {
             throw new AssertionError("unexpected step " + step);
         };
         assertThatThrownBy(new ModelApply(operator, plan)::run)
                 .hasMessageStartingWith("the plan is stale")
-                .hasMessageContaining(difference);
+                .hasMessageContainingAll(excess);
         operator.sites.hook = step -> {};
     }
 }
