@@ -15,8 +15,10 @@ import io.nats.client.api.KeyValuePurgeOptions;
 import io.nats.client.api.MessageInfo;
 import io.nats.client.api.PublishAck;
 import io.nats.client.api.StreamConfiguration;
+import io.nats.client.api.StreamState;
 import io.stretchc.application.session.ExitCode;
 import java.io.ByteArrayOutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -189,6 +191,50 @@ final class MirroredDeletionsIT {
             assertThat(checkpoint.err()).contains("A failover would lose messages", "lacks message 5");
             assertThat(pair.run("status").out()).contains("A failover would lose messages");
         }
+    }
+
+    @Test
+    void failbackSavesTheMessagesThatTheLeaderOfTheFormerPrimaryLacks() throws Exception {
+        try (var pair = new MirroredPair(
+                home,
+                VERSION,
+                3,
+                FIRST_PORT,
+                "- { name: S, account: APP, subjects: [s], replicas: 3, max_bytes: 100KB }")) {
+            pair.deploy();
+            pair.kill(WEST);
+            publish(pair.connect(EAST), 2500, index -> "s");
+            pair.kill(EAST);
+            Path blocks = home.resolve("data/east_1/jetstream/APP/streams/S/msgs");
+            Files.delete(blocks.resolve("2.blk"));
+            Files.deleteIfExists(blocks.resolve("index.db"));
+            pair.boot(WEST);
+            awaitLeader(pair.connect(WEST), "S", "west_1");
+            pair.failOverFrom(EAST);
+            pair.boot(EAST);
+            Connection east = pair.connect(EAST);
+            assertThat(awaitLeader(east, "S", "east_1").getMsgCount()).isLessThan(2500);
+
+            CommandRun failback = pair.planAndApply();
+
+            assertThat(failback.out()).containsIgnoringWhitespaces("`APP/S` has a replica that lacks messages");
+            assertThat(read(east, "S_TAIL_1")).hasSize(2500);
+        }
+    }
+
+    /** Makes a server lead a stream, and returns what it has stored. */
+    private static StreamState awaitLeader(Connection site, String stream, String server) {
+        byte[] request =
+                "{\"placement\": {\"preferred\": \"%s\"}}".formatted(server).getBytes(UTF_8);
+        return await().atMost(Duration.ofMinutes(1))
+                .ignoreExceptions()
+                .until(
+                        () -> {
+                            site.request("$JS.API.STREAM.LEADER.STEPDOWN." + stream, request, Duration.ofSeconds(1));
+                            return site.jetStreamManagement().getStreamInfo(stream);
+                        },
+                        info -> server.equals(info.getClusterInfo().getLeader()))
+                .getStreamState();
     }
 
     private static void publish(Connection connection, int count, IntFunction<String> subject) throws Exception {

@@ -92,7 +92,8 @@ public final class MirroredPair implements AutoCloseable {
         planAndApply();
     }
 
-    private void boot(String site) throws IOException {
+    /** Starts the servers of a site. It does not wait for their elections. */
+    public void boot(String site) throws IOException {
         var environment = new HashMap<>(Map.of("PW", PASSWORD));
         environment.putAll(LinkVariables.derive(clusterOf(site), environment));
         running.put(site, RealCluster.boot(Binaries.of(version), compiled.resolve(site), home, environment));

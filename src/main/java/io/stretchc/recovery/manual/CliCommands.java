@@ -166,4 +166,9 @@ public final class CliCommands {
     private String contextOf(String account) {
         return contextByAccount.getOrDefault(account, account);
     }
+
+    /** Returns the command that makes the leader of a stream step down. */
+    public String stepDown(StreamId stream, List<String> options) {
+        return forStream(stream, "cluster step-down -f", options);
+    }
 }

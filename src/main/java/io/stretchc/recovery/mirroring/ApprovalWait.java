@@ -1,20 +1,15 @@
 package io.stretchc.recovery.mirroring;
 
-import io.stretchc.recovery.run.ApprovalCheck;
-import io.stretchc.recovery.plan.ConsumerLoss;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.language.topology.SiteName;
-import io.stretchc.language.topology.StreamSpec;
-import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.ConsumerLoss;
 import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.run.ApprovalCheck;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;

@@ -8,6 +8,7 @@ import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.warning.MirroringWarning;
+import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -60,9 +61,30 @@ final class BothSitesPlanner {
     private List<Refusal> tryAddSitePlans(SiteView standbyView, SiteView primaryView) throws QueryFault {
         List<Refusal> refusals = checks.findEndangeredMirrors();
         if (refusals.isEmpty()) {
-            refusals = draft.tryAddSitePlan(standbyView);
+            refusals = tryAddStandbyPlan(standbyView);
         }
         return refusals.isEmpty() ? draft.tryAddSitePlan(primaryView) : refusals;
+    }
+
+    /** The plan of a site with damaged replicas only repairs them, but those of former origins are gone when it runs. */
+    private List<Refusal> tryAddStandbyPlan(SiteView view) throws QueryFault {
+        List<StreamId> replaced = standby.streamsToDemote().stream()
+                .filter(SiteStream::isDamaged)
+                .map(SiteStream::id)
+                .toList();
+        if (replaced.isEmpty()) {
+            return draft.tryAddSitePlan(view);
+        }
+        draft.warn(new MirroringWarning.DamagedStreamsReplaced(standby.site(), replaced));
+        List<StreamId> others = standby.state().site(standby.site()).orElseThrow().streams().values().stream()
+                .filter(stream -> stream.isDamaged() && !replaced.contains(stream.id()))
+                .map(SiteStream::id)
+                .toList();
+        return others.isEmpty()
+                ? List.of()
+                : List.of(Refusal.of(Refusal.Reason.REPLICA_DAMAGED, """
+                        In site `%s`, %s [has|have] a replica that lacks messages.
+                        Run `plan` again after this one.""", standby.site(), others));
     }
 
     /** Omits the streams that the completion has changed or created by the time that the plan of a site runs. */

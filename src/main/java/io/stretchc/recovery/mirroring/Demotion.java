@@ -1,6 +1,7 @@
 package io.stretchc.recovery.mirroring;
 
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.compiler.mirroring.StreamForms;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -57,6 +59,7 @@ final class Demotion {
     private final Clock clock;
     private final TailSaving saving;
     private final ProgressListener listener;
+    private final Consumer<String> warnings;
     private final Map<StreamId, TailProgress> tailProgress = new HashMap<>();
 
     /** The streams that were not ready when it was their turn. They come last from then on. */
@@ -65,7 +68,8 @@ final class Demotion {
     /** The streams that must not be deleted. The first of these failures ends the stage, after the other streams. */
     private final SortedMap<StreamId, ApplyFailure> refused = new TreeMap<>();
 
-    Demotion(Coordinator.Setup setup) {
+    Demotion(Coordinator.Setup setup, Consumer<String> warnings) {
+        this.warnings = warnings;
         this.plan = setup.plan();
         this.sites = setup.sites();
         this.clock = setup.clock();
@@ -85,7 +89,10 @@ final class Demotion {
                 .filter(stream -> !stream.acceptsWrites())
                 .filter(stream -> names.findExisting(stream.id()).stream().noneMatch(this::hasStalled))
                 .toList();
-        for (FormerOrigin former : sites.history().queryEach(ready, stream -> compare(context, stream))) {
+        ready.forEach(changes::replaceIncompleteLeader);
+        List<SiteStream> readable =
+                ready.stream().filter(stream -> !stream.hasIncompleteLeader()).toList();
+        for (FormerOrigin former : sites.history().queryEach(readable, stream -> compare(context, stream))) {
             if (!hasLargeTail(former)
                     && !saving.isSaved(
                             context.site(),
@@ -240,7 +247,8 @@ final class Demotion {
         void replace(List<SiteStream> streams) throws ApplyFailure, QueryFault, RecorderFault {
             StreamChanges.Builder tailChanges = context.newChanges();
             var deletable = new ArrayList<FormerOrigin>();
-            for (FormerOrigin former : queryEach(streams, stream -> stream, stream -> compare(context, stream))) {
+            for (FormerOrigin former :
+                    queryEach(copyLateDeletions(streams), stream -> stream, stream -> compare(context, stream))) {
                 try {
                     if (mayBeDeleted(former, tailChanges)) {
                         deletable.add(former);
@@ -271,6 +279,20 @@ final class Demotion {
             unmet.addAll(ofTails.waitingFor());
         }
 
+        /** Returns the streams that may continue. After a failover, the primary keeps what it has: clients have read it. */
+        private List<SiteStream> copyLateDeletions(List<SiteStream> streams) throws QueryFault {
+            SiteRoles planned = plan.roles();
+            boolean isSwitchover = plan.operation() == MirroredPlan.Operation.SWITCHOVER
+                    || (planned != null && context.roles().epoch() > planned.epoch());
+            if (!isSwitchover) {
+                return streams;
+            }
+            var deletions = new LateDeletions(sites, context);
+            var outcomes = queryEach(streams, stream -> stream, stream -> Map.entry(stream, deletions.copy(stream)));
+            outcomes.forEach(outcome -> outcome.getValue().ifPresent(warnings));
+            return outcomes.stream().map(Map.Entry::getKey).toList();
+        }
+
         /** Returns whether every message of the stream is in the primary or in a tail. If not, it continues to save them. */
         private boolean mayBeDeleted(FormerOrigin former, StreamChanges.Builder tailChanges)
                 throws ApplyFailure, QueryFault {
@@ -279,6 +301,9 @@ final class Demotion {
                 throw TailSaving.unsaved(context, id, "Somebody has given it its subjects again.");
             }
             requireServersFor(declarationOf(former, declarations));
+            if (tailChanges.replaceIncompleteLeader(former.stream())) {
+                return false;
+            }
             requireCompleteLeader(context.site(), id);
             requireCompleteLeader(context.otherSite(), id);
             if (saving.isSaved(context.site(), former, names.findExisting(id))) {

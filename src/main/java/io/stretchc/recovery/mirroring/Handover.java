@@ -83,17 +83,11 @@ final class Handover {
         } else {
             addRestOfTakeover();
         }
-        if (state.site(standby.site()).isEmpty()
-                || standby.declaredStreams().stream().anyMatch(this::isStillToBeDemoted)) {
+        if (state.site(standby.site()).isEmpty() || !standby.streamsToDemote().isEmpty()) {
             draft.add(Stage.Kind.SAVE_UNMIRRORED, standby.view());
             draft.add(Stage.Kind.DEMOTE, standby.view());
         }
         new RejoinOutlooks(standby, history, draft).add();
-    }
-
-    private boolean isStillToBeDemoted(StreamSpec declared) {
-        return declared.isMirrored()
-                && standby.here(declared).filter(stream -> !stream.isMirror()).isPresent();
     }
 
     /** Nothing records that the clients were moved, and some may have reconnected to a former primary. */

@@ -6,7 +6,6 @@ import io.stretchc.cluster.snapshot.StoredSequences;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.steps.StreamId;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -16,34 +15,36 @@ import java.util.Optional;
  * @param context the former primary, whose mirrors had exactly its messages when they were promoted
  */
 record LateDeletions(Sites sites, StageContext context) {
-    /** Returns a warning for each stream whose deletions could not be repeated. */
-    List<String> copy() throws QueryFault {
-        List<SiteStream> parked =
-                context.formerOrigins().stream().filter(SiteStream::isParked).toList();
-        return sites.history().queryEach(parked, this::copy).stream()
-                .flatMap(Optional::stream)
-                .map(obstacle -> Messages.format(
-                        "Site `%s` may still have messages that clients deleted in site `%s` during the switchover: %s.",
-                        context.otherSite(), context.site(), obstacle.describe()))
-                .toList();
+    /**
+     * Repeats the deletions of one stream, which has a leader in both sites.
+     *
+     * @return a warning if there may be some that cannot be repeated
+     */
+    Optional<String> copy(SiteStream former) throws QueryFault {
+        return former.isParked()
+                ? copyUnlessUncertain(former)
+                        .map(cause -> Messages.format(
+                                "Site `%s` may still have messages that clients deleted in site `%s` during the switchover: %s.",
+                                context.otherSite(), context.site(), cause))
+                : Optional.empty();
     }
 
-    private Optional<MirrorObstacle> copy(SiteStream former) throws QueryFault {
+    private Optional<String> copyUnlessUncertain(SiteStream former) throws QueryFault {
         StreamHistory history = sites.history();
         SiteName primary = context.otherSite();
         SiteStream successor = context.state().find(primary, former.id()).orElseThrow();
-        if (!former.hasLeader() || !successor.hasLeader()) {
-            return Optional.of(MirrorObstacle.of(former.id(), MirrorObstacle.Kind.NO_LEADER));
-        }
         if (former.stored().hasAllFrom(successor.stored().startSequence())) {
             return Optional.empty();
         }
         Optional<Fork> fork = new Promotions(context.state(), primary, history)
                 .findFork(context.roles().epoch(), successor);
         StoredSequences left = history.readSequences(context.site(), former.id());
-        // A stream that ends before the fork has lost messages, which is no deletion.
-        if (fork.isEmpty() || left.lastSequence() < fork.get().sequence()) {
-            return Optional.empty();
+        if (fork.isEmpty()) {
+            return Optional.of(Messages.format("it is unknown at which sequence `%s` was promoted", former.id()));
+        }
+        if (left.lastSequence() < fork.get().sequence()) {
+            return Optional.of(Messages.format(
+                    "stream `%s` has lost messages there, which cannot be told from deletions", former.id()));
         }
         SequenceSet stored = history.readSequences(primary, former.id()).stored();
         SequenceSet deleted =
@@ -57,7 +58,7 @@ record LateDeletions(Sites sites, StageContext context) {
         if (damage.isEmpty()) {
             remove(former.id(), deleted, stored);
         }
-        return damage;
+        return damage.map(MirrorObstacle::describe);
     }
 
     private void remove(StreamId id, SequenceSet deleted, SequenceSet stored) throws QueryFault {

@@ -1,25 +1,25 @@
 package io.stretchc.recovery.mirroring;
 
-import io.stretchc.recovery.run.ApprovalCheck;
-import io.stretchc.recovery.plan.ApprovalLimits;
-import java.util.ArrayList;
-import io.stretchc.recovery.plan.ConsumerLoss;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.stretchc.platform.json.JsonText;
-import java.util.List;
-import io.stretchc.recovery.plan.LossEntry;
-import io.stretchc.platform.text.Messages;
-import io.stretchc.compiler.mirroring.MirroredTopology;
-import java.util.Objects;
-import java.util.Optional;
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.recovery.run.Risks;
-import io.stretchc.language.topology.SiteName;
+import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.compiler.mirroring.SiteView;
-import java.util.stream.Stream;
-import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.platform.json.JsonText;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.ApprovalLimits;
+import io.stretchc.recovery.plan.ConsumerLoss;
+import io.stretchc.recovery.plan.LossEntry;
+import io.stretchc.recovery.run.ApprovalCheck;
+import io.stretchc.recovery.run.Risks;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Finds the data that a {@link MirroredPlan} puts at risk, as entries of a loss report for the {@link ApprovalCheck}: those
@@ -31,8 +31,9 @@ record MirroredRisks(Coordinator.Setup setup, SitePlanner sitePlanner, MirroredS
         List<LossEntry> losses = plan.outlooks().stream()
                 .flatMap(outlook -> toLoss(outlook, "").stream())
                 .toList();
-        List<ConsumerLoss> consumers =
-                plan.consumersAtRisk().stream().map(MirroredRisks::withoutLeader).toList();
+        List<ConsumerLoss> consumers = plan.consumersAtRisk().stream()
+                .map(MirroredRisks::withoutLeader)
+                .toList();
         return new ApprovalCheck(Risks.ofData(losses, consumers), ApprovalLimits.EXACT, topology.source());
     }
 
@@ -81,8 +82,8 @@ record MirroredRisks(Coordinator.Setup setup, SitePlanner sitePlanner, MirroredS
                     .toList();
         }
         var losses = new ArrayList<LossEntry>();
-        Optional<StageContext> rejoining =
-                findStage(Stage.Kind.PARK).filter(context -> !context.isUndecided() && !isStartedByPlan(context.site()));
+        Optional<StageContext> rejoining = findStage(Stage.Kind.PARK)
+                .filter(context -> !context.isUndecided() && !isStartedByPlan(context.site()));
         if (rejoining.isPresent()) {
             losses.addAll(findTails(rejoining.get()));
         }
@@ -119,13 +120,17 @@ record MirroredRisks(Coordinator.Setup setup, SitePlanner sitePlanner, MirroredS
             boolean isEmptied = planned.bytes() > 0 && mirror.stored().messages() == 0 && !canExpire(mirror);
             return isEmptied && end > 0
                     ? nothingKept(id, "Its mirror no longer has any message.")
-                    : keptUpTo(id, end, Messages.format("Its mirror ends at sequence %s, not %s.", end, planned.sequence()));
+                    : keptUpTo(
+                            id,
+                            end,
+                            Messages.format("Its mirror ends at sequence %s, not %s.", end, planned.sequence()));
         });
     }
 
     private Optional<SiteStream> findMirror(StreamOutlook planned, SiteName survivor) {
         return state.find(survivor, planned.stream())
-                .filter(found -> planned.outcome() == StreamOutlook.Outcome.CUT && found.isMirror() && found.hasLeader());
+                .filter(found ->
+                        planned.outcome() == StreamOutlook.Outcome.CUT && found.isMirror() && found.hasLeader());
     }
 
     private static boolean canExpire(SiteStream stream) {

@@ -113,7 +113,7 @@ final class PostponedStreams {
 
     /** If no stream could continue, the stage may as well wait for them, and the clients stay where they are. */
     @CanIgnoreReturnValue
-    private boolean addUnlessAll(Stage stage, StageContext context, Map<StreamId, String> more) {
+    boolean addUnlessAll(Stage stage, StageContext context, Map<StreamId, String> more) {
         boolean areOthersLeft = narrow(context).declaredStreams().stream()
                 .anyMatch(declared -> !more.containsKey(StreamId.of(declared)));
         if (areOthersLeft) {
@@ -156,8 +156,7 @@ final class PostponedStreams {
     private boolean isToKeepMessages(StreamSpec declared, StageContext context) {
         var id = StreamId.of(declared);
         if (plan.lostSite() != null) {
-            return plan.outlooks().stream()
-                    .anyMatch(outlook -> outlook.stream().equals(id) && outlook.keepsMessages());
+            return plan.outlooks().stream().anyMatch(outlook -> outlook.stream().equals(id) && outlook.keepsMessages());
         }
         boolean savesUnmirrored = plan.stages().stream()
                 .anyMatch(stage -> stage.kind() == Stage.Kind.SAVE_UNMIRRORED

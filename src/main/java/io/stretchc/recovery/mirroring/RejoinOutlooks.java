@@ -74,12 +74,12 @@ record RejoinOutlooks(StageContext context, StreamHistory history, PlanDraft dra
                 .map(found -> StreamOutlook.of(found, StreamOutlook.Phase.REJOIN, StreamOutlook.Outcome.COPIED_AGAIN));
     }
 
-    /** The streams of a site that has just started are still electing their leaders. */
+    /** The streams of a site that has just started are still electing their leaders, and a crash can damage them. */
     private boolean cannotBeCompared(StreamSpec declared) {
         return declared.isMirrored()
                 && context.here(declared).filter(stream -> !stream.isMirror()).isPresent()
                 && Stream.concat(context.here(declared).stream(), context.there(declared).stream())
-                        .anyMatch(stream -> !stream.hasLeader());
+                        .anyMatch(stream -> !stream.hasLeader() || stream.hasIncompleteLeader());
     }
 
     /** An interrupted failback may have begun to save the same messages. */

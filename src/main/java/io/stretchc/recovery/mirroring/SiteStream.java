@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.ParsedStreamConfig;
+import io.stretchc.cluster.snapshot.ReplicaDamage;
 import io.stretchc.cluster.snapshot.StreamEnds;
 import io.stretchc.cluster.snapshot.StreamSource;
 import io.stretchc.cluster.snapshot.StreamState;
@@ -11,6 +12,7 @@ import io.stretchc.compiler.mirroring.ControlBucket;
 import io.stretchc.compiler.mirroring.GuardStream;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.compiler.mirroring.StreamForms;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamName;
 import io.stretchc.platform.json.JsonText;
@@ -59,6 +61,7 @@ public record SiteStream(
      * The stored messages. Sequences that were deleted count towards the last sequence.
      *
      * @param lowestLastSequence the last sequence of the reachable replica that is furthest behind
+     * @param betterLeaders if the leader lacks messages, the servers whose replica is known to have them
      */
     public record Contents(
             long firstSequence,
@@ -66,10 +69,11 @@ public record SiteStream(
             long messages,
             long bytes,
             long lowestLastSequence,
-            ReplicaAgreement replicas) {
+            ReplicaAgreement replicas,
+            List<ServerName> betterLeaders) {
         /** Creates contents that all replicas have. */
         public Contents(long firstSequence, long lastSequence, long messages, long bytes) {
-            this(firstSequence, lastSequence, messages, bytes, lastSequence, ReplicaAgreement.COMPLETE);
+            this(firstSequence, lastSequence, messages, bytes, lastSequence, ReplicaAgreement.COMPLETE, List.of());
         }
 
         /** Returns the first sequence, or that of the next message if there is none. */
@@ -107,7 +111,11 @@ public record SiteStream(
                                 leader.messages(),
                                 leader.bytes(),
                                 lowestLastSequence,
-                                ReplicaAgreement.of(snapshot, stream)))
+                                ReplicaAgreement.of(snapshot, stream),
+                                ReplicaDamage.find(snapshot, stream)
+                                        .filter(ReplicaDamage::lacksCompleteLeader)
+                                        .map(ReplicaDamage::completeServers)
+                                        .orElse(List.of())))
                         .orElse(null),
                 stream.live().origins().stream().anyMatch(origin -> !origin.missesHeartbeats()),
                 stream.consumers().stream()
@@ -135,6 +143,15 @@ public record SiteStream(
     /** Returns the contents of a stream that has a leader. */
     public Contents stored() {
         return Objects.requireNonNull(contents);
+    }
+
+    /** Returns whether one of its replicas is known to lack messages. */
+    boolean isDamaged() {
+        return hasIncompleteLeader() || (hasLeader() && stored().replicas() == ReplicaAgreement.FOLLOWER_INCOMPLETE);
+    }
+
+    boolean hasIncompleteLeader() {
+        return hasLeader() && stored().replicas() == ReplicaAgreement.LEADER_INCOMPLETE;
     }
 
     /** Returns whether it mirrors a stream of the other site. */

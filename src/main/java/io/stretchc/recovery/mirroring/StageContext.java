@@ -176,6 +176,15 @@ record StageContext(MirroredTopology topology, SiteView view, MirroredState stat
                 .toList();
     }
 
+    /** Returns the streams that are to become mirrors, also if the other site has yet to promote its own. */
+    List<SiteStream> streamsToDemote() {
+        return declaredStreams().stream()
+                .filter(StreamSpec::isMirrored)
+                .flatMap(stream -> here(stream).stream())
+                .filter(stream -> !stream.isMirror())
+                .toList();
+    }
+
     StreamChanges.Builder newChanges() {
         return new StreamChanges.Builder(topology.source());
     }

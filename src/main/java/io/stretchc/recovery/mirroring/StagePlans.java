@@ -112,6 +112,9 @@ public record StagePlans(ResolvedTopology site, Plan.Source source) {
             int quorum = Quorum.of(action.configuredReplicas().orElseThrow());
             return List.of(new StreamCondition.StreamCurrent(stream, quorum, backup.lastSequence()));
         }
+        if (action.is(Trait.MOVES_LEADER)) {
+            return List.of(new StreamCondition.StreamLeaderAmong(stream, action.preferredLeaders()));
+        }
         return action.is(Trait.DELETES_STREAM) ? List.of(new StreamAbsent(stream)) : List.of();
     }
 
@@ -132,6 +135,9 @@ public record StagePlans(ResolvedTopology site, Plan.Source source) {
             StreamSpec declared = changes.declarationOf(stream);
             return List.of(commands.createStream(
                     stream, StreamRequest.of(declared, site.source().placementTags(declared))));
+        }
+        if (action.is(Trait.MOVES_LEADER)) {
+            return List.of(commands.stepDown(stream, List.of()));
         }
         return action.is(Trait.DELETES_STREAM) ? List.of(commands.forStream(stream, "rm -f")) : List.of();
     }

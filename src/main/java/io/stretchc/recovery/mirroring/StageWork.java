@@ -1,7 +1,6 @@
 package io.stretchc.recovery.mirroring;
 
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.warning.MirroringWarning;
 import io.stretchc.recovery.run.ApplyFailure;
@@ -10,6 +9,8 @@ import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 
 /** Does the work of each kind of stage. All of it is safe to repeat. */
@@ -31,7 +32,7 @@ final class StageWork {
         this.sites = setup.sites();
         this.observations = observations;
         this.warnings = warnings;
-        this.demotion = new Demotion(setup);
+        this.demotion = new Demotion(setup, warnings);
     }
 
     /** Returns the state of the sites before a stage. */
@@ -58,7 +59,7 @@ final class StageWork {
             case PROMOTE -> new Takeover(sites, run, warnings).promote();
             case REGISTER_IDS -> {
                 var registration = new IdRegistration(sites, setup.clock(), warnings);
-                run.repeat(context -> registerMessageIds(registration, context));
+                run.repeat(context -> registerMessageIds(stage, registration, context));
             }
             case OPEN -> {
                 new Takeover(sites, run, warnings).open();
@@ -67,10 +68,7 @@ final class StageWork {
             case MOVE_CLIENTS -> sites.moveClients(stage.site());
             case SAVE_UNMIRRORED -> run.converge(demotion::findChangesToSaveTails);
             case DEMOTE -> {
-                if (isPartOfSwitchover(stage)) {
-                    observations.discard(); // Clients may have deleted messages until they were moved.
-                    run.repeat(this::copyLateDeletions);
-                }
+                observations.discard(); // Clients may have deleted messages until they were moved.
                 run.repeat(context -> demotion.replaceStreams(run, context));
             }
             case CREATE_MIRRORS -> {
@@ -78,18 +76,6 @@ final class StageWork {
                 new StandbyStages(sites, run, warnings).createMirrors();
             }
         }
-    }
-
-    /** After a failover, the primary keeps what it has, because clients have read it since. */
-    private boolean isPartOfSwitchover(Stage stage) {
-        SiteRoles planned = setup.plan().roles();
-        return setup.plan().operation() == MirroredPlan.Operation.SWITCHOVER
-                || (planned != null && stage.roles().epoch() > planned.epoch());
-    }
-
-    private List<String> copyLateDeletions(StageContext context) throws QueryFault {
-        new LateDeletions(sites, context).copy().forEach(warnings);
-        return List.of();
     }
 
     private List<String> checkOriginsAreSilent(StageContext context) throws ApplyFailure, QueryFault {
@@ -122,9 +108,12 @@ final class StageWork {
     /** Runs once: the positions in a site that accepts writes never stand still. */
     private List<String> copyConsumers(StageRun run, StageContext context)
             throws ApplyFailure, QueryFault, RecorderFault {
-        replicateSkips(
+        SortedMap<StreamId, String> failures = replicateSkips(
                 context,
                 context.mirrors().stream().map(StageContext.Pair::mirror).toList());
+        if (!failures.isEmpty()) {
+            throw QueryFault.lost(describe(failures).get(0));
+        }
         boolean isBeforeSwitchover = context.isStandby()
                 && setup.plan()
                         .finalRoles()
@@ -135,37 +124,64 @@ final class StageWork {
         return List.of();
     }
 
-    /** As the leader, a follower at an earlier sequence would store new messages behind the positions of the consumers. */
-    private void replicateSkips(StageContext context, List<SiteStream> streams) throws QueryFault {
+    /**
+     * As the leader, a follower at an earlier sequence would store new messages behind the positions of the consumers.
+     *
+     * @return the cause for each stream whose followers may still be behind
+     */
+    private SortedMap<StreamId, String> replicateSkips(StageContext context, List<SiteStream> streams)
+            throws QueryFault {
+        var failures = new ConcurrentSkipListMap<StreamId, String>();
         sites.history()
                 .queryEach(
                         streams.stream().filter(SiteStream::hasUnreplicatedSkip).toList(), stream -> {
-                            sites.replicateFirstSequence(context.site(), stream);
+                            try {
+                                sites.replicateFirstSequence(context.site(), stream);
+                            } catch (QueryFault e) {
+                                failures.put(
+                                        stream.id(),
+                                        Messages.format(
+                                                "consumers could skip messages, because its followers could not be advanced (%s)",
+                                                Messages.toOneLine(e.getMessage())));
+                            }
                             return stream;
                         });
+        return failures;
     }
 
-    /** No stream accepts writes meanwhile, so a request that keeps failing for one must not stop the stage. */
-    private void replicateSkipsOrWarn(StageContext context, List<SiteStream> promoted) throws QueryFault {
-        try {
-            replicateSkips(context, promoted);
-        } catch (QueryFault e) {
-            if (++skipFailures < MAX_SKIP_FAILURES) {
-                throw e;
-            }
-            warnings.accept(Messages.format("""
-                    Consumers of an empty stream may skip messages if its leader changes before the first write: %s.""", Messages.toOneLine(e.getMessage())));
+    /**
+     * No stream accepts writes meanwhile, so one for which the request keeps failing is left out of the takeover.
+     *
+     * @return what is not done yet
+     */
+    private List<String> replicateSkipsOrPostpone(Stage stage, StageContext context, List<SiteStream> promoted)
+            throws QueryFault {
+        SortedMap<StreamId, String> failures = replicateSkips(context, promoted);
+        if (!failures.isEmpty()
+                && (++skipFailures < MAX_SKIP_FAILURES || !postponed.addUnlessAll(stage, context, failures))) {
+            throw QueryFault.lost(describe(failures).get(0));
         }
+        return describe(failures);
     }
 
-    private List<String> registerMessageIds(IdRegistration registration, StageContext context) throws QueryFault {
+    private static List<String> describe(SortedMap<StreamId, String> failures) {
+        return failures.entrySet().stream()
+                .map(failure -> Messages.format("stream `%s`: %s", failure.getKey(), failure.getValue()))
+                .toList();
+    }
+
+    private List<String> registerMessageIds(Stage stage, IdRegistration registration, StageContext context)
+            throws QueryFault {
         var roleChanges = new RoleChanges(context);
         List<String> elections = roleChanges.findElectionsBeforeOpening();
         if (!elections.isEmpty()) {
             return elections;
         }
         List<SiteStream> promoted = roleChanges.findAwaitingOpening();
-        replicateSkipsOrWarn(context, promoted);
+        List<String> leftOut = replicateSkipsOrPostpone(stage, context, promoted);
+        if (!leftOut.isEmpty()) {
+            return leftOut;
+        }
         new FullObjectStores(sites, context).purgeUnreferencedChunks(promoted).forEach(warnings);
         observations.discard();
         Map<StreamId, List<StreamId>> readers = new DerivedStreams(context).findPlaceholderReaders();

@@ -1,9 +1,11 @@
 package io.stretchc.recovery.mirroring;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.stretchc.compiler.compile.ConsumerEdit;
 import io.stretchc.compiler.compile.StreamEdit;
 import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.compiler.mirroring.RequiredLimits;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Topology;
@@ -82,6 +84,16 @@ public record StreamChanges(List<StreamAction> actions, Map<StreamId, StreamSpec
 
         void delete(SiteStream stream) {
             streamActions.add(new DeleteStream(stream.id(), List.of()));
+        }
+
+        /** Moves the leader if it lacks messages that a follower is known to have. Returns whether it does. */
+        @CanIgnoreReturnValue
+        boolean replaceIncompleteLeader(SiteStream stream) {
+            List<ServerName> successors = stream.stored().betterLeaders();
+            if (!successors.isEmpty()) {
+                streamActions.add(new StreamAction.MoveStreamLeader(stream.id(), successors));
+            }
+            return !successors.isEmpty();
         }
 
         /** Gives these settings the values of the wanted form, or removes them. All others stay as they are. */

@@ -1,6 +1,5 @@
 package io.stretchc.recovery.run;
 
-import java.util.function.BiPredicate;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.StreamConfig;
@@ -38,6 +37,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -436,15 +436,13 @@ public final class ApprovalCheck {
     }
 
     /** A restore and a new replica of an interest stream are risks to the stream's consumers, whichever it then has. */
-    private boolean covers(StreamId stream, String consumer, Outcome outcome, BiPredicate<StreamId, String> mayBeUnnamed) {
+    private boolean covers(
+            StreamId stream, String consumer, Outcome outcome, BiPredicate<StreamId, String> mayBeUnnamed) {
         List<String> shown = findShownConsumers(stream, outcome);
         return switch (outcome) {
             case KEPT, WAITS -> true;
             case DELETED -> shown.contains(consumer);
-            case LOST ->
-                shown.contains(consumer)
-                        || losesAllMessages(stream)
-                        || mayBeUnnamed.test(stream, consumer);
+            case LOST -> shown.contains(consumer) || losesAllMessages(stream) || mayBeUnnamed.test(stream, consumer);
             case GOES_BACK -> !shown.isEmpty() || lossesOf(stream).stream().anyMatch(loss -> loss.backup() != null);
             case MAY_SKIP ->
                 !shown.isEmpty() || losesAllMessages(stream) || allowsFor(Allowance.REPLICATE_INTEREST_STREAMS, stream);

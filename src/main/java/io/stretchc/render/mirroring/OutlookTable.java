@@ -88,7 +88,9 @@ record OutlookTable(String heading, List<String> columns, List<List<String>> row
             boolean isUnknown = outlook.sequence() == 0;
             return List.of(
                     stream,
-                    isUnknown ? "unknown: no leader" : "up to " + number + ", from sequence " + outlook.sequence(),
+                    isUnknown
+                            ? "unknown: no complete leader"
+                            : "up to " + number + ", from sequence " + outlook.sequence(),
                     Objects.requireNonNullElse(
                             outlook.savedIn(),
                             SavedTail.idOf(outlook.stream(), epoch).name()),

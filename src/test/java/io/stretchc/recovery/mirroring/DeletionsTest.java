@@ -8,10 +8,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.language.diag.StretchcException;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.run.ApplyFailure;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
@@ -147,6 +149,7 @@ class DeletionsTest {
 
         assertThatThrownBy(() -> operator.apply(plan)).hasMessageContaining("has not removed message 2");
         assertThat(sites.get(EAST, ORDERS).describe().isParked()).isTrue();
+        assertThat(sites.get(EAST, ModelSites.SETTINGS).describe().isMirror()).isTrue();
     }
 
     @ParameterizedTest
@@ -208,6 +211,29 @@ class DeletionsTest {
 
         sites.replicas.clear();
         operator.settleAndCheck();
+    }
+
+    @Test
+    void failbackSavesMessagesOnlyOnceACompleteReplicaLeads() throws StretchcException {
+        ModelOperator failback = Situation.FAILBACK.arrange();
+        failback.sites.replicas.put(EAST, ReplicaAgreement.LEADER_INCOMPLETE);
+        failback.sites.betterLeaders = List.of(new ServerName("east_2"));
+        ModelOperator.Saved plan = failback.plan();
+        var whileSaving = new ArrayList<ReplicaAgreement>();
+        failback.sites.hook = step -> {
+            if (step.contains("ORDERS_TAIL")) {
+                whileSaving.add(failback.sites.replicas.remove(EAST));
+                failback.sites.hook = later -> {};
+            }
+        };
+
+        failback.apply(plan);
+
+        assertThat(plan.plan().warnings())
+                .anyMatch(warning -> warning.contains("`APP/ORDERS` has a replica that lacks"));
+        assertThat(whileSaving).containsExactly(ReplicaAgreement.FOLLOWER_INCOMPLETE);
+        assertThat(failback.sites.get(EAST, SavedTail.idOf(ORDERS, 1)).messages).hasSize(2);
+        failback.settleAndCheck();
     }
 
     /** The mirror never notices, and fetches the messages after its own. */

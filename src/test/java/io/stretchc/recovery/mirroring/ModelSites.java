@@ -4,11 +4,13 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.SequenceSet;
 import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.mirroring.SiteView;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.steps.StreamAction;
 import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.recovery.steps.Trait;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -46,6 +48,9 @@ public class ModelSites extends SimulatedSites {
     final Set<StreamId> leaderless = new HashSet<>();
     /** The result of comparing the replicas of ORDERS, for each site in which they do not match. */
     final Map<SiteName, ReplicaAgreement> replicas = new TreeMap<>();
+
+    /** The servers with a complete replica of ORDERS, if its leader lacks messages. */
+    List<ServerName> betterLeaders = List.of();
 
     /** When ORDERS was created, for each site in which that matters. */
     final Map<SiteName, Instant> creationTimes = new TreeMap<>();
@@ -253,7 +258,7 @@ public class ModelSites extends SimulatedSites {
         return state;
     }
 
-    private static SiteStream withReplicas(SiteStream stream, ReplicaAgreement result) {
+    private SiteStream withReplicas(SiteStream stream, ReplicaAgreement result) {
         SiteStream.Contents stored = stream.stored();
         var contents = new SiteStream.Contents(
                 stored.firstSequence(),
@@ -261,7 +266,8 @@ public class ModelSites extends SimulatedSites {
                 stored.messages(),
                 stored.bytes(),
                 stored.lastSequence(),
-                result);
+                result,
+                result == ReplicaAgreement.LEADER_INCOMPLETE ? betterLeaders : List.of());
         return new SiteStream(stream.id(), stream.form(), contents, stream.hasOriginContact(), stream.consumers());
     }
 
@@ -280,6 +286,9 @@ public class ModelSites extends SimulatedSites {
     @Override
     public void apply(Stage stage, StreamChanges changes) throws ApplyFailure {
         requireRunning(stage.site());
+        if (changes.actions().stream().anyMatch(action -> action.is(Trait.MOVES_LEADER))) {
+            replicas.put(stage.site(), ReplicaAgreement.FOLLOWER_INCOMPLETE);
+        }
         if (changes.actions().stream().anyMatch(rejects)) {
             throw ApplyFailure.stopped(ApplyFailure.Reason.CALL_FAILED, "a step was rejected");
         }

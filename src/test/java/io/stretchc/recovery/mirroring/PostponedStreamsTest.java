@@ -165,7 +165,7 @@ class PostponedStreamsTest {
     }
 
     @Test
-    void aFollowerThatCannotBeAdvancedKeepsNoStreamClosed() throws StretchcException {
+    void aFollowerThatCannotBeAdvancedKeepsOnlyItsStreamClosed() throws StretchcException {
         ModelOperator start = Situation.FAILOVER.arrange();
         ModelOperator.Saved plan = start.planWithout(EAST);
         ModelOperator operator = start.on(new ModelSites(start.sites) {
@@ -185,17 +185,13 @@ class PostponedStreamsTest {
                 throw QueryFault.lost("no response");
             }
         });
-        var apply = new ModelApply(operator, plan);
 
-        assertThat(apply.run()).isEmpty();
-
-        assertThat(apply.coordinator.warnings()).singleElement().asString().contains("may skip messages");
-        assertThat(STREAMS).allMatch(stream -> operator.sites.acceptsWrites(WEST, stream));
+        assertLeftOut(operator, plan, SETTINGS, "consumers could skip messages");
     }
 
     private static SiteStream withLaggingFollower(SiteStream stream) {
         long last = stream.stored().lastSequence();
-        var empty = new SiteStream.Contents(last + 1, last, 0, 0, last - 1, ReplicaAgreement.COMPLETE);
+        var empty = new SiteStream.Contents(last + 1, last, 0, 0, last - 1, ReplicaAgreement.COMPLETE, List.of());
         return new SiteStream(stream.id(), stream.form(), empty, stream.hasOriginContact(), stream.consumers());
     }
 

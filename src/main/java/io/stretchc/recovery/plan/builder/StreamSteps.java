@@ -63,7 +63,6 @@ public final class StreamSteps {
     /** Why a step that seals a stream is irreversible. */
     public static final String SEALING_IS_PERMANENT = "A sealed stream never accepts or deletes a message again.";
 
-    private static final String STEP_DOWN_COMMAND = "cluster step-down -f";
     private static final String RETRY_ADVICE = "if the request times out, repeat the command";
 
     private final PlanningContext context;
@@ -170,8 +169,8 @@ public final class StreamSteps {
                 : new StreamWithoutPeer(stream.id(), peer.id());
         String nameOrId = name == null ? peer.id() : name.text();
         String stepDownAdvice = reachable
-                ? "if " + nameOrId + " is the stream leader, first run `"
-                        + commands.forStream(stream.id(), STEP_DOWN_COMMAND) + "`; "
+                ? "if " + nameOrId + " is the stream leader, first run `" + commands.stepDown(stream.id(), List.of())
+                        + "`; "
                 : "";
         String failureAdvice = ServerFact.FAILED_REMAP_CHANGES_NOTHING.isTrueFor(context.version())
                 ? "is known yet: repeat the command"
@@ -238,7 +237,7 @@ public final class StreamSteps {
                 .disruptive("move the leader back")
                 .manually(
                         repeatAdvice + "the leader is " + NameLists.joinAlternatives(candidates),
-                        commands.forStream(stream, STEP_DOWN_COMMAND, options));
+                        commands.stepDown(stream, options));
     }
 
     // Waiting
@@ -452,7 +451,7 @@ public final class StreamSteps {
     /** Makes the leaders of copying streams step down, because a new leader contacts its origin immediately. */
     StepDraft resumeCopying(StreamId origin, List<String> copyingStreams) {
         String[] stepDowns = copyingStreams.stream()
-                .map(name -> commands.forStream(new StreamId(origin.account(), name), STEP_DOWN_COMMAND))
+                .map(name -> commands.stepDown(new StreamId(origin.account(), name), List.of()))
                 .toArray(String[]::new);
         return draft("resume", new ResumeSourcing(origin, copyingStreams))
                 .requires(new MetaLeaderElected())

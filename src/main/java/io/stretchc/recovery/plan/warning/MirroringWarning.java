@@ -234,6 +234,15 @@ public sealed interface MirroringWarning extends PlanWarning {
         }
     }
 
+    record DamagedStreamsReplaced(SiteName standby, List<StreamId> streams) implements MirroringWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                    In site `%s`, %s [has|have] a replica that lacks messages. `apply` moves the leader to a complete one
+                    before it saves messages. Changes of the topology in that site need another plan.""", standby, streams);
+        }
+    }
+
     record GuardsChange(SiteName standby) implements MirroringWarning {
         @Override
         public String text() {
