@@ -46,6 +46,7 @@ record ExpectedReplay(long lostAt, long lastMirrored, List<ExpectedMessage> unmi
         }
         boolean hasNewerValue = before.messages().stream()
                 .filter(message -> message.subject().equals(saved.subject()) && message.position() > lostAt)
+                .filter(message -> message.isUnique() || wasAcknowledged(message, written))
                 .anyMatch(message -> message.isCertain() && !message.expires());
         // A newer value may have been purged since, and one that expires leaves a marker.
         boolean mayHaveNewerValue = written.stream()
@@ -56,6 +57,11 @@ record ExpectedReplay(long lostAt, long lastMirrored, List<ExpectedMessage> unmi
             return Optional.empty();
         }
         return Optional.of(mayHaveNewerValue ? saved.inDoubt() : saved);
+    }
+
+    /** A reading cannot confirm an unanswered deletion: the marker that it has may be that of an earlier one. */
+    private static boolean wasAcknowledged(ExpectedMessage marker, List<ExpectedMessage> written) {
+        return written.stream().anyMatch(write -> write.position() == marker.position() && write.isCertain());
     }
 
     /** An object that is replaced or deleted loses its chunks. */
