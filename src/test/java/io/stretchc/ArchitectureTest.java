@@ -30,9 +30,11 @@ import io.stretchc.platform.system.ShutdownHook;
 import io.stretchc.platform.system.Threads;
 import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.run.ApprovalCheck;
 import io.stretchc.recovery.run.Clock;
 import io.stretchc.recovery.run.ProgressListener;
 import io.stretchc.recovery.run.Recorder;
+import io.stretchc.recovery.run.Risks;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ClusterAction.RemovePeer;
 import io.stretchc.recovery.steps.Condition;
@@ -124,9 +126,15 @@ class ArchitectureTest {
                     CORE.stream().map(ArchitectureTest::in).toArray(String[]::new))
             .and(DescribedPredicate.not(resideInAPackage(in("recovery.mirroring.codec"))));
 
-    /** The interfaces and failures through which the stages of mirrored clusters run on real and on simulated sites. */
-    private static final DescribedPredicate<JavaClass> EXECUTOR_INTERFACES =
-            belongToAnyOf(Clock.class, ProgressListener.class, Recorder.class, ApplyFailure.class, QueryFault.class);
+    /** What the stages of mirrored clusters use of the executor, on real and on simulated sites. It must be pure too. */
+    private static final DescribedPredicate<JavaClass> EXECUTOR_INTERFACES = belongToAnyOf(
+            Clock.class,
+            ProgressListener.class,
+            Recorder.class,
+            ApplyFailure.class,
+            QueryFault.class,
+            ApprovalCheck.class,
+            Risks.class);
 
     /** Templates look the entries of their maps up by name, so the order of these has no effect. */
     private static final String TEMPLATE_VARIABLE_BUILDERS = ".*\\.(AccountsView|Scaffold)";

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** Does the work of each kind of stage. All of it is safe to repeat. */
@@ -131,22 +131,26 @@ final class StageWork {
      */
     private SortedMap<StreamId, String> replicateSkips(StageContext context, List<SiteStream> streams)
             throws QueryFault {
-        var failures = new ConcurrentSkipListMap<StreamId, String>();
-        sites.history()
-                .queryEach(
-                        streams.stream().filter(SiteStream::hasUnreplicatedSkip).toList(), stream -> {
-                            try {
-                                sites.replicateFirstSequence(context.site(), stream);
-                            } catch (QueryFault e) {
-                                failures.put(
-                                        stream.id(),
-                                        Messages.format(
-                                                "consumers could skip messages, because its followers could not be advanced (%s)",
-                                                Messages.toOneLine(e.getMessage())));
-                            }
-                            return stream;
-                        });
+        List<SiteStream> behind =
+                streams.stream().filter(SiteStream::hasUnreplicatedSkip).toList();
+        List<Optional<String>> causes = sites.history().queryEach(behind, stream -> tryReplicateSkip(context, stream));
+        var failures = new TreeMap<StreamId, String>();
+        for (int i = 0; i < behind.size(); i++) {
+            StreamId id = behind.get(i).id();
+            causes.get(i).ifPresent(cause -> failures.put(id, cause));
+        }
         return failures;
+    }
+
+    private Optional<String> tryReplicateSkip(StageContext context, SiteStream stream) {
+        try {
+            sites.replicateFirstSequence(context.site(), stream);
+            return Optional.empty();
+        } catch (QueryFault e) {
+            return Optional.of(Messages.format(
+                    "consumers could skip messages, because its followers could not be advanced (%s)",
+                    Messages.toOneLine(e.getMessage())));
+        }
     }
 
     /**
