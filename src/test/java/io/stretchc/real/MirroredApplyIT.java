@@ -139,8 +139,7 @@ final class MirroredApplyIT {
         CommandRun run = operator.tryApply(ATTESTATION);
 
         assertExit(ExitCode.REFUSED, run);
-        assertThat(run.err())
-                .contains("`APP/LOGS` would lose all its messages", "plan --lost east prod.yaml -o plan.yaml");
+        assertThat(run.err()).contains("`APP/LOGS` has data at risk", "plan --lost east prod.yaml -o plan.yaml");
     }
 
     /** The server rejects the opening of a stream whose subject another stream has. */
