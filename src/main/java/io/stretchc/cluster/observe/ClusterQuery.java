@@ -25,7 +25,7 @@ public interface ClusterQuery extends AutoCloseable {
     /**
      * Collects replies like {@link #askAll(String, String, Duration, Duration)}, but can stop early.
      *
-     * @param alone returns whether a reply shows that no other server will reply
+     * @param alone is given each reply in turn, and returns whether those so far show that no other server will reply
      */
     default List<String> askAll(
             String subject, String payload, Duration quiet, Duration deadline, Predicate<String> alone)

@@ -326,15 +326,17 @@ public final class Observer {
 
     /**
      * Pings all servers. The wait does not end with the last expected server, because unexpected ones matter too: an
-     * arbiter, another cluster, or a second process with the same name. It ends early only for a standalone server.
+     * arbiter, another cluster, or a second process with the same name. It ends early only for a standalone server, and in
+     * an outage, once no further reply can come.
      */
     private List<ServerState> pingAll(ExpectedCluster expected, Collection<Gap> gaps) throws QueryFault {
-        List<String> replies = system.askAll(
-                "$SYS.REQ.SERVER.PING",
-                "",
-                timeouts.quiet(),
-                timeouts.ping(),
-                a -> expected.sites().size() < 2 && ServerReplyParser.isStandalone(a));
+        var mesh = new RouteMesh();
+        List<String> replies = system.askAll("$SYS.REQ.SERVER.PING", "", timeouts.quiet(), timeouts.ping(), reply -> {
+            mesh.add(reply);
+            return expected.sites().size() < 2
+                    ? ServerReplyParser.isStandalone(reply)
+                    : mesh.provesRestUnreachable(expected.sites().keySet());
+        });
         var byId = new TreeMap<String, ServerState>();
         for (String text : replies) {
             Optional<ServerState> server = parseServer(JsonText.parseOrMissing(text), expected, gaps);

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
  * Wraps a system account connection and pings all servers several times a second. It serves an observer's ping from the
@@ -73,13 +74,21 @@ public final class ServerPingMonitor implements ClusterQuery {
     /** For a ping, returns the recent replies, once all servers have had time to reply. Delegates other requests. */
     @Override
     public List<String> askAll(String subject, String payload, Duration quiet, Duration deadline) throws QueryFault {
+        return askAll(subject, payload, quiet, deadline, reply -> false);
+    }
+
+    @Override
+    public List<String> askAll(
+            String subject, String payload, Duration quiet, Duration deadline, Predicate<String> isLastReply)
+            throws QueryFault {
         if (!subject.equals(PING)) {
-            return system.askAll(subject, payload, quiet, deadline);
+            return system.askAll(subject, payload, quiet, deadline, isLastReply);
         }
         synchronized (repliesById) {
             long end = nanos.getAsLong() + NO_REPLY_TIMEOUT.toNanos();
             try {
-                while (nanos.getAsLong() < repliesStartedAt + INITIAL_WAIT.toNanos()
+                while ((nanos.getAsLong() < repliesStartedAt + INITIAL_WAIT.toNanos()
+                                && recentReplies().stream().noneMatch(isLastReply))
                         || (isAwaitingReplies() && nanos.getAsLong() < end)) {
                     repliesById.wait(POLL_MILLIS);
                 }
