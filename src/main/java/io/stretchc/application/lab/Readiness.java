@@ -4,6 +4,7 @@ import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LiveCluster;
 import io.stretchc.cluster.observe.ExpectedCluster;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.observe.RouteMesh;
 import io.stretchc.cluster.observe.Timeouts;
 import io.stretchc.cluster.snapshot.BlockedPeers;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
@@ -36,7 +37,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waits until the clusters of a lab are ready. A cluster is ready when its servers are reachable, its meta group has
+ * Waits until the clusters of a lab are ready. A cluster is ready when its servers have all their routes, its meta group has
  * one leader and counts each of them as a current peer, and every stream has a leader and current replicas. In a lab
  * with tenants, each server must also have enabled JetStream for them.
  */
@@ -140,7 +141,7 @@ public final class Readiness {
                 .toList();
         var restarted = new HashSet<ServerName>();
         while (true) {
-            Observation observation = observe(cluster, servers);
+            Observation observation = observe(cluster, servers, scope);
             showProgress(observation.unmetCondition);
             if (observation.unmetCondition.isEmpty()) {
                 return;
@@ -182,17 +183,25 @@ public final class Readiness {
                         snapshot.ownClusterServers().size(), snapshot.meta().size());
     }
 
-    private Observation observe(LabState.Cluster cluster, List<LocalServer> servers) {
+    private Observation observe(LabState.Cluster cluster, List<LocalServer> servers, Scope scope) {
         ClusterConnectionSettings settings = LabAccess.connectionSettingsFor(lab.state(), cluster);
         try (var live = LiveCluster.connect(console.clock(), settings)) {
             ClusterSnapshot snapshot = live.observe(expected(cluster, servers), timeouts);
             List<ServerName> names = servers.stream().map(LocalServer::name).toList();
             Observation observation = evaluate(snapshot, names);
             LabOperator operator = cluster.operator();
-            if (operator == null || !observation.unmetCondition.isEmpty()) {
+            if (!observation.unmetCondition.isEmpty()) {
                 return observation;
             }
             try (var system = JnatsQuery.connect(settings.system())) {
+                if (scope == Scope.ALL_RUNNING
+                        && names.size() > 1
+                        && !RouteMesh.read(system, timeouts).connectsAll(names)) {
+                    return new Observation(snapshot, "all routes between the servers are connected", null);
+                }
+                if (operator == null) {
+                    return observation;
+                }
                 var loader = new TenantLoader(system, operator, timeouts.request());
                 return new Observation(snapshot, loader.load(withJetStream(snapshot, names)), null);
             }
