@@ -58,7 +58,8 @@ final class DrillApplications {
         ApplicationTargets targets = chooseTargets(session, account);
         ScheduledExecutorService executor = Threads.scheduledPool("application", THREADS);
         try (JnatsApplicationTransport transport = connect(session, account)) {
-            var applications = new Applications(targets, transport, (delay, task) -> schedule(executor, delay, task));
+            var applications = new Applications(
+                    targets, transport, (delay, task) -> schedule(executor, delay, task), System::nanoTime);
             try {
                 new DrillApplications(session, applications).run(targets.applications(), endState, work);
             } finally {
@@ -138,7 +139,11 @@ final class DrillApplications {
 
     private static List<ApplicationResult> resultsOf(Applications applications) {
         return applications.counts().stream()
-                .map(counts -> new ApplicationResult(counts.application().title(), counts.succeeded(), counts.failed()))
+                .map(counts -> new ApplicationResult(
+                        counts.application().title(),
+                        counts.succeeded(),
+                        counts.failed(),
+                        applications.longestOutage(counts.application()).toSeconds()))
                 .toList();
     }
 

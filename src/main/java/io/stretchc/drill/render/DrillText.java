@@ -99,12 +99,13 @@ public final class DrillText {
         if (report.applications().isEmpty()) {
             return "";
         }
-        TextTable table = screen.newTable().addRow("APPLICATION", "STARTED", "FAILED TO START");
+        TextTable table = screen.newTable().addRow("APPLICATION", "STARTED", "FAILED TO START", "LONGEST OUTAGE");
         for (ApplicationResult application : report.applications()) {
             table.addRow(
                     application.name(),
                     Messages.formatNumber(application.succeeded()),
-                    Messages.formatNumber(application.failed()));
+                    Messages.formatNumber(application.failed()),
+                    application.longestOutageSeconds() + " s");
         }
         return table.render("");
     }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 
 /**
  * Keeps creating and deleting consumers and streams, as ordinary applications do. An instance that fails to start is
@@ -21,6 +22,7 @@ public final class Applications {
     private final ApplicationTargets targets;
     private final ApplicationTransport transport;
     private final Scheduler scheduler;
+    private final LongSupplier nanoTime;
     private final Map<Application, Counters> counters = new EnumMap<>(Application.class);
 
     /** Runs tasks later. */
@@ -31,14 +33,16 @@ public final class Applications {
     /** How many instances of an application have started, and how many the cluster rejected or left unanswered. */
     public record Counts(Application application, long succeeded, long failed) {}
 
-    private record Counters(AtomicLong attempted, AtomicLong succeeded, AtomicLong failed) {}
+    private record Counters(AtomicLong attempted, AtomicLong succeeded, FailedStarts failed) {}
 
-    public Applications(ApplicationTargets targets, ApplicationTransport transport, Scheduler scheduler) {
+    public Applications(
+            ApplicationTargets targets, ApplicationTransport transport, Scheduler scheduler, LongSupplier nanoTime) {
         this.targets = targets;
         this.transport = transport;
         this.scheduler = scheduler;
+        this.nanoTime = nanoTime;
         for (Application application : targets.applications()) {
-            counters.put(application, new Counters(new AtomicLong(), new AtomicLong(), new AtomicLong()));
+            counters.put(application, new Counters(new AtomicLong(), new AtomicLong(), new FailedStarts()));
         }
     }
 
@@ -73,13 +77,19 @@ public final class Applications {
                 .map(entry -> new Counts(
                         entry.getKey(),
                         entry.getValue().succeeded().get(),
-                        entry.getValue().failed().get()))
+                        entry.getValue().failed().count()))
                 .toList();
+    }
+
+    /** Returns the longest time during which instances of an application failed to start, to within its interval. */
+    public Duration longestOutage(Application application) {
+        return Objects.requireNonNull(counters.get(application)).failed().longestOutage(application.interval());
     }
 
     private Optional<String> startInstance(Application application) {
         Counters counted = Objects.requireNonNull(counters.get(application));
         long number = counted.attempted().getAndIncrement();
+        long startNanos = nanoTime.getAsLong();
         try {
             switch (application) {
                 case READERS -> transport.readLast(inTurn(targets.streams(), number), application.lifetime());
@@ -91,7 +101,7 @@ public final class Applications {
             counted.succeeded().incrementAndGet();
             return Optional.empty();
         } catch (StretchcException e) {
-            counted.failed().incrementAndGet();
+            counted.failed().add(startNanos);
             return Optional.of(e.getMessage());
         }
     }

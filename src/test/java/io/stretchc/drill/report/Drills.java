@@ -152,7 +152,7 @@ public final class Drills {
                                 at(0.5),
                                 List.of(text))),
                 streams,
-                List.of(new ApplicationResult("readers", 1200, 9), new ApplicationResult("jobs", 5, 2)),
+                List.of(new ApplicationResult("readers", 1200, 9, 18), new ApplicationResult("jobs", 5, 2, 20)),
                 null,
                 List.of());
     }

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 final class ApplicationsTest {
     private final VirtualTime time = new VirtualTime();
     private final FakeCluster cluster = new FakeCluster();
-    private final Applications applications =
-            new Applications(new ApplicationTargets(List.of("A", "B"), List.of("SETTINGS"), 3), cluster, time);
+    private final Applications applications = new Applications(
+            new ApplicationTargets(List.of("A", "B"), List.of("SETTINGS"), 3), cluster, time, () -> time.now.toNanos());
 
     @Test
     void everyApplicationStartsAtItsRateAndEndsAfterItsLifetime() {
@@ -68,6 +68,21 @@ final class ApplicationsTest {
         time.advance(Duration.ofSeconds(10));
 
         assertThat(applications.counts()).contains(new Applications.Counts(Application.READERS, 5, 10));
+    }
+
+    @Test
+    void anOutageIncludesBriefRecoveriesButNotLaterFailures() {
+        applications.keepRunning();
+        assertThat(applications.longestOutage(Application.READERS)).isZero();
+
+        for (int upSeconds : List.of(10, 60, 0)) {
+            cluster.isDown = true;
+            time.advance(Duration.ofSeconds(20));
+            cluster.isDown = false;
+            time.advance(Duration.ofSeconds(upSeconds));
+        }
+
+        assertThat(applications.longestOutage(Application.READERS)).hasSeconds(50);
     }
 
     @Test
