@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -114,6 +115,11 @@ final class SharedCluster implements AutoCloseable {
      * replacements and arbiters. Clients connect to the site {@code witness}.
      */
     static SharedCluster ofThreeSites(String version, Path home) throws Exception {
+        return ofThreeSites(version, home, UnaryOperator.identity());
+    }
+
+    /** Starts the same cluster after an edit of its topology, which may change the ports too. */
+    static SharedCluster ofThreeSites(String version, Path home, UnaryOperator<String> edit) throws Exception {
         String topology = Files.readString(Path.of("topologies/three-site.yaml"))
                 .replaceFirst("server_version: .*", "server_version: " + version)
                 .replaceAll("(client|cluster): 43", "$1: 279")
@@ -122,7 +128,7 @@ final class SharedCluster implements AutoCloseable {
                 .replace("\nsites:\n", "\nlifecycle: { kind: process }\nsites:\n")
                 .replaceAll("    dc: (east|west)\n", "$0    replacements: 1\n")
                 .replace("    dc: witness\n", "    dc: witness\n" + ARBITERS.indent(4));
-        return new SharedCluster(topology, "TRIAD", "nats://127.0.0.1:27924", "admin", home);
+        return new SharedCluster(edit.apply(topology), "TRIAD", edit.apply("nats://127.0.0.1:27924"), "admin", home);
     }
 
     TestClient connectAs(String user) {

@@ -32,6 +32,7 @@ import io.stretchc.recovery.steps.ClusterAction.MoveMetaLeader;
 import io.stretchc.recovery.steps.ClusterAction.PreflightCheck;
 import io.stretchc.recovery.steps.ClusterAction.RemovePeer;
 import io.stretchc.recovery.steps.ClusterAction.RemovePeerId;
+import io.stretchc.recovery.steps.ClusterAction.ReportOffline;
 import io.stretchc.recovery.steps.ClusterAction.RescueQuorum;
 import io.stretchc.recovery.steps.ClusterAction.VerifyCluster;
 import io.stretchc.recovery.steps.ConfigureServer;
@@ -108,6 +109,9 @@ record ActionCalls(
 
     /** The time without a further response after which all servers are taken to have responded to a rescue. */
     private static final Duration RESCUE_QUIET_PERIOD = Duration.ofMillis(500);
+
+    /** An event gets no response, so this only leaves time to send it. */
+    private static final Duration EVENT_TIMEOUT = Duration.ofMillis(50);
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -257,6 +261,18 @@ record ActionCalls(
         return Messages.sanitize(tree.path("server").asText()) + " "
                 + tree.path("prev_quorum").asInt() + "->"
                 + tree.path("new_quorum").asInt();
+    }
+
+    @Override
+    public Optional<Call> reportOffline(ReportOffline action) {
+        List<ServerName> servers = action.lostServers();
+        String detail = servers.stream().map(ReportOffline::subject).collect(Collectors.joining(", "));
+        return Optional.of(new Call(detail, META_CHANGE_RETRY_INTERVAL, () -> {
+            for (ServerName server : servers) {
+                cluster.system().ask(ReportOffline.subject(server), ReportOffline.payload(server), EVENT_TIMEOUT);
+            }
+            return Reply.success("published");
+        }));
     }
 
     /**

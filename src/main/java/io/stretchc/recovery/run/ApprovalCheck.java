@@ -237,7 +237,7 @@ public final class ApprovalCheck {
                     .anyMatch(other -> other.completionEvidence() == action.completionEvidence()
                             && Objects.equals(other.site(), action.site()));
         }
-        if (!StepWork.changesCluster(action)) {
+        if (!StepWork.changesCluster(action) || action.is(Trait.ONLY_INFORMS)) {
             return true;
         }
         if (isPlainRestart(action) && pendingActions.stream().anyMatch(ApprovalCheck::isPlainRestart)) {

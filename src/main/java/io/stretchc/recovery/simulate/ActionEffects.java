@@ -22,6 +22,7 @@ import io.stretchc.recovery.steps.ClusterAction.MoveMetaLeader;
 import io.stretchc.recovery.steps.ClusterAction.PreflightCheck;
 import io.stretchc.recovery.steps.ClusterAction.RemovePeer;
 import io.stretchc.recovery.steps.ClusterAction.RemovePeerId;
+import io.stretchc.recovery.steps.ClusterAction.ReportOffline;
 import io.stretchc.recovery.steps.ClusterAction.RescueQuorum;
 import io.stretchc.recovery.steps.ClusterAction.VerifyCluster;
 import io.stretchc.recovery.steps.ConfigureServer;
@@ -216,6 +217,12 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
             }
         }
         return new Done(world.with(meta.withLoweredQuorums(lowered)));
+    }
+
+    /** A world does not model the time until a dead server counts as offline. */
+    @Override
+    public Outcome reportOffline(ReportOffline action) {
+        return new Done(world);
     }
 
     @Override

@@ -15,6 +15,7 @@ import io.stretchc.recovery.steps.ClusterAction.MoveMetaLeader;
 import io.stretchc.recovery.steps.ClusterAction.PreflightCheck;
 import io.stretchc.recovery.steps.ClusterAction.RemovePeer;
 import io.stretchc.recovery.steps.ClusterAction.RemovePeerId;
+import io.stretchc.recovery.steps.ClusterAction.ReportOffline;
 import io.stretchc.recovery.steps.ClusterAction.RescueQuorum;
 import io.stretchc.recovery.steps.ClusterAction.VerifyCluster;
 import io.stretchc.recovery.steps.HostAction.FenceServers;
@@ -355,6 +356,8 @@ public sealed interface Action permits ClusterAction, HostAction, Action.OnServe
         R awaitNaturalQuorum(AwaitNaturalQuorum action);
 
         R rescueQuorum(RescueQuorum action);
+
+        R reportOffline(ReportOffline action);
 
         R removePeer(RemovePeer action);
 

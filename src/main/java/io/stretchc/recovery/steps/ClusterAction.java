@@ -10,15 +10,18 @@ import static io.stretchc.recovery.steps.Trait.EXPIRES;
 import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
 import static io.stretchc.recovery.steps.Trait.NEEDS_DRIVER;
 import static io.stretchc.recovery.steps.Trait.NEVER_SKIPPED;
+import static io.stretchc.recovery.steps.Trait.ONLY_INFORMS;
 import static io.stretchc.recovery.steps.Trait.OVERRIDES_UNREACHABLE;
 import static io.stretchc.recovery.steps.Trait.PREVENTS_REJOIN;
 import static io.stretchc.recovery.steps.Trait.WAITS;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.json.Stored;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -215,6 +218,46 @@ public sealed interface ClusterAction extends Action {
         @Override
         public List<NatsCommand> commands() {
             return List.of(NatsCommand.RESCUE);
+        }
+    }
+
+    /**
+     * Publishes the shutdown event that crashed servers could not send. Every server then marks them as offline at once,
+     * instead of after 150 to 240 s, until they send their statistics again (2.10.27, 2.12.15, 2.14.11).
+     */
+    @JsonTypeName("report_offline")
+    record ReportOffline(@JsonProperty("servers") List<ServerName> lostServers) implements ClusterAction {
+        /** Servers go by the name in the event. The subject has the peer id, because the id of the process is unknown. */
+        public static String subject(ServerName server) {
+            return "$SYS.SERVER." + server.peerId() + ".SHUTDOWN";
+        }
+
+        public static String payload(ServerName server) {
+            return JsonNodeFactory.instance
+                    .objectNode()
+                    .put("name", server.text())
+                    .toString();
+        }
+
+        @Override
+        public String title() {
+            return "Report " + NameLists.joinAll(lostServers) + " as offline";
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.reportOffline(this);
+        }
+
+        /** It is never skipped, because no snapshot shows whether a peer that was removed already counts as offline. */
+        @Override
+        public Set<Trait> traits() {
+            return EnumSet.of(OVERRIDES_UNREACHABLE, NEVER_SKIPPED, ONLY_INFORMS);
+        }
+
+        @Override
+        public List<NatsCommand> commands() {
+            return Collections.nCopies(lostServers.size(), NatsCommand.PUBLISH);
         }
     }
 

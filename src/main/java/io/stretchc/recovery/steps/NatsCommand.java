@@ -16,6 +16,9 @@ public enum NatsCommand {
     INFO,
     /** Sends a raw request to the JetStream API. */
     REQUEST,
+    /** Publishes an event in the system account. */
+    PUBLISH,
+
     /** Deletes a stream or a consumer. */
     DELETE,
     /** Restores a stream from a backup. */

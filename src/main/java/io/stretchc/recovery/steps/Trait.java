@@ -77,5 +77,8 @@ public enum Trait {
     NEVER_SKIPPED,
 
     /** The postconditions also hold if the server rejects the request, so the action needs a successful reply too. */
-    NEEDS_SUCCESSFUL_REPLY
+    NEEDS_SUCCESSFUL_REPLY,
+
+    /** The action only tells the servers what they would find out by themselves within minutes. */
+    ONLY_INFORMS
 }

@@ -14,6 +14,7 @@ import io.stretchc.recovery.steps.ClusterAction.MoveMetaLeader;
 import io.stretchc.recovery.steps.ClusterAction.PreflightCheck;
 import io.stretchc.recovery.steps.ClusterAction.RemovePeer;
 import io.stretchc.recovery.steps.ClusterAction.RemovePeerId;
+import io.stretchc.recovery.steps.ClusterAction.ReportOffline;
 import io.stretchc.recovery.steps.ClusterAction.RescueQuorum;
 import io.stretchc.recovery.steps.ClusterAction.VerifyCluster;
 import io.stretchc.recovery.steps.ConfigureServer;
@@ -144,6 +145,11 @@ public record ShellActions(Step step) implements Action.Visitor<List<String>> {
                         + quoteMessage(
                                 "this nats CLI is too old to report a lowered quorum. Upgrade it, then run this script again"),
                 retryUntilSuccess("rescued " + step.command(NatsCommand.RESCUE)));
+    }
+
+    @Override
+    public List<String> reportOffline(ReportOffline action) {
+        return commandsOrOperator();
     }
 
     @Override

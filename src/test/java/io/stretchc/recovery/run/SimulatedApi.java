@@ -46,6 +46,7 @@ import org.jspecify.annotations.Nullable;
 final class SimulatedApi {
     private static final Pattern ERROR_CODE = Pattern.compile("\\((\\d{3})/(\\d+)\\)");
     private static final Pattern RELOAD_SUBJECT = Pattern.compile("\\$SYS\\.REQ\\.SERVER\\.(.+)\\.RELOAD");
+    private static final Pattern SHUTDOWN_SUBJECT = Pattern.compile("\\$SYS\\.SERVER\\.(.+)\\.SHUTDOWN");
     private static final Pattern MOVE_SUBJECT = Pattern.compile("\\$JS\\.API\\.ACCOUNT\\.STREAM\\.MOVE\\.(.+)\\.(.+)");
     private static final Pattern CANCEL_MOVE_SUBJECT =
             Pattern.compile("\\$JS\\.API\\.ACCOUNT\\.STREAM\\.CANCEL_MOVE\\.(.+)\\.(.+)");
@@ -71,6 +72,10 @@ final class SimulatedApi {
         Matcher reload = RELOAD_SUBJECT.matcher(subject);
         if (reload.matches()) {
             return reload(reload.group(1));
+        }
+        if (SHUTDOWN_SUBJECT.matcher(subject).matches()) {
+            servers.markDeadServersOffline();
+            return new Reply.TimedOut();
         }
         Matcher move = MOVE_SUBJECT.matcher(subject);
         if (move.matches()) {

@@ -78,6 +78,7 @@ final class SimulatedServers {
     private int startCount;
     private int configLoadCount;
     private long rescueNanos;
+    private long offlineFromNanos = OFFLINE_DETECTION_TIME.toNanos();
     private World world;
     private @Nullable World settledWorld;
     private @Nullable World observedWorld;
@@ -263,6 +264,10 @@ final class SimulatedServers {
         set(WorldChanges.with(
                 world,
                 new Node(server, node.site(), node.version(), tags, node.role(), node.state(), processId, loadTime)));
+    }
+
+    void markDeadServersOffline() {
+        offlineFromNanos = Math.min(offlineFromNanos, timeline.nanos());
     }
 
     Outcome rescue(int quorum) {
@@ -501,8 +506,7 @@ final class SimulatedServers {
             observedWorld = world;
         }
         long nanos = timeline.nanos();
-        ClusterSnapshot seen =
-                nanos < OFFLINE_DETECTION_TIME.toNanos() ? observed : AfterRecovery.observeLater(observed);
+        ClusterSnapshot seen = nanos < offlineFromNanos ? observed : AfterRecovery.observeLater(observed);
         SortedSet<ServerName> reachable = world.reachableServers();
         var streams = new ArrayList<StreamState>();
         for (StreamState state : seen.streams()) {

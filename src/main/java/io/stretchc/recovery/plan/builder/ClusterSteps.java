@@ -16,6 +16,7 @@ import io.stretchc.recovery.steps.ClusterAction.MoveMetaLeader;
 import io.stretchc.recovery.steps.ClusterAction.PreflightCheck;
 import io.stretchc.recovery.steps.ClusterAction.RemovePeer;
 import io.stretchc.recovery.steps.ClusterAction.RemovePeerId;
+import io.stretchc.recovery.steps.ClusterAction.ReportOffline;
 import io.stretchc.recovery.steps.ClusterAction.RescueQuorum;
 import io.stretchc.recovery.steps.ClusterAction.VerifyCluster;
 import io.stretchc.recovery.steps.Condition;
@@ -26,6 +27,7 @@ import io.stretchc.recovery.steps.MetaCondition.NaturalQuorum;
 import io.stretchc.recovery.steps.MetaCondition.NoMetaLeaderKnown;
 import io.stretchc.recovery.steps.MetaCondition.NotMetaMember;
 import io.stretchc.recovery.steps.MetaCondition.NotMetaPeer;
+import io.stretchc.recovery.steps.MetaCondition.ReportedOffline;
 import io.stretchc.recovery.steps.NameLists;
 import io.stretchc.recovery.steps.ServerCondition.JetStreamEnabled;
 import io.stretchc.recovery.steps.ServerCondition.Running;
@@ -158,6 +160,20 @@ public final class ClusterSteps {
                 .ensures(new NaturalQuorum())
                 .timeout(StepTimeouts.RESCUE_EXPIRY_TIMEOUT)
                 .manually("wait until five minutes have passed since the last META.RESCUE request");
+    }
+
+    /** Makes all servers mark lost ones as offline. If the event does not arrive, the step waits until they notice. */
+    public StepDraft reportOffline(List<ServerName> servers) {
+        String[] events = servers.stream()
+                .map(server -> commands.inSystemAccount(
+                        "publish", ReportOffline.subject(server), ReportOffline.payload(server)))
+                .toArray(String[]::new);
+        return sequence.draft("report-offline", new ReportOffline(servers))
+                .requires(new MetaLeaderElected(), new Unreachable(servers))
+                .ensures(new ReportedOffline(servers))
+                .timeout(StepTimeouts.OFFLINE_DETECTION_TIMEOUT)
+                .safe("not needed: a server that runs again is marked as online")
+                .manually("`nats server report jetstream` shows " + NameLists.joinAll(servers) + " as offline", events);
     }
 
     /** Removes a running server from the meta group, which disables its JetStream. */

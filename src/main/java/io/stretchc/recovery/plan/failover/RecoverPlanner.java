@@ -52,6 +52,7 @@ import java.util.stream.Stream;
  *   <li>Recover the streams and remove the dead members, in the {@link RecoveryOrder} that the version needs. Arbiters
  *       leave right after the dead members, because only then is the quorum safe without them.
  *   <li>Restart the servers whose last replicas need that to accept writes ({@link LastReplicaRestarts}).
+ *   <li>Give streams that were scaled down their replicas back on {@link SpareServers}.
  *   <li>Move leaders to their preferred sites, and verify the cluster without the site.
  * </ol>
  *
@@ -150,12 +151,14 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
         }
         decisions.creations().forEach(this::createStream);
         if (decisions.restarts().isEmpty()) {
+            decisions.spareServers().addSteps(moves);
             moveLeaders();
             systemAccountRecovery.addFinalWaits(steps.streams());
         } else {
             // No replica may be catching up while its source restarts, and a restart displaces leaders.
             systemAccountRecovery.addFinalWaits(steps.streams());
             decisions.restarts().addSteps(steps.servers());
+            decisions.spareServers().addSteps(moves);
             moveLeaders();
         }
         new UnreachableMembers(context, context.lostMembers())
@@ -211,14 +214,43 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
     }
 
     private void recoverWithMovesFirst() {
+        reportLostPeersOffline();
         moveStreams();
         unblockInterruptedMoves();
-        scaleToHolders();
+        scaleToHolders(scaleDown -> !followsRemovals(scaleDown));
         recreateStreams(recreation -> true);
         removeDeadMembers();
+        scaleToHolders(this::followsRemovals);
         removeArbiters();
         awaitRefills();
         scaleToFinalReplicas();
+    }
+
+    private void reportLostPeersOffline() {
+        List<ServerName> droppedPeers = decisions.scaleDowns().stream()
+                .flatMap(scaleDown -> lostPeers(scaleDown.stream()).stream())
+                .toList();
+        if (!droppedPeers.isEmpty()) {
+            var servers = new TreeSet<>(droppedPeers);
+            servers.addAll(context.lostMembers());
+            steps.cluster()
+                    .reportOffline(List.copyOf(servers))
+                    .addWithReason("Publishes the shutdown event that these servers could not send. Otherwise the meta"
+                            + " leader takes them for online for up to four minutes, gives them new consumers, and can"
+                            + " keep their replicas when a stream is scaled down.");
+        }
+    }
+
+    /**
+     * A stream that accepts writes does not hold up the removals if another stream needs them for its quorum. It must get
+     * no new peer from them, because scaling down could keep that empty peer instead of a holder.
+     */
+    private boolean followsRemovals(ScaleDown scaleDown) {
+        StreamAssessment stream = scaleDown.stream();
+        return systemAccountRecovery.restoresWritesByRemovals()
+                && stream.hasQuorum()
+                && !stream.isMoving()
+                && placements.possibleNewPeers(stream.tags(), stream.holders()).isEmpty();
     }
 
     private void copyLastReplicas() {
@@ -373,10 +405,11 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
     }
 
     /**
-     * Up to 2.14, a removed member can stay a peer of a stream (2.10.27), so the stream drops it before the removal.
+     * Up to 2.14, a removed member can stay a peer of a stream (2.10.27), so the stream drops it by scaling down.
      */
-    private void scaleToHolders() {
-        for (ScaleDown scaleDown : decisions.scaleDowns()) {
+    private void scaleToHolders(Predicate<ScaleDown> selection) {
+        for (ScaleDown scaleDown :
+                decisions.scaleDowns().stream().filter(selection).toList()) {
             StreamAssessment stream = scaleDown.stream();
             if (scaleDown.interimReplicas() == stream.replicas()) {
                 continue; // An earlier plan has done this.
@@ -517,7 +550,7 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
     }
 
     private void moveLeaders() {
-        decisions.moves().keySet().forEach(this::moveLeaderToPreferredSite);
+        relocatedStreams().forEach(this::moveLeaderToPreferredSite);
         List<ServerName> preferred = placements.preferredMetaLeaders();
         // A stand-in may have won the election. If there are arbiters, the leader has moved before their removal.
         boolean mayLeadElsewhere = order == RecoveryOrder.STAND_INS
@@ -531,6 +564,10 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
                     .moveMetaLeader(preferred, "lead-meta")
                     .addWithReason("The meta leader belongs on a surviving server, in the preferred site if possible.");
         }
+    }
+
+    private List<StreamAssessment> relocatedStreams() {
+        return Lists.concat(decisions.moves().keySet(), decisions.spareServers().streams());
     }
 
     private void addWarnings() {

@@ -43,6 +43,11 @@ final class ReplicaReservations {
                 stream.id(), id -> warnOf(stream, assets.reserveReplacements(stream, candidates, replicas)));
     }
 
+    /** Reserves what the stream lacks to have this many replicas on any servers. */
+    boolean tryReserveAnywhere(StreamAssessment stream, int replicas) {
+        return warnOf(stream, assets.reserve(stream, placements.candidates(List.of()), replicas));
+    }
+
     /** Returns whether there is no shortage. */
     private boolean warnOf(StreamAssessment stream, Optional<String> shortage) {
         if (shortage.isPresent() && warned.add(stream.id())) {

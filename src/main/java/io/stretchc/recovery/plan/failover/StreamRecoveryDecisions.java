@@ -54,6 +54,8 @@ import org.jspecify.annotations.Nullable;
  *       left with a warning.
  * </ul>
  *
+ * <p>A stream that is scaled down may get its replicas back on {@link SpareServers}.
+ *
  * <p>With stand-ins, streams regain their peers by themselves. Only those that lost their quorum are moved, and only
  * those with a backup are restored. A stream that the plan cannot update is left to {@link SystemAccountRecovery}.
  */
@@ -105,6 +107,7 @@ final class StreamRecoveryDecisions {
     private final ReplicaReservations reservations;
     private final SystemAccountRecovery systemAccountRecovery;
     private final LastReplicaRestarts restarts;
+    private final SpareServers spareServers;
     private final Map<StreamAssessment, List<String>> moves = new LinkedHashMap<>();
     private final Set<StreamAssessment> streamsRepairedInPlace = new LinkedHashSet<>();
     private final List<ScaleDown> scaleDowns = new ArrayList<>();
@@ -124,6 +127,7 @@ final class StreamRecoveryDecisions {
         this.reservations = new ReplicaReservations(context, placements, findings);
         this.systemAccountRecovery = new SystemAccountRecovery(context, placements, findings, order);
         this.restarts = new LastReplicaRestarts(context);
+        this.spareServers = new SpareServers(context, placements, reservations, limits);
         this.context = context;
         this.placements = placements;
         this.findings = findings;
@@ -148,6 +152,10 @@ final class StreamRecoveryDecisions {
         return restarts;
     }
 
+    SpareServers spareServers() {
+        return spareServers;
+    }
+
     List<ScaleDown> scaleDowns() {
         return Collections.unmodifiableList(scaleDowns);
     }
@@ -169,7 +177,11 @@ final class StreamRecoveryDecisions {
 
     /** Returns whether any stream is moved, scaled, created or restored. */
     boolean changesStreams() {
-        return !moves.isEmpty() || !scaleDowns.isEmpty() || !recreations.isEmpty() || !creations.isEmpty();
+        return !moves.isEmpty()
+                || !scaleDowns.isEmpty()
+                || !recreations.isEmpty()
+                || !creations.isEmpty()
+                || !spareServers.streams().isEmpty();
     }
 
     /** Makes all decisions. Streams that lost their quorum come first, so that their steps come first. */
@@ -196,6 +208,10 @@ final class StreamRecoveryDecisions {
         restoreStreamsKnownOnlyFromBackups(
                 context.missingStreams().stream().map(StreamId::of).collect(Collectors.toSet()));
         refuseIfStreamsAreBlocked();
+        if (order != RecoveryOrder.STAND_INS) {
+            spareServers.decide(scaleDowns, moves);
+        }
+        scaleDowns.forEach(this::warnIfScaledDown);
         systemAccountRecovery.decide();
         restarts.decide(
                 scaleDowns.stream()
@@ -322,11 +338,7 @@ final class StreamRecoveryDecisions {
 
     /** Scales a stream up to the servers that can hold it, if an earlier plan only got to scale it to its holders. */
     private void continueScaling(StreamAssessment stream) {
-        int original = context.declarationOf(stream)
-                .map(StreamSpec::replicas)
-                .or(() -> OriginalPlacement.originalReplicas(
-                        stream.state().config().json()))
-                .orElse(stream.replicas());
+        int original = SpareServers.originalReplicas(context, stream);
         int possible = placements.candidates(stream.tags()).size();
         if (stream.replicas() < possible
                 && possible < original
@@ -424,11 +436,16 @@ final class StreamRecoveryDecisions {
         if (finalReplicas == 1) {
             restarts.addScaledToOne(stream);
         }
-        if (finalReplicas < replicas) {
+    }
+
+    private void warnIfScaledDown(ScaleDown scaleDown) {
+        StreamAssessment stream = scaleDown.stream();
+        if (scaleDown.finalReplicas() < stream.replicas()
+                && !spareServers.streams().contains(stream)) {
             boolean failbackKnowsReplicas = context.declarationOf(stream).isPresent()
                     || OriginalPlacement.isRecorded(/* hasDeclaredPlacement= */ false, context.version());
             findings.warn(new AvailabilityWarning.StreamScaledDown(
-                    stream.id(), replicas, finalReplicas, failbackKnowsReplicas));
+                    stream.id(), stream.replicas(), scaleDown.finalReplicas(), failbackKnowsReplicas));
         }
     }
 

@@ -43,6 +43,7 @@ final class SystemAccountRecovery {
     private final Map<StreamAssessment, String> obstacles = new LinkedHashMap<>();
 
     private Optional<ServerName> metaLeader = Optional.empty();
+    private boolean restoresWritesByRemovals;
 
     SystemAccountRecovery(
             PlanningContext context, PlacementSearch placements, PlanFindings findings, RecoveryOrder order) {
@@ -75,6 +76,13 @@ final class SystemAccountRecovery {
                             .thenComparing(Comparator.<ServerName>reverseOrder()));
         }
         incomplete.forEach(this::leaveToOwner);
+        restoresWritesByRemovals =
+                obstacles.keySet().stream().anyMatch(stream -> !stream.hasQuorum() && acceptsWrites(stream));
+    }
+
+    /** Returns whether a stream rejects writes until the lost servers are removed. */
+    boolean restoresWritesByRemovals() {
+        return restoresWritesByRemovals;
     }
 
     private long countStreamsThatNeed(ServerName leader, List<StreamAssessment> incomplete) {
