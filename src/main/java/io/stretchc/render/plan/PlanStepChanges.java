@@ -20,6 +20,7 @@ import io.stretchc.recovery.steps.ClusterAction.MoveMetaLeader;
 import io.stretchc.recovery.steps.ClusterAction.PreflightCheck;
 import io.stretchc.recovery.steps.ClusterAction.RemovePeer;
 import io.stretchc.recovery.steps.ClusterAction.RemovePeerId;
+import io.stretchc.recovery.steps.ClusterAction.ReportOffline;
 import io.stretchc.recovery.steps.ClusterAction.RescueQuorum;
 import io.stretchc.recovery.steps.ClusterAction.VerifyCluster;
 import io.stretchc.recovery.steps.ConfigureServer;
@@ -187,6 +188,11 @@ record PlanStepChanges(Plan plan, Step step) implements Action.Visitor<List<Plan
     @Override
     public List<PlanChange> rescueQuorum(RescueQuorum action) {
         return change(Kind.CHANGE, "meta group", "lower the quorum to " + action.quorum() + " for 5 minutes");
+    }
+
+    @Override
+    public List<PlanChange> reportOffline(ReportOffline action) {
+        return List.of();
     }
 
     /** The action records no role. If the plan also stops the server, that step has it. */
