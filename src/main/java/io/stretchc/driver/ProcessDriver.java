@@ -1,5 +1,6 @@
 package io.stretchc.driver;
 
+import java.nio.file.StandardCopyOption;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -116,7 +117,10 @@ public record ProcessDriver(
                 ServerModel.undeclared(action.server(), action.role(), new SiteName(cluster.name()), "", "");
         return applyOperation(
                 findServer(action.server(), action.role()).orElseGet(() -> toLocalServer(undeclared)), server -> {
-                    boolean wasRunning = Processes.killAnyVersion(server);
+                    boolean wasRunning = false;
+                    for (LocalServer process : possibleProcesses(server)) {
+                        wasRunning |= Processes.killAnyVersion(process);
+                    }
                     Optional.ofNullable(formerConfigurations.get(action.server()))
                             .ifPresent(text -> ServerFile.deleteIfUnedited(server.configuration(), text));
                     return new Outcome.Acted(
@@ -133,7 +137,7 @@ public record ProcessDriver(
                 return ServerFile.missingFailure(server.configuration());
             }
             prepareLog(server);
-            if (!Processes.terminate(server) && isReachable) {
+            if (!Processes.terminate(processOf(server)) && isReachable) {
                 return new Outcome.Failed(Messages.format(
                         "Cannot restart server `%s`: it is not running on this machine with the configuration %s."
                                 + " Restart it on its own host.",
@@ -150,7 +154,7 @@ public record ProcessDriver(
             LocalServer before = server.withVersion(action.from(), binaries.of(action.from()));
             LocalServer after = server.withVersion(action.to(), binaries.of(action.to()));
             prepareLog(after);
-            if (!Processes.terminate(before) && isReachable) {
+            if (!Processes.terminate(processOf(before)) && isReachable) {
                 return new Outcome.Failed(Messages.format(
                         "Cannot upgrade server `%s`: it is not running on this machine with nats-server %s and the"
                                 + " configuration %s. Upgrade it on its own host.",
@@ -168,7 +172,7 @@ public record ProcessDriver(
     @Override
     public Outcome withRunningServer(ServerName name, String remedy, ServerOperation operation) {
         Optional<LocalServer> found =
-                serversNamed(name).filter(ProcessDriver::isRunning).findFirst();
+                serversNamed(name).filter(this::isRunning).findFirst();
         if (found.isEmpty()) {
             return new Outcome.Failed("Server " + Messages.quote(name)
                     + " is not running on this machine with a configuration from " + configDirectory + "." + remedy);
@@ -179,8 +183,39 @@ public record ProcessDriver(
         return applyOperation(server, operation);
     }
 
-    private static boolean isRunning(LocalServer server) {
-        return !Processes.findRunning(List.of(server)).isEmpty();
+    /** A process reads the file that it was started with, so that file gets the current configuration. */
+    @Override
+    public Outcome reload(ServerName name) {
+        return withRunningServer(name, "", server -> {
+            LocalServer process = processOf(server);
+            if (!process.equals(server)) {
+                Files.createDirectories(Objects.requireNonNull(process.configuration().getParent()));
+                Files.copy(server.configuration(), process.configuration(), StandardCopyOption.REPLACE_EXISTING);
+            }
+            Processes.reload(process);
+            return new Outcome.Acted("Reloaded the server.");
+        });
+    }
+
+    private boolean isRunning(LocalServer server) {
+        return !Processes.findRunning(possibleProcesses(server)).isEmpty();
+    }
+
+    /** Returns a server with the configuration file that its process was started with. */
+    private LocalServer processOf(LocalServer server) {
+        return Processes.findRunning(possibleProcesses(server)).keySet().stream()
+                .findFirst()
+                .orElse(server);
+    }
+
+    /** Setting {@code generation} moves the file of a running replacement to the directory of the regular servers. */
+    private List<LocalServer> possibleProcesses(LocalServer server) {
+        if (server.role().votesOnly()) {
+            return List.of(server);
+        }
+        Role other = server.role() == Role.SERVER ? Role.REPLACEMENT : Role.SERVER;
+        Path file = clusterDirectory().resolve(other.directory()).resolve(server.configuration().getFileName());
+        return List.of(server, server.withConfiguration(file));
     }
 
     private Outcome withServer(ServerName name, Role role, ServerOperation operation) {
@@ -204,7 +239,8 @@ public record ProcessDriver(
     private Optional<LocalServer> findServer(ServerName name, Role role) {
         List<LocalServer> all =
                 serversNamed(name).filter(s -> s.matches(name, role)).toList();
-        return Processes.findRunning(all).keySet().stream()
+        return all.stream()
+                .filter(this::isRunning)
                 .findFirst()
                 .or(() -> all.stream().filter(s -> s.role() == role).findFirst());
     }

@@ -80,4 +80,10 @@ public record LocalServer(
                 ports,
                 namespace);
     }
+
+    /** Returns this server with another configuration file. */
+    public LocalServer withConfiguration(Path file) {
+        return new LocalServer(
+                name, role, cluster, site, version, binary, file, store, log, host, client, ports, namespace);
+    }
 }
