@@ -1,5 +1,9 @@
 package io.stretchc.driver.ssh;
 
+import java.time.Duration;
+import io.stretchc.cluster.host.InstalledServer;
+import java.util.Optional;
+import io.stretchc.compiler.resolve.Role;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.stretchc.cluster.host.HostInventory;
 import io.stretchc.cluster.host.ServerLocation;
@@ -18,6 +22,9 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Writes the records of lost servers on hosts, and stops and masks their units. */
 record HostFencing(SshHosts hosts) implements Fencing.Target {
+    /** A host whose disk hangs must not hold up a failover. */
+    private static final Duration LOST_HOST_TIMEOUT = Duration.ofSeconds(15);
+
     @Override
     public long epoch() {
         return hosts.inventory().epoch();
@@ -30,15 +37,34 @@ record HostFencing(SshHosts hosts) implements Fencing.Target {
 
     @Override
     public void recordLoss(List<ServerLocation> servers, long epoch) throws HostException {
-        Set<String> reachable = hosts.inventory().hosts().keySet();
-        if (reachable.isEmpty()) {
-            throw new HostException("No host is reachable, so the loss cannot be recorded.");
-        }
-        hosts.forEachHost(reachable, host -> {
+        HostInventory inventory = hosts.inventory();
+        List<Boolean> recorded = hosts.forEachHost(inventory.hosts().keySet(), host -> {
             HostScript script = hosts.newScript();
             servers.forEach(server -> script.call("record_loss", server.instance(), epoch));
-            return run(host, script);
+            if (hasSurvivor(host, servers, inventory)) {
+                run(host, script, Deadlines.OPERATION);
+                return true;
+            }
+            try {
+                run(host, script, LOST_HOST_TIMEOUT);
+                return true;
+            } catch (HostException e) {
+                return false; // It counts as unreachable: the survivors have the record.
+            }
         });
+        if (!recorded.contains(true)) {
+            throw new HostException("No host is reachable and writable, so the loss cannot be recorded.");
+        }
+    }
+
+    private static boolean hasSurvivor(String host, List<ServerLocation> lost, HostInventory inventory) {
+        return inventory
+                .servers()
+                .filter(InstalledServer::isInService)
+                .map(InstalledServer::location)
+                .filter(server -> server.host().equals(host) && server.role() != Role.STAND_IN)
+                .filter(server -> !inventory.isLost(server))
+                .anyMatch(server -> lost.stream().noneMatch(server::isSameInstance));
     }
 
     @Override
@@ -64,14 +90,32 @@ record HostFencing(SshHosts hosts) implements Fencing.Target {
         if (inventory.find(server).isEmpty()) {
             return new Result.NotInstalled();
         }
-        run(host, hosts.newScript(server, hosts.report(host)).call("fence_server"));
-        return new Result.Fenced();
+        boolean wasRunning = inventory.isInState(server, InstalledServer.State.RUNNING);
+        HostScript script = hosts.newScript(server, hosts.report(host)).call("fence_server");
+        try {
+            run(host, script, wasRunning ? Deadlines.OPERATION : LOST_HOST_TIMEOUT);
+            return new Result.Fenced();
+        } catch (HostException e) {
+            String cause = e.getMessage() + Messages.format("\nRepair host `%s`, or power it off.", host);
+            if (isRunningNow(server).orElse(wasRunning)) {
+                throw new HostException(cause);
+            }
+            return new Result.Impossible(cause);
+        }
+    }
+
+    private Optional<Boolean> isRunningNow(ServerLocation server) {
+        try {
+            return Optional.of(hosts.refresh(server.host()).server(server).isRunning());
+        } catch (HostException e) {
+            return Optional.empty();
+        }
     }
 
     /** Runs a script, and inspects the host again for the steps that follow. */
     @CanIgnoreReturnValue
-    private HostReport run(String host, HostScript script) throws HostException {
-        ProcessResult result = hosts.run(host, script, Deadlines.OPERATION);
+    private HostReport run(String host, HostScript script, Duration timeout) throws HostException {
+        ProcessResult result = hosts.run(host, script, timeout);
         if (!result.isSuccess()) {
             throw new HostException(
                     "Fencing failed on host " + Messages.quote(host) + ":\n" + hosts.describeOutput(result));

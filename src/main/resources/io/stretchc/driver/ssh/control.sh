@@ -161,6 +161,10 @@ stop_server() {
 
 # systemd cannot mask a unit whose file is in /etc, as adopted ones are. The drop-in refuses their start instead.
 fence_server() {
+    # These need no disk, which may be read-only or full. Without its permit, the unit cannot start before a boot.
+    systemctl stop "$boot_unit" 2>/dev/null || true
+    rm -f "$permit"
+    stop_unit
     write_setting fenced ''
     write_file "$(fence_file)" 644 0 "$(printf '[Unit]\nAssertPathExists=!%s\n' "$directory/fenced" | base64)"
     stop_server

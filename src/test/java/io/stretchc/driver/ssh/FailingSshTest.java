@@ -1,5 +1,8 @@
 package io.stretchc.driver.ssh;
 
+import io.stretchc.recovery.steps.HostAction.FenceServers;
+import org.junit.jupiter.api.Test;
+import io.stretchc.recovery.steps.HostAction.FenceServers.Cause;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.driver.CallFaults.Fault;
@@ -30,5 +33,40 @@ class FailingSshTest extends FailingCallsContract {
                 assertThat(List.of(boots, runningLimit())).containsExactly(0, OLD_LIMIT);
             }
         });
+    }
+
+    @Test
+    void aLostHostWithAReadOnlyDiskDoesNotStopAFailover() {
+        host("east-1").isReadOnly = true;
+
+        assertThat(fenceEast(Cause.FAILOVER))
+                .isInstanceOf(Outcome.Acted.class)
+                .asString()
+                .contains("`east-1` is not fenced yet");
+        assertThat(host("west-0").losses).containsOnlyKeys("east-0", "east-1", "east-2");
+        assertThat(fenceEast(Cause.RETURNED)).isInstanceOf(Outcome.Failed.class);
+    }
+
+    @Test
+    void aLostServerThatCannotBeStoppedStopsAFailover() {
+        host("east-1").isStuck = true;
+
+        assertThat(fenceEast(Cause.FAILOVER)).isInstanceOf(Outcome.Failed.class);
+    }
+
+    @Test
+    void aSurvivorThatCannotRecordTheLossStopsAFailover() {
+        host("west-0").isReadOnly = true;
+
+        assertThat(fenceEast(Cause.FAILOVER)).isInstanceOf(Outcome.Failed.class);
+    }
+
+    private SimulatedHost host(String name) {
+        return ((SimulatedHosts) cluster()).host(name);
+    }
+
+    private Outcome fenceEast(Cause cause) {
+        var action = new FenceServers(cluster().serversOfEast(), cause);
+        return cluster().apply("plan", OLD_LIMIT, driver -> driver.fence(action));
     }
 }

@@ -15,6 +15,8 @@ final class SimulatedHost {
     final Map<String, String> losses = new TreeMap<>();
     int runningLimit;
     int boots;
+    boolean isReadOnly;
+    boolean isStuck;
 
     private final String name;
     private String current = "";
@@ -46,6 +48,13 @@ final class SimulatedHost {
     }
 
     private int call(String function, List<String> arguments, StringBuilder output) {
+        if (function.equals("fence_server") && (isReadOnly || isStuck)) {
+            runningLimit = isStuck ? runningLimit : 0;
+            return 1;
+        }
+        if (function.equals("record_loss") && isReadOnly) {
+            return 1;
+        }
         switch (function) {
             case "plan" -> plan = arguments.get(0);
             case "inspect_host" -> output.append(describe());

@@ -145,7 +145,7 @@ final class SimulatedHosts implements SimulatedServers, Clock {
 
     @Override
     public boolean isLossRecorded(String server) {
-        return hosts.values().stream().allMatch(host -> host.losses.containsKey(server));
+        return host("west-0").losses.containsKey(server); // A lost host need not have the record.
     }
 
     @Override
