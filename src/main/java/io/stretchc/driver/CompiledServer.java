@@ -1,5 +1,6 @@
 package io.stretchc.driver;
 
+import java.util.Optional;
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.compile.ConfigCompiler;
 import io.stretchc.compiler.compile.ConfigFile;
@@ -51,14 +52,27 @@ public record CompiledServer(
                 .toList();
     }
 
-    private static CompiledServer of(ServerModel model, String configuration, String accounts) {
-        ConfReader reader = ConfReader.forCompiled(accounts, variable -> null);
-        ConfBlock settings;
+    /** Returns this server with the text of other accounts; empty if that cannot be parsed. */
+    public Optional<CompiledServer> withAccounts(String otherAccounts) {
         try {
-            settings = reader.read(model.configPath(), configuration);
+            return Optional.of(parse(model, configuration, otherAccounts));
+        } catch (ConfException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static CompiledServer of(ServerModel model, String configuration, String accounts) {
+        try {
+            return parse(model, configuration, accounts);
         } catch (ConfException e) {
             throw new IllegalStateException("a compiled configuration cannot be read", e);
         }
+    }
+
+    private static CompiledServer parse(ServerModel model, String configuration, String accounts)
+            throws ConfException {
+        ConfReader reader = ConfReader.forCompiled(accounts, variable -> null);
+        ConfBlock settings = reader.read(model.configPath(), configuration);
         var files = new TreeSet<String>();
         settings.visit((parent, name, value) -> {
             if (FILE_SETTINGS.contains(name) && value instanceof String path && !path.startsWith(JWT_PREFIX)) {

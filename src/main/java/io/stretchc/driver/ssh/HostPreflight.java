@@ -206,8 +206,14 @@ public final class HostPreflight {
             return problems; // The step that prepares the server replaces its revision.
         }
         Optional<Revision> revision = Revision.forStart(hosts, server, host, target.action(), plan.version());
-        problems.addAll(
-                revision.isPresent() ? checkRevision(host, revision.get()) : runTrial(host, server, null, null));
+        if (revision.isEmpty()) {
+            problems.addAll(runTrial(host, server, null, null));
+            return problems;
+        }
+        List<HostProblem> otherCredentials = location.role().votesOnly()
+                ? new SecretChecks(hosts, host, revision.get()).findDifferencesFromSurvivors()
+                : List.of();
+        problems.addAll(otherCredentials.isEmpty() ? checkRevision(host, revision.get()) : otherCredentials);
         return problems;
     }
 

@@ -27,7 +27,7 @@ record Revision(
         String configuration,
         @Nullable ServerVersion version,
         List<SecretTransfer> transfers,
-        List<InheritedVariable> inherited) {
+        List<InheritedSecret> inherited) {
     /** Returns the revision for a server that is prepared, or that starts with an empty store. */
     static Revision forInstallation(SshHosts hosts, CompiledServer server, HostReport host, ServerVersion version)
             throws HostException {
@@ -36,7 +36,7 @@ record Revision(
                 server.configuration(),
                 version,
                 findTransfers(hosts, server, host, Policy.REPLACE_UNUSED),
-                InheritedVariable.findAll(hosts, server, host));
+                InheritedSecret.findMissingVariables(hosts, server, host));
     }
 
     /**
@@ -62,7 +62,7 @@ record Revision(
                 server.configuration(),
                 null,
                 findTransfers(hosts, server, host, Policy.REPLACE_UNUSED),
-                InheritedVariable.findAll(hosts, server, host)));
+                InheritedSecret.findMissingVariables(hosts, server, host)));
     }
 
     /** Returns the revision for a start; empty if the server continues with the one that it has. */
@@ -72,13 +72,27 @@ record Revision(
         if (!start.needsEmptyStore() && host.server(server.location()).isManaged()) {
             return Optional.empty();
         }
-        Policy policy = server.model().role().votesOnly() ? Policy.KEEP : Policy.REPLACE_UNUSED;
-        return Optional.of(new Revision(
-                server,
-                server.configuration(),
-                version,
-                findTransfers(hosts, server, host, policy),
-                InheritedVariable.findAll(hosts, server, host)));
+        return Optional.of(
+                server.model().role().votesOnly()
+                        ? forStandby(hosts, server, host, version)
+                        : forInstallation(hosts, server, host, version));
+    }
+
+    /** Returns the revision with which a standby server starts: it has the credentials of the running servers. */
+    private static Revision forStandby(SshHosts hosts, CompiledServer compiled, HostReport host, ServerVersion version)
+            throws HostException {
+        SurvivorCredentials survivors = SurvivorCredentials.findFor(hosts, compiled);
+        CompiledServer server = survivors.withInstalledAccounts(compiled);
+        ServerInspection installed = host.server(server.location());
+        List<SecretTransfer> transfers = SecretTransfer.findAll(server, host, hosts.secrets()).stream()
+                .filter(transfer -> !survivors.differFrom(transfer.kind(), transfer.name(), transfer.secret().digest()))
+                .filter(transfer -> !transfer.replaces()
+                        || installed
+                                .findDigest(transfer.kind(), transfer.name())
+                                .filter(digest -> survivors.differFrom(transfer.kind(), transfer.name(), digest))
+                                .isPresent())
+                .toList();
+        return new Revision(server, server.configuration(), version, transfers, survivors.findInherited(server));
     }
 
     /** Returns the revision with which a server gets its compiled configuration. */
@@ -89,7 +103,7 @@ record Revision(
                 server.configurationWith(tags),
                 null,
                 findTransfers(hosts, server, host, Policy.REPLACE),
-                InheritedVariable.findAll(hosts, server, host));
+                InheritedSecret.findMissingVariables(hosts, server, host));
     }
 
     private static List<SecretTransfer> findTransfers(
@@ -101,8 +115,7 @@ record Revision(
         return SecretTransfer.findAll(server, host, hosts.secrets()).stream()
                 .filter(transfer -> !transfer.replaces()
                         || switch (policy) {
-                            case KEEP -> false;
-                            case REPLACE_UNUSED ->
+                                                        case REPLACE_UNUSED ->
                                 transfer.kind() != SecretTransfer.Kind.FILE || !filesInUse.contains(transfer.name());
                             case REPLACE -> true;
                         })
@@ -121,6 +134,10 @@ record Revision(
         return transfers.stream()
                 .filter(transfer -> transfer.kind() == kind && transfer.name().equals(name))
                 .findFirst();
+    }
+
+    boolean inherits(SecretTransfer.Kind kind, String name) {
+        return inherited.stream().anyMatch(secret -> secret.kind() == kind && secret.name().equals(name));
     }
 
     /** Adds the calls that build and test this revision, and make it the current one. */
@@ -171,7 +188,6 @@ record Revision(
                         "stage_file",
                         "port",
                         HostScript.encode(String.valueOf(server.model().ports().client())));
-        inherited.forEach(variable -> variable.addTo(script));
         for (SecretTransfer transfer : transfers) {
             if (transfer.kind() == SecretTransfer.Kind.VARIABLE) {
                 script.call("stage_variable", transfer.name(), transfer.secret().base64());
@@ -179,5 +195,6 @@ record Revision(
                 script.call("stage_file", transfer.name(), transfer.secret().base64());
             }
         }
+        inherited.forEach(secret -> secret.addTo(script)); // Last, because a running server knows better.
     }
 }

@@ -32,6 +32,7 @@ record SecretChecks(SshHosts hosts, HostReport host, Revision revision) {
         ServerInspection installed = host.server(server().location());
         for (String path : server().includes()) {
             if (!installed.fileDigests().containsKey(path)
+                    && !revision.inherits(SecretTransfer.Kind.INCLUDE, path)
                     && revision.findTransfer(SecretTransfer.Kind.INCLUDE, path).isEmpty()) {
                 problems.add(missingFile(path));
             }
@@ -53,6 +54,35 @@ record SecretChecks(SshHosts hosts, HostReport host, Revision revision) {
         return problems;
     }
 
+    /** Finds the secrets with which a standby server would start although the running servers have others. */
+    List<HostProblem> findDifferencesFromSurvivors() {
+        SurvivorCredentials survivors = SurvivorCredentials.findFor(hosts, server());
+        var problems = new ArrayList<HostProblem>();
+        for (String name : server().variables()) {
+            if (differs(survivors, SecretTransfer.Kind.VARIABLE, name)) {
+                problems.add(HostProblem.of(host.host(), Kind.VARIABLE, """
+                        A standby server would get another `%s` than the running servers have. Set it to their \
+                        value on this machine.""", name));
+            }
+        }
+        for (String path : server().includes()) {
+            if (differs(survivors, SecretTransfer.Kind.INCLUDE, path)) {
+                problems.add(HostProblem.of(host.host(), Kind.FILE, """
+                        A standby server would get another `%s` than the running servers have. Put their file at \
+                        `%s` on this machine.""", path, localPath(path)));
+            }
+        }
+        return problems;
+    }
+
+    private boolean differs(SurvivorCredentials survivors, SecretTransfer.Kind kind, String name) {
+        if (revision.inherits(kind, name) || revision.findTransfer(kind, name).isPresent()) {
+            return false;
+        }
+        return survivors.differFrom(
+                kind, name, host.server(server().location()).findDigest(kind, name).orElse(""));
+    }
+
     private CompiledServer server() {
         return revision.server();
     }
@@ -69,8 +99,7 @@ record SecretChecks(SshHosts hosts, HostReport host, Revision revision) {
         boolean mayBeOnHost = installed.variableDigests().containsKey(name)
                 || installed.isUnmanaged()
                 || server().definesVariables()
-                || revision.inherited().stream()
-                        .anyMatch(variable -> variable.name().equals(name));
+                || revision.inherits(SecretTransfer.Kind.VARIABLE, name);
         return mayBeOnHost
                 ? Optional.empty()
                 : Optional.of(HostProblem.of(

@@ -28,8 +28,6 @@ record SecretTransfer(Kind kind, String name, SecretContent secret, boolean repl
 
     /** Which secrets of a host an operation replaces. Those that it lacks are always sent. */
     enum Policy {
-        /** For a standby server that starts in a failover: what was prepared matches the running servers. */
-        KEEP,
         /** For a server that does not run: all but the files that a running server of the host uses. */
         REPLACE_UNUSED,
         /** For a change that the plan lists. */

@@ -106,6 +106,15 @@ record ServerInspection(ReportSection section) {
         return section.pairs("file");
     }
 
+    /** Returns the digest of a variable or an included file; empty if its revision has no such secret. */
+    Optional<String> findDigest(SecretTransfer.Kind kind, String name) {
+        return switch (kind) {
+            case VARIABLE -> Optional.ofNullable(variableDigests().get(name));
+            case INCLUDE -> Optional.ofNullable(fileDigests().get(name));
+            case FILE -> Optional.empty();
+        };
+    }
+
     boolean wasRolledBackBy(String planId) {
         return section.value("rolled-back").equals(planId);
     }

@@ -91,6 +91,12 @@ inherit_variable() (
     stage_variable_of_process "$1"
 )
 
+# Takes an included file from another server of this host: inherit_file PATH INSTANCE.
+inherit_file() {
+    content=$(base64 <"$root/servers/$2/current/$1")
+    stage_file "$1" "$content"
+}
+
 # Copies the binary of the running process: stage_binary_of_process VERSION PATH.
 stage_binary_of_process() {
     if [ ! -x "$2" ]; then

@@ -1,0 +1,50 @@
+package io.stretchc.driver.ssh;
+
+import io.stretchc.driver.CompiledServer;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import io.stretchc.cluster.host.ServerLocation;
+import io.stretchc.driver.ssh.SurvivorCredentials.Survivor;
+
+/**
+ * A variable or included file that a new server takes from a running one on its host. It never leaves the host.
+ *
+ * @param unmanagedUnit the unit of the running server while it is not adopted; otherwise empty
+ */
+record InheritedSecret(SecretTransfer.Kind kind, String name, ServerLocation source, String unmanagedUnit) {
+    /** Returns the variables that neither the server nor this machine has. */
+    static List<InheritedSecret> findMissingVariables(SshHosts hosts, CompiledServer server, HostReport host) {
+        Map<String, String> installed = host.server(server.location()).variableDigests();
+        List<Survivor> running = hosts.serversOn(host.host()).stream()
+                .map(other -> new Survivor(other, host.server(other.location())))
+                .filter(other -> other.installed().isRunning())
+                .toList();
+        return server.variables().stream()
+                .filter(name -> !installed.containsKey(name)
+                        && hosts.secrets().findValue(name).isEmpty())
+                .flatMap(name -> findVariable(hosts, running, name).stream())
+                .toList();
+    }
+
+    /** The variables of a server that is not adopted are unknown, so it may have any. */
+    static Optional<InheritedSecret> findVariable(SshHosts hosts, List<Survivor> running, String name) {
+        return running.stream()
+                .filter(other -> other.installed().isUnmanaged()
+                        || other.installed().variableDigests().containsKey(name))
+                .findFirst()
+                .map(source -> new InheritedSecret(
+                        SecretTransfer.Kind.VARIABLE,
+                        name,
+                        source.server().location(),
+                        hosts.setupOf(source.server()).findUnmanagedUnit().orElse("")));
+    }
+
+    void addTo(HostScript script) {
+        if (kind == SecretTransfer.Kind.VARIABLE) {
+            script.call("inherit_variable", name, source.instance(), unmanagedUnit);
+        } else {
+            script.call("inherit_file", name, source.instance());
+        }
+    }
+}
