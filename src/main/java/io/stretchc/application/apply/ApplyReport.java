@@ -1,5 +1,6 @@
 package io.stretchc.application.apply;
 
+import io.stretchc.recovery.plan.hosts.LostSiteProtection;
 import static io.stretchc.recovery.steps.Trait.NEVER_SKIPPED;
 import static io.stretchc.recovery.steps.Trait.WAITS;
 
@@ -122,13 +123,17 @@ record ApplyReport(Console console, ApplyOptions options, Plan plan) {
         if (unfenced.isEmpty()) {
             return;
         }
-        String remedy = inventory.isEmpty()
-                ? "Keep them stopped."
-                : "Only their boot checks keep them stopped, if they have any. Once their site is reachable, the next"
-                        + " plan fences them first: stretchc plan " + options.commandArguments(topologyFile)
-                        + " -o next.yaml";
-        console.say(Messages.format("Warning: stretchc has not fenced the lost [server|servers] %s.", unfenced)
-                + " A lost server that starts can acknowledge messages and then lose them. " + remedy);
+        String names = Messages.format("stretchc has not fenced the lost [server|servers] %s.", unfenced);
+        String warning = "Warning: " + names + " A lost server that starts can acknowledge messages and then lose them. ";
+        if (inventory.isEmpty()) {
+            console.say(warning + "Keep them stopped.");
+            return;
+        }
+        String nextPlan = " Once their site is reachable, the next plan fences them first: stretchc plan "
+                + options.commandArguments(topologyFile) + " -o next.yaml";
+        LostSiteProtection protection = LostSiteProtection.of(topology.topology().source(), inventory.get());
+        String start = protection == LostSiteProtection.BOOT_CHECKS ? names + " " : warning;
+        console.say(start + protection.describe() + nextPlan);
     }
 
     /** Prints which plan is applied, and how much of it is left. */

@@ -1,5 +1,6 @@
 package io.stretchc.application.plan;
 
+import io.stretchc.application.session.LiveHosts;
 import io.stretchc.application.session.CommandExitException;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LiveTopology;
@@ -69,7 +70,7 @@ public record RecommendationPresenter(
         try {
             ScenarioSelector selector = presenter.selectorFor(topology, input, Set.of());
             Decision decision = decide(selector);
-            List<NextStep> steps = presenter.toNextSteps(decision.recommendation(), input);
+            List<NextStep> steps = presenter.toNextSteps(decision.recommendation(), topology, input);
             return new Guidance(steps, selector.removedServers(decision), List.of());
         } catch (UnsafePlanException bug) {
             return Guidance.of(List.of(PlannerBugReport.asNextStep(bug)));
@@ -100,7 +101,7 @@ public record RecommendationPresenter(
             selector.describeDeferredChanges(decision, commandArguments).ifPresent(console::say);
             return proposal.result();
         }
-        return recommendation instanceof LossQuestion question ? ask(question, input) : (PlanResult) recommendation;
+        return recommendation instanceof LossQuestion question ? ask(adviseOn(question, topology, input)) : (PlanResult) recommendation;
     }
 
     @Override
@@ -131,8 +132,8 @@ public record RecommendationPresenter(
     }
 
     /** Asks on a terminal. Without an answer, refuses and names the command for each. */
-    private PlanResult ask(LossQuestion question, PlanInput input) {
-        var advice = new LossAdvice(question, input, commandArguments);
+    private PlanResult ask(LossAdvice advice) {
+        LossQuestion question = advice.question();
         if (console.isInteractive()) {
             String answer = console.ask(advice.prompt(), "Answer").toLowerCase(Locale.ROOT);
             if (answer.equals("lost")) {
@@ -145,14 +146,18 @@ public record RecommendationPresenter(
         return new PlanResult.Refused(List.of(advice.refusal()));
     }
 
-    private List<NextStep> toNextSteps(Recommendation recommendation, PlanInput input) {
+    private LossAdvice adviseOn(LossQuestion question, LiveTopology topology, PlanInput input) {
+        return new LossAdvice(question, input, commandArguments, LiveHosts.areUsedBy(topology));
+    }
+
+    private List<NextStep> toNextSteps(Recommendation recommendation, LiveTopology topology, PlanInput input) {
         if (recommendation instanceof Proposal proposal) {
             Stretchc command = Stretchc.plan().withOutputFile("plan.yaml");
             return List.of(NextStep.run(
                     NextStep.Kind.PLAN, proposal.reason() + " To create the plan, run:", command, commandArguments));
         }
         if (recommendation instanceof LossQuestion question) {
-            return new LossAdvice(question, input, commandArguments).steps();
+            return adviseOn(question, topology, input).steps();
         }
         if (recommendation instanceof PlanResult.Refused refused) {
             return refused.reasons().stream()

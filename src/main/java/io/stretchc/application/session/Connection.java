@@ -104,7 +104,7 @@ public record Connection(Map<ConnectionOption, String> options, boolean tlsFirst
         ClusterConnectionSettings credentials = new CredentialsSearch(this, console.environment(), topology).find(lab);
         if (topology != null && lab.isEmpty()) {
             credentials = credentials.with(console.podAccess().findTunnels(topology, credentials.system()));
-            credentials = console.passwordRotations().addTo(credentials, topology.backbone());
+            credentials = console.passwordRotations().addTo(credentials, topology);
         }
         // ConnectionSettings.toString() shows the addresses and the kind of credentials, but no secret.
         LOG.debug("System account: {}, from {}", credentials.system(), credentials.origin());

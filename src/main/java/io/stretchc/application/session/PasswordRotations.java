@@ -1,5 +1,7 @@
 package io.stretchc.application.session;
 
+import io.stretchc.language.topology.Lifecycle;
+import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.driver.Hosts;
 import io.stretchc.nats.ClusterConnectionSettings;
@@ -31,22 +33,22 @@ public final class PasswordRotations {
         hosts = inspected;
     }
 
-    ClusterConnectionSettings addTo(ClusterConnectionSettings credentials, ClusterModel cluster) {
+    ClusterConnectionSettings addTo(ClusterConnectionSettings credentials, ResolvedTopology topology) {
         var variablesByUser = new HashMap<String, String>();
-        cluster.access().accounts().stream()
+        topology.backbone().access().accounts().stream()
                 .flatMap(account -> account.users().stream())
                 .filter(user -> user.passwordVariable() != null)
                 .forEach(user -> variablesByUser.put(user.id(), user.passwordVariable()));
-        return credentials.map(settings -> addTo(settings, variablesByUser));
+        return credentials.map(settings -> addTo(settings, variablesByUser, topology));
     }
 
     /** A password that the operator has given in another way is not that of a rotation. */
-    private ConnectionSettings addTo(ConnectionSettings settings, Map<String, String> variablesByUser) {
+    private ConnectionSettings addTo(ConnectionSettings settings, Map<String, String> variablesByUser, ResolvedTopology topology) {
         if (settings.credentials() instanceof Credentials.UserPassword login) {
             String variable = variablesByUser.get(login.user());
             if (variable != null && login.password().equals(environment.get(variable))) {
                 return settings.with(
-                        new Credentials.UserPassword(login.user(), login.password(), new VariableRotation(variable)));
+                        new Credentials.UserPassword(login.user(), login.password(), new VariableRotation(variable, topology)));
             }
         }
         return settings;
@@ -55,7 +57,10 @@ public final class PasswordRotations {
     private final class VariableRotation implements Credentials.Rotation {
         private final String variable;
 
-        VariableRotation(String variable) {
+        private final ResolvedTopology topology;
+
+        VariableRotation(String variable, ResolvedTopology topology) {
+            this.topology = topology;
             this.variable = variable;
         }
 
@@ -71,6 +76,14 @@ public final class PasswordRotations {
 
         @Override
         public String describeProcedure() {
+            if (topology.source().lifecycle().kind() == Lifecycle.Kind.SSH) {
+                boolean isMirrored = topology.isMirrored() || topology.backbone().isMirroredSite();
+                String previous =
+                        isMirrored ? Messages.format("set `%s` to the old one, and ", variable + PREVIOUS_SUFFIX) : "";
+                return Messages.format(
+                        "Check the value of `%s`. If it is a new password, %sapply `stretchc plan`, which gives it to the servers.",
+                        variable, previous);
+            }
             return Messages.format("""
                     Check the value of `%s`. To rotate the password, also set `%s` to the old one, give the new one
                     to the servers' environment, and apply `stretchc plan --restart`.""", variable, variable + PREVIOUS_SUFFIX);

@@ -231,8 +231,9 @@ public sealed interface Scenario {
 
         @Override
         public String titleFor(String scope) {
-            return "Fail back: rebuild " + scope
-                    + (sameNames ? " with the original server names" : " with new server names");
+            return sameNames
+                    ? "Rebuild " + scope + " with the original server names"
+                    : "Fail back: rebuild " + scope + " with new server names";
         }
 
         /**

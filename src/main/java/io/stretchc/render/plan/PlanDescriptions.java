@@ -54,8 +54,9 @@ public final class PlanDescriptions {
                 .toList();
         // A change of the topology starts only new servers with an empty store, and those have no data to lose.
         if (!emptiedServers.isEmpty() && !plan.scenario().changesTopology()) {
-            return "All JetStream data on " + Messages.quoteAll(emptiedServers)
-                    + " is deleted. If messages are missing from the cluster, back up that data first.";
+            return Messages.format("""
+                    %s [starts|start] empty. If messages are missing from the cluster and an old store exists, \
+                    back it up first.""", emptiedServers);
         }
         List<Step> streamChanges = plan.steps().stream()
                 .filter(step -> step.action().stream() != null && !step.action().is(WAITS))

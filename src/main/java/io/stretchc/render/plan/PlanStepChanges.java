@@ -59,10 +59,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Returns the changes that one step makes. A step that only checks or waits makes none. */
 record PlanStepChanges(Plan plan, Step step) implements Action.Visitor<List<PlanChange>> {
+    /** A digest, with the part that is shown as its first group. */
+    private static final Pattern DIGEST = Pattern.compile("(sha256:[0-9a-f]{12})[0-9a-f]{52}");
+
+    private static final int MAX_INLINE_VALUE = 80;
+
     private static final String NOT_SET = "(not set)";
     private static final String REMOVE_FROM_META_GROUP = "remove from the meta group";
 
@@ -160,11 +166,16 @@ record PlanStepChanges(Plan plan, Step step) implements Action.Visitor<List<Plan
                 .forEach(change -> details.add(describe(change)));
         plan.scenario().configurationChanges().stream()
                 .filter(change -> change.servers().contains(action.server()))
-                .forEach(change -> details.add(describe(change)));
+                .forEach(change -> details.addAll(describeOnLines(change)));
         if (details.isEmpty()) {
             details.add("deploy the new configuration");
         }
-        details.set(0, details.get(0) + (action.restart() ? " (restart)" : " (reload)"));
+        details.replaceAll(detail -> DIGEST.matcher(detail).replaceAll("$1"));
+        if (action.restart() && details.size() > 1) {
+            details.add("restart the server"); // Any of the changes may be the one that needs it.
+        } else {
+            details.set(0, details.get(0) + (action.restart() ? " (restart)" : " (reload)"));
+        }
         Kind kind = action.restart() ? Kind.RESTART : Kind.CHANGE;
         return List.of(new PlanChange(
                 kind, subject(Objects.requireNonNullElse(action.role(), Role.SERVER), action.server()), details));
@@ -378,6 +389,14 @@ record PlanStepChanges(Plan plan, Step step) implements Action.Visitor<List<Plan
 
     private static String describe(SettingChange change) {
         return describe(ConfigurationChange.of(List.of(), change));
+    }
+
+    /** Long values, such as certificates, are easier to compare one below the other. */
+    private static List<String> describeOnLines(ConfigurationChange change) {
+        boolean isLong = Math.min(change.before().length(), change.after().length()) > MAX_INLINE_VALUE;
+        return isLong
+                ? List.of(change.setting() + ":", "  old: " + change.before(), "  new: " + change.after())
+                : List.of(describe(change));
     }
 
     static String describe(ConfigurationChange change) {

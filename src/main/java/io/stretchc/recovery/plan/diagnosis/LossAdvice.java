@@ -21,8 +21,9 @@ import java.util.regex.Pattern;
  * Words the choice between a temporary outage and a permanent loss, with the command for each.
  *
  * @param commandArguments what every command for this cluster ends with: the topology file and the connection options
+ * @param hasManagedHosts whether the driver inspects the hosts, and fences servers itself
  */
-public record LossAdvice(LossQuestion question, PlanInput input, String commandArguments) {
+public record LossAdvice(LossQuestion question, PlanInput input, String commandArguments, boolean hasManagedHosts) {
     private static final Pattern PLAIN_FILE_NAME = Pattern.compile("[\\w.-]+");
 
     /** Returns the two alternatives, the reversible one first. */
@@ -86,6 +87,13 @@ public record LossAdvice(LossQuestion question, PlanInput input, String commandA
         // A plan that forces no quorum only lets the servers rejoin, which needs their machines.
         boolean needsMachines = question.ifAway() instanceof PlanResult.Planned planned
                 && planned.plan().strategy().technique() == null;
+        if (hasManagedHosts && (needsMachines || hasMetaLeader())) {
+            return NextStep.run(
+                    NextStep.Kind.PLAN,
+                    "When the machines are back, this plan starts " + name + ", or rebuilds what was wiped:",
+                    Stretchc.plan().withOutputFile("plan.yaml"),
+                    commandArguments);
+        }
         String instruction = needsMachines
                 ? "When the machines are back, let " + name + " rejoin:"
                 : "Restore the meta quorum now. Streams without quorum reject writes until "
@@ -110,7 +118,9 @@ public record LossAdvice(LossQuestion question, PlanInput input, String commandA
     private NextStep stepIfPermanent() {
         String scope = question.unreachable().text();
         String file = PLAIN_FILE_NAME.matcher(scope).matches() ? "recover-" + scope + ".yaml" : "recover.yaml";
-        String instruction = "Fence " + unreachable().with("so that it", "so that they") + " cannot restart, then run:";
+        String instruction = hasManagedHosts && input.topology().source().cluster().isFencingEnabled()
+                ? "Declare " + unreachable().with("lost. The plan fences it:", "lost. The plan fences them:")
+                : "Fence " + unreachable().with("so that it", "so that they") + " cannot restart, then run:";
         return stepFor(
                 question.ifLost(),
                 NextStep.run(NextStep.Kind.PLAN_LOST, instruction, command("--lost", file), commandArguments));

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan.diagnosis;
 
+import io.stretchc.language.topology.SiteName;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.GoldenTexts;
@@ -25,7 +26,7 @@ final class LossAdviceTest {
         var input = new PlanInput(
                 LostSite.RICH, LostSite.SOURCE, LostSite.of(version).snapshot(), "sha256:s", null);
         var selector = new ScenarioSelector(input, Planner::plan, lost -> new PlanResult.NothingToDo(""), Set.of());
-        return new LossAdvice((LossQuestion) selector.decide().recommendation(), input, "t.yaml");
+        return new LossAdvice((LossQuestion) selector.decide().recommendation(), input, "t.yaml", /* hasManagedHosts= */ false);
     }
 
     @Test
@@ -51,6 +52,18 @@ final class LossAdviceTest {
         assertThat(advice.steps().get(0).text()).contains("2.12.15").doesNotContain("stretchc plan");
         wording.expect(advice.prompt().strip());
         wording.expect(advice.refusal().remedy());
+    }
+
+    @Test
+    void aDriverWithHostsFencesAndRebuildsByItself() {
+        var input = new PlanInput(
+                LostSite.RICH, LostSite.SOURCE, ClusterFixture.healthy().killed("us_1").snapshot(), "sha256:s", null);
+        var question = new LossQuestion(new SiteName("us_1"), adviceOn("2.10.27").question().ifLost(), adviceOn("2.10.27").question().ifAway());
+
+        List<NextStep> steps = new LossAdvice(question, input, "t.yaml", /* hasManagedHosts= */ true).steps();
+
+        assertThat(steps.get(0).command()).isEqualTo("stretchc plan t.yaml -o plan.yaml");
+        assertThat(steps.get(1).text()).contains("The plan fences it");
     }
 
     @Test
