@@ -158,7 +158,7 @@ record DriverFactory(
             Lifecycle lifecycle = topology.topology().source().lifecycle();
             return switch (lifecycle.kind()) {
                 case MANUAL -> manualDriver;
-                case SSH, KUBERNETES -> topology.hosts().orElseThrow().hosts().createDriver(plan, planId, runName);
+                case SSH, KUBERNETES -> topology.hosts().orElseThrow().createDriver(plan, planId, runName);
                 case COMMAND ->
                     new CommandDriver(
                             lifecycle,

@@ -1,5 +1,13 @@
 package io.stretchc.application.plan;
 
+import io.stretchc.application.session.CommandExitException;
+import io.stretchc.compiler.resolve.FailureScope;
+import io.stretchc.recovery.plan.hosts.Generations;
+import java.util.List;
+import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.application.session.LiveHosts;
+import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LiveAccounts;
 import io.stretchc.application.session.LiveSource;
@@ -49,6 +57,12 @@ final class ClusterPlanning {
     private final @Nullable String backups;
     private @Nullable LostServerCheck lostServers;
     private @Nullable ClusterConnectionSettings credentials;
+    private @Nullable Observation observation;
+    private List<ServerName> laterNames = List.of();
+
+    private interface Observation {
+        PlanInput get() throws QueryFault, CredentialsException;
+    }
 
     ClusterPlanning(
             Console console,
@@ -65,7 +79,56 @@ final class ClusterPlanning {
         this.backups = backups;
     }
 
+    LiveTopology topology() {
+        return topology;
+    }
+
+    /**
+     * Returns the planning for the generations that the servers have reached, if the driver follows them. A goal that
+     * names a replaced server is about the declared generations, so that {@code --lost} can be repeated.
+     */
+    ClusterPlanning atRunningGenerations(PlanCreator.Goal goal) {
+        if (!LiveHosts.areUsedBy(topology) || !Generations.canAdvance(topology.topology())) {
+            return this;
+        }
+        List<ServerName> names = topology.findLaterNames(observeAhead());
+        if (names.isEmpty() || declaresReplacedServerLost(goal, names)) {
+            return this;
+        }
+        var advanced =
+                new ClusterPlanning(console, request, verifier, topology.withGenerationsOf(names), technique, backups);
+        advanced.laterNames = names;
+        return advanced;
+    }
+
+    private boolean declaresReplacedServerLost(PlanCreator.Goal goal, List<ServerName> names) {
+        ResolvedTopology advanced = Generations.advance(topology.topology(), names);
+        List<ServerName> replaced = Lists.without(
+                advanced.everyName(), advanced.backbone().all().map(ServerModel::name).toList());
+        return goal.findAnswers().stream()
+                .flatMap(answers -> FailureScope.decode(FailureScope.encode(answers.lost())).stream())
+                .anyMatch(lost -> replaced.stream().anyMatch(server -> server.text().equals(lost)));
+    }
+
+    /** Keeps the result or the failure for {@link #observe}. Returns null after a failure. */
+    private @Nullable ClusterSnapshot observeAhead() {
+        try {
+            PlanInput input = observeNow();
+            observation = () -> input;
+            return input.snapshot();
+        } catch (QueryFault | CredentialsException | CommandExitException e) {
+            observation = () -> {
+                throw e;
+            };
+            return null;
+        }
+    }
+
     PlanInput observe() throws QueryFault, CredentialsException {
+        return observation == null ? observeNow() : observation.get();
+    }
+
+    private PlanInput observeNow() throws QueryFault, CredentialsException {
         String snapshotFile = request.snapshot();
         if (snapshotFile != null) {
             SnapshotCodec.Reading.Good read = SnapshotFile.readWithFingerprint(snapshotFile, console);
@@ -91,7 +154,7 @@ final class ClusterPlanning {
     /** A plan must not depend on the directory, which differs from machine to machine. */
     private Plan.Source source() {
         Path name = Path.of(request.file()).getFileName();
-        return new Plan.Source(name == null ? request.file() : name.toString(), topology.hash());
+        return new Plan.Source(name == null ? request.file() : name.toString(), topology.hash(), laterNames);
     }
 
     Result plan(PlanCreator.Goal goal, PlanInput observed) throws BackupException, LostServersRunException {

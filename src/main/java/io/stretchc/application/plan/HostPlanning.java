@@ -1,5 +1,7 @@
 package io.stretchc.application.plan;
 
+import io.stretchc.recovery.plan.hosts.Generations;
+import io.stretchc.cluster.status.RunningStandbys;
 import io.stretchc.application.plan.ClusterPlanning.LostServersRunException;
 import io.stretchc.application.plan.ClusterPlanning.Result;
 import io.stretchc.application.plan.RecommendationPresenter.Answers;
@@ -236,12 +238,11 @@ record HostPlanning(Console console, PlanVerifier verifier, ClusterPlanning clus
         PlanInput input = planning.input();
         if (planning.result() instanceof PlanResult.Planned planned) {
             if (planned.plan().scenario().changesTopology()) {
-                warnOfUnreachableHosts();
+                warnOfUnreachableHosts(planning.input());
             }
-            return new Result(
-                    input,
-                    verifier.verify(
-                            input, new PlanResult.Planned(hostSteps(input).addTo(planned.plan()))));
+            List<ServerName> newNames = Generations.findNewNames(planned.plan(), input);
+            var steps = new HostSteps(input, hosts.inventory(), version -> hosts.findOutdatedAfter(newNames, version));
+            return new Result(input, verifier.verify(input, new PlanResult.Planned(steps.addTo(planned.plan()))));
         }
         return planning;
     }
@@ -251,13 +252,17 @@ record HostPlanning(Console console, PlanVerifier verifier, ClusterPlanning clus
         if (!(planning.result() instanceof PlanResult.NothingToDo)) {
             return withHostSteps(planning);
         }
-        warnOfUnreachableHosts();
+        warnOfUnreachableHosts(planning.input());
         Plan update = hostSteps(planning.input()).planUpdate();
         return update.isEmpty() ? planning : new Result(planning.input(), new PlanResult.Planned(update));
     }
 
-    private void warnOfUnreachableHosts() {
-        hosts.warnOfUnreachableHosts("only what their servers report was compared");
+    private void warnOfUnreachableHosts(PlanInput input) {
+        List<ServerName> standIns = ServerModel.names(RunningStandbys.findStandIns(input.topology().backbone(), input.snapshot()));
+        List<ServerName> down = ServerModel.names(hosts.topology().backbone().servers()).stream()
+                .filter(server -> standIns.contains(server) || input.snapshot().server(server).isEmpty())
+                .toList();
+        hosts.warnOfUnreachableHosts("only what their servers report was compared", down);
     }
 
     private HostSteps hostSteps(PlanInput input) {

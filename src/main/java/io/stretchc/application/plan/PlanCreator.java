@@ -258,13 +258,16 @@ public final class PlanCreator {
                 ? LiveTopology.load(request.file(), console, request.connection())
                 : LiveTopology.load(request.file(), console);
         if (!isLive || !LiveHosts.areUsedBy(topology)) {
-            var cluster = new ClusterPlanning(console, request, verifier, topology, technique, backups);
-            return complete(goal, topology, cluster.plan(goal, cluster.observe()));
+            ClusterPlanning cluster = new ClusterPlanning(console, request, verifier, topology, technique, backups)
+                    .atRunningGenerations(goal);
+            return complete(goal, cluster.topology(), cluster.plan(goal, cluster.observe()));
         }
         try (LiveHosts hosts = LiveHosts.inspectWithDerivedStandbys(console, topology.topology(), request.file())) {
-            var cluster =
-                    new ClusterPlanning(console, request, verifier, topology.withHosts(hosts), technique, backups);
-            return complete(goal, topology, new HostPlanning(console, verifier, cluster, hosts).plan(goal));
+            ClusterPlanning cluster = new ClusterPlanning(
+                            console, request, verifier, topology.withHosts(hosts), technique, backups)
+                    .atRunningGenerations(goal);
+            LiveHosts current = cluster.topology().hosts().orElseThrow();
+            return complete(goal, cluster.topology(), new HostPlanning(console, verifier, cluster, current).plan(goal));
         }
     }
 

@@ -1,5 +1,15 @@
 package io.stretchc.application.session;
 
+import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.plan.hosts.Generations;
+import io.stretchc.recovery.plan.context.Lists;
+import java.util.Optional;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.compiler.resolve.Role;
+import io.stretchc.driver.ServerRuntime;
+import io.stretchc.driver.ssh.SshDriver;
+import io.stretchc.recovery.steps.Step;
+import java.util.stream.Stream;
 import io.stretchc.binary.HostBinaries;
 import io.stretchc.change.baseline.InstalledState;
 import io.stretchc.change.diff.ServerChange;
@@ -43,8 +53,13 @@ public final class LiveHosts implements AutoCloseable {
     private final Console console;
     private final ResolvedTopology topology;
     private final Hosts hosts;
+    private final String file;
 
-    private LiveHosts(Console console, ResolvedTopology topology, Hosts hosts) {
+    /** The same hosts for other generations of their servers. They are closed with these. */
+    private final List<LiveHosts> views = new ArrayList<>();
+
+    private LiveHosts(Console console, ResolvedTopology topology, Hosts hosts, String file) {
+        this.file = file;
         this.console = console;
         this.topology = topology;
         this.hosts = hosts;
@@ -77,7 +92,62 @@ public final class LiveHosts implements AutoCloseable {
                 ? new KubernetesHosts(topology, compiler, console.environment(), console.clock())
                 : inspectOverSsh(console, topology, compiler, file);
         console.passwordRotations().useHosts(hosts);
-        return new LiveHosts(console, topology, hosts);
+        return new LiveHosts(console, topology, hosts, file);
+    }
+
+    /** Begins to inspect the same hosts for a topology with other generations. */
+    LiveHosts inspectFor(ResolvedTopology other) {
+        LiveHosts view = hosts instanceof SshHosts ssh
+                ? new LiveHosts(console, other, ssh.inspectFor(other), file)
+                : inspect(console, other, file);
+        console.passwordRotations().useHosts(view.hosts);
+        views.add(view);
+        return view;
+    }
+
+    /**
+     * Returns the servers that need to be prepared once replacements are regular servers: those themselves, the standby
+     * servers for their names, and the servers whose boot checks name them.
+     */
+    public List<ServerLocation> findOutdatedAfter(List<ServerName> newNames, ServerVersion version) {
+        if (newNames.isEmpty() || !(hosts instanceof SshHosts)) {
+            return findOutdated(version);
+        }
+        ResolvedTopology after = withDerivedStandbys(Generations.advance(topology, newNames));
+        Stream<ServerLocation> replacements = after.backbone().servers().stream()
+                .filter(server -> newNames.contains(server.name()))
+                .map(ServerLocation::of);
+        return Stream.concat(replacements, inspectFor(after).findOutdated(version).stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Creates the driver for a plan. A failback prepares the hosts for the generations that it starts. */
+    public ServerRuntime createDriver(Plan plan, String planId, String runName) {
+        Optional<Action> preparation = plan.steps().stream()
+                .map(Step::action)
+                .filter(action -> action.preparedServers().stream().anyMatch(this::isReplacementAsServer))
+                .findFirst();
+        if (preparation.isEmpty() || !(hosts instanceof SshHosts ssh)) {
+            return hosts.createDriver(plan, planId, runName);
+        }
+        List<ServerName> names = preparation.get().preparedServers().stream()
+                .filter(this::isReplacementAsServer)
+                .map(ServerLocation::server)
+                .toList();
+        // The topology of these hosts may have the lost servers in a site of their own.
+        ResolvedTopology declared = TopologyLoader.read(console.withoutMessages(), file, null);
+        ResolvedTopology after =
+                Generations.advance(declared, Lists.concat(plan.topology().laterNames(), names));
+        List<ServerModel> standbys =
+                new DerivedStandbys(after, preparation.get().preparedVersion().orElseThrow()).all();
+        SshHosts afterPlan = ssh.inspectFor(after.withStandbys(standbys));
+        return new SshDriver(ssh, afterPlan, plan, planId, runName);
+    }
+
+    private boolean isReplacementAsServer(ServerLocation server) {
+        return server.role() == Role.SERVER
+                && ServerModel.names(topology.backbone().standbys(Role.REPLACEMENT)).contains(server.server());
     }
 
     private static Hosts inspectOverSsh(
@@ -200,7 +270,14 @@ public final class LiveHosts implements AutoCloseable {
 
     /** Tells the operator of the hosts that could not be inspected, and what that means. */
     public void warnOfUnreachableHosts(String impact) {
-        SortedMap<String, String> unreachable = inventory().unreachable();
+        warnOfUnreachableHosts(impact, List.of());
+    }
+
+    /** Warns likewise, but not of hosts whose servers are all down and declared lost. */
+    public void warnOfUnreachableHosts(String impact, List<ServerName> down) {
+        HostInventory inventory = inventory();
+        var unreachable = new TreeMap<>(inventory.unreachable());
+        unreachable.keySet().removeIf(host -> hasOnlyLostServers(host, inventory, down));
         if (!unreachable.isEmpty()) {
             console.say(Messages.format(
                     "Warning: %s could not be inspected, so %s. %s",
@@ -208,8 +285,17 @@ public final class LiveHosts implements AutoCloseable {
         }
     }
 
+    private boolean hasOnlyLostServers(String host, HostInventory inventory, List<ServerName> down) {
+        List<ServerLocation> servers = topology.backbone().servers().stream()
+                .map(ServerLocation::of)
+                .filter(server -> server.host().equals(host))
+                .toList();
+        return !servers.isEmpty() && servers.stream().allMatch(server -> down.contains(server.server()) && inventory.isLost(server));
+    }
+
     @Override
     public void close() {
+        views.forEach(LiveHosts::close);
         console.passwordRotations().useHosts(null);
         hosts.close();
     }

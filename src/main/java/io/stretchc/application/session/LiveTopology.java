@@ -1,5 +1,8 @@
 package io.stretchc.application.session;
 
+import io.stretchc.recovery.plan.hosts.Generations;
+import io.stretchc.cluster.host.HostInventory;
+import java.util.TreeMap;
 import io.stretchc.cluster.snapshot.Census;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
@@ -92,6 +95,40 @@ public record LiveTopology(
     /** Returns this topology with the server names under which rebuilt sites run now. */
     public LiveTopology withCurrentNames(ClusterSnapshot snapshot) {
         return with(ReplacementResolver.of(topology, snapshot).topology());
+    }
+
+    /** Returns this topology at the generations that its servers have reached; see {@link Generations}. */
+    public LiveTopology withRunningGenerations(ClusterSnapshot snapshot) {
+        return withGenerationsOf(findLaterNames(snapshot));
+    }
+
+    /**
+     * Returns the servers that are at a later generation than the file declares, if the driver can follow them.
+     *
+     * @param snapshot null if no server responds
+     */
+    public List<ServerName> findLaterNames(@Nullable ClusterSnapshot snapshot) {
+        if (localCluster.isPresent()) {
+            return List.of();
+        }
+        HostInventory inventory =
+                hosts.map(LiveHosts::inventory).orElseGet(() -> new HostInventory(new TreeMap<>(), new TreeMap<>()));
+        return Generations.findLaterNames(topology, snapshot, inventory);
+    }
+
+    /** Returns this topology, and its hosts, as if the file declared the generations of these names. */
+    public LiveTopology withGenerationsOf(List<ServerName> names) {
+        if (names.isEmpty()) {
+            return this;
+        }
+        ResolvedTopology advanced = Generations.advance(topology, names);
+        return new LiveTopology(
+                advanced,
+                declaredVersion,
+                hash,
+                diagnostics,
+                localCluster,
+                hosts.map(inspected -> inspected.inspectFor(LiveHosts.withDerivedStandbys(advanced))));
     }
 
     /** Returns this topology with further standby servers. */

@@ -155,7 +155,8 @@ public final class DriftCommand extends AbstractCommand {
         return new Drift(diff, unreachable);
     }
 
-    private ExitCode report(Console console, LiveTopology declared, ClusterSnapshot snapshot) throws QueryFault {
+    private ExitCode report(Console console, LiveTopology loaded, ClusterSnapshot snapshot) throws QueryFault {
+        LiveTopology declared = loaded.withRunningGenerations(snapshot);
         Drift drift = compare(console, declared, snapshot);
         TopologyDiff diff = drift.diff();
         console.print(

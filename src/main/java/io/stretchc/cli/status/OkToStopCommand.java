@@ -143,7 +143,7 @@ public final class OkToStopCommand extends AbstractCommand {
         int neededSnapshots = source.isLive() ? observations : 1;
         while (true) {
             ClusterSnapshot snapshot = source.observe(console, live);
-            LiveTopology current = declared.withCurrentNames(snapshot);
+            LiveTopology current = declared.withRunningGenerations(snapshot).withCurrentNames(snapshot);
             if (ClusterSourceOptions.reportOtherClusters(console, current.census(snapshot))) {
                 return ExitCode.REFUSED;
             }
@@ -205,7 +205,7 @@ public final class OkToStopCommand extends AbstractCommand {
         int consecutiveSuccesses = 0;
         while (true) {
             ClusterSnapshot snapshot = live.observe();
-            ResolvedTopology adopted = topology.withCurrentNames(snapshot).topology();
+            ResolvedTopology adopted = topology.withRunningGenerations(snapshot).withCurrentNames(snapshot).topology();
             CatchUp state = CatchUp.of(adopted, snapshot, servers.resolve(adopted));
             console.waits(StopView.renderText(state));
             consecutiveSuccesses = state.isComplete() ? consecutiveSuccesses + 1 : 0;

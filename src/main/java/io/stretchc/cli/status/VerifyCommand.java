@@ -111,7 +111,7 @@ public final class VerifyCommand extends AbstractCommand {
     private ExitCode verify(Console console, LiveTopology declared, LiveSource live, String clusterArguments)
             throws QueryFault, CredentialsException {
         Result result = check(console, declared, live, clusterArguments, UnaryOperator.identity());
-        return report(console, declared, result.snapshot(), result.view(), clusterArguments);
+        return report(console, result.topology(), result.snapshot(), result.view(), clusterArguments);
     }
 
     private ExitCode verifyMirrored(Console console, MirroredFile file) throws QueryFault, CredentialsException {
@@ -150,7 +150,7 @@ public final class VerifyCommand extends AbstractCommand {
         }
     }
 
-    private record Result(ClusterSnapshot snapshot, VerifyView view) {}
+    private record Result(LiveTopology topology, ClusterSnapshot snapshot, VerifyView view) {}
 
     /**
      * Checks one cluster.
@@ -159,14 +159,15 @@ public final class VerifyCommand extends AbstractCommand {
      */
     private Result check(
             Console console,
-            LiveTopology declared,
+            LiveTopology loaded,
             LiveSource live,
             String clusterArguments,
             UnaryOperator<ClusterSnapshot> scope)
             throws QueryFault, CredentialsException {
-        ClusterSnapshot baseline = since.read(console, declared);
-        Survey survey = source.survey(console, declared, live);
+        ClusterSnapshot baseline = since.read(console, loaded);
+        Survey survey = source.survey(console, loaded, live);
         ClusterSnapshot snapshot = survey.snapshot();
+        LiveTopology declared = loaded.withRunningGenerations(snapshot);
         ConfigComparison configurations = RunningSettings.of(declared, snapshot, configFiles, console);
         ClusterSnapshot previous = null;
         for (int observations = 1; ; observations++) {
@@ -192,7 +193,7 @@ public final class VerifyCommand extends AbstractCommand {
                         .withExpected(
                                 StatusReader.findExpected(context, findings, removed),
                                 StatusReader.findLostServers(context, removed));
-                return new Result(snapshot, view);
+                return new Result(declared, snapshot, view);
             }
             previous = snapshot;
             survey = live.survey();

@@ -1,5 +1,7 @@
 package io.stretchc.driver.ssh;
 
+import io.stretchc.recovery.plan.context.Lists;
+import java.util.stream.Stream;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.compile.TagsLine;
@@ -46,6 +48,7 @@ import java.util.stream.Collectors;
  */
 public final class SshDriver implements ServerRuntime {
     private final SshHosts hosts;
+    private final SshHosts hostsAfterPlan;
     private final Plan plan;
     private final String planId;
     private final ServerLocator locator;
@@ -61,6 +64,16 @@ public final class SshDriver implements ServerRuntime {
      * @param runName names the directory of store backups
      */
     public SshDriver(SshHosts hosts, Plan plan, String planId, String runName) {
+        this(hosts, hosts, plan, planId, runName);
+    }
+
+    /**
+     * Creates the driver for a plan that starts replacements.
+     *
+     * @param hostsAfterPlan the same hosts, for the topology in which the replacements are regular servers
+     */
+    public SshDriver(SshHosts hosts, SshHosts hostsAfterPlan, Plan plan, String planId, String runName) {
+        this.hostsAfterPlan = hostsAfterPlan;
         this.hosts = hosts;
         this.plan = plan;
         this.planId = planId;
@@ -75,11 +88,29 @@ public final class SshDriver implements ServerRuntime {
 
     @Override
     public List<HostProblem> preflight(List<Step> steps) {
-        return new HostPreflight(hosts, plan).check(steps);
+        List<Step> later =
+                steps.stream().filter(step -> preparesNewNames(step.action())).toList();
+        return Stream.concat(
+                        new HostPreflight(hosts, plan).check(Lists.without(steps, later)).stream(),
+                        new HostPreflight(hostsAfterPlan, plan).check(later).stream())
+                .distinct()
+                .toList();
+    }
+
+    private boolean preparesNewNames(Action action) {
+        return action.preparedServers().stream()
+                .anyMatch(server -> !hasServer(hosts, server) && hasServer(hostsAfterPlan, server));
+    }
+
+    private static boolean hasServer(SshHosts candidates, ServerLocation server) {
+        return candidates.servers().stream().map(CompiledServer::location).anyMatch(server::equals);
     }
 
     @Override
     public Outcome prepare(PrepareServers action) {
+        if (preparesNewNames(action)) {
+            return new SshDriver(hostsAfterPlan, plan, planId, runName).prepare(action);
+        }
         return attempt(() -> {
             List<String> hostNames =
                     action.preparedServers().stream().map(ServerLocation::host).toList();

@@ -53,7 +53,9 @@ public final class SshHosts implements Hosts {
     private final BinaryUploads binaries;
     private final CommandTranscript transcript;
     private final Clock clock;
-    private final ExecutorService threads = Threads.pool("ssh", MAX_PARALLEL_HOSTS);
+    private final ConfigCompiler compiler;
+    private final boolean ownsTransport;
+    private final ExecutorService threads;
     private final Map<String, Future<HostReport>> reports = Collections.synchronizedSortedMap(new TreeMap<>());
 
     /**
@@ -94,7 +96,35 @@ public final class SshHosts implements Hosts {
                 workstation.environment(),
                 servers.stream().flatMap(server -> server.variables().stream()).toList());
         clock = workstation.clock();
+        this.compiler = compiler;
+        ownsTransport = true;
+        threads = Threads.pool("ssh", MAX_PARALLEL_HOSTS);
         addHosts(servers.stream().map(CompiledServer::host).toList());
+    }
+
+    private SshHosts(SshHosts original, ResolvedTopology topology) {
+        this.topology = topology;
+        compiler = original.compiler;
+        layout = original.layout;
+        servers = CompiledServer.compileAll(topology.backbone(), compiler);
+        secrets = original.secrets;
+        transport = original.transport;
+        binaries = original.binaries;
+        transcript = original.transcript;
+        clock = original.clock;
+        threads = original.threads;
+        ownsTransport = false;
+    }
+
+    /**
+     * Begins to inspect the same hosts for a topology with other generations, over the same connections. It does not
+     * wait again for a host that was unreachable.
+     */
+    public SshHosts inspectFor(ResolvedTopology other) {
+        var view = new SshHosts(this, other);
+        inventory().unreachable().keySet().forEach(host -> view.reports.put(host, reports.get(host)));
+        view.addHosts(List.copyOf(reports.keySet()));
+        return view;
     }
 
     /** Begins to inspect further hosts, such as those of servers that the topology no longer has. */
@@ -322,8 +352,10 @@ public final class SshHosts implements Hosts {
 
     @Override
     public void close() {
-        threads.shutdownNow();
-        binaries.deleteUnused();
-        transport.close();
+        if (ownsTransport) {
+            threads.shutdownNow();
+            binaries.deleteUnused();
+            transport.close();
+        }
     }
 }

@@ -371,10 +371,18 @@ public record Plan(
      *
      * @param file the file name without directories; {@code -} for standard input
      * @param hash the hash of its content, without comments and layout
+     * @param laterNames the servers that were at a later generation than the file declares; the plan reads the file
+     *     as if it declared those
      */
     public record Source(
             @JsonProperty("file") String file,
-            @JsonProperty("hash") @Stored(mayBeEmpty = true) String hash) {}
+            @JsonProperty("hash") @Stored(mayBeEmpty = true) String hash,
+            @JsonProperty("later_names") @Stored(optional = true) List<ServerName> laterNames) {
+        /** A file whose generations are those of the cluster. */
+        public Source(String file, String hash) {
+            this(file, hash, List.of());
+        }
+    }
 
     /** @deprecated Use {@link #isPointOfNoReturn}. */
     @Deprecated

@@ -75,6 +75,8 @@ public final class RestorePlanner extends StreamFailbackPlanner {
                 List.copyOf(returningServers.formerNames()), haveStandIns));
         warnAboutOldStores(returningServers.formerNames());
 
-        findings.warn(new FollowUpWarning.IncreaseGenerationsAfterRebuild());
+        if (!context.topology().lifecycle().managesHosts()) {
+            findings.warn(new FollowUpWarning.IncreaseGenerationsAfterRebuild());
+        }
     }
 }

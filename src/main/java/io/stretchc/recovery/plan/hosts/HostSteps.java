@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan.hosts;
 
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.cluster.host.HostInventory;
 import io.stretchc.cluster.host.InstalledServer;
 import io.stretchc.cluster.host.ServerLocation;
@@ -184,11 +185,14 @@ public record HostSteps(
     }
 
     private List<ServerLocation> findServersToPrepareLast(Plan plan, List<ServerLocation> preparedFirst) {
-        if (!coversAllHosts(plan.scenario())) {
+        List<ServerName> newNames = Generations.findNewNames(plan, input);
+        if (!coversAllHosts(plan.scenario()) && newNames.isEmpty()) {
             return List.of();
         }
+        // A replacement was installed with the boot check of a standby server.
         return outdated.apply(finalVersion(plan)).stream()
-                .filter(server -> !preparedFirst.contains(server) && !isDeployedOrStopped(server, plan))
+                .filter(server -> newNames.contains(server.server())
+                        || (!preparedFirst.contains(server) && !isDeployedOrStopped(server, plan)))
                 .toList();
     }
 

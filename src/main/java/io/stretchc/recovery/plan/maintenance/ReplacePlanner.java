@@ -302,7 +302,9 @@ public final class ReplacePlanner extends AbstractScenarioPlanner {
                 .forEach(stream -> new OwnerCommands(context, stream).leaveUntilServersJoin(findings));
         findings.warn(new ServerWarning.ReplacedServerMustStayDown(lostServer));
         if (successor.model().role() == Role.REPLACEMENT) {
-            findings.warn(new FollowUpWarning.IncreaseGenerationAfterReplacement(lostServer));
+            if (!context.topology().lifecycle().managesHosts()) {
+                findings.warn(new FollowUpWarning.IncreaseGenerationAfterReplacement(lostServer));
+            }
             return;
         }
         findings.warn(new FollowUpWarning.RemoveReplacedServerFromTopology(
