@@ -1,6 +1,5 @@
 package io.stretchc.driver;
 
-import java.util.Optional;
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.compile.ConfigCompiler;
 import io.stretchc.compiler.compile.ConfigFile;
@@ -14,6 +13,7 @@ import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.Tag;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -69,8 +69,7 @@ public record CompiledServer(
         }
     }
 
-    private static CompiledServer parse(ServerModel model, String configuration, String accounts)
-            throws ConfException {
+    private static CompiledServer parse(ServerModel model, String configuration, String accounts) throws ConfException {
         ConfReader reader = ConfReader.forCompiled(accounts, variable -> null);
         ConfBlock settings = reader.read(model.configPath(), configuration);
         var files = new TreeSet<String>();

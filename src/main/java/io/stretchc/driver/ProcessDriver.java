@@ -1,6 +1,5 @@
 package io.stretchc.driver;
 
-import java.nio.file.StandardCopyOption;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -20,6 +19,7 @@ import io.stretchc.recovery.steps.UpgradeServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
@@ -171,8 +171,7 @@ public record ProcessDriver(
 
     @Override
     public Outcome withRunningServer(ServerName name, String remedy, ServerOperation operation) {
-        Optional<LocalServer> found =
-                serversNamed(name).filter(this::isRunning).findFirst();
+        Optional<LocalServer> found = serversNamed(name).filter(this::isRunning).findFirst();
         if (found.isEmpty()) {
             return new Outcome.Failed("Server " + Messages.quote(name)
                     + " is not running on this machine with a configuration from " + configDirectory + "." + remedy);
@@ -189,7 +188,8 @@ public record ProcessDriver(
         return withRunningServer(name, "", server -> {
             LocalServer process = processOf(server);
             if (!process.equals(server)) {
-                Files.createDirectories(Objects.requireNonNull(process.configuration().getParent()));
+                Files.createDirectories(
+                        Objects.requireNonNull(process.configuration().getParent()));
                 Files.copy(server.configuration(), process.configuration(), StandardCopyOption.REPLACE_EXISTING);
             }
             Processes.reload(process);
@@ -214,7 +214,9 @@ public record ProcessDriver(
             return List.of(server);
         }
         Role other = server.role() == Role.SERVER ? Role.REPLACEMENT : Role.SERVER;
-        Path file = clusterDirectory().resolve(other.directory()).resolve(server.configuration().getFileName());
+        Path file = clusterDirectory()
+                .resolve(other.directory())
+                .resolve(server.configuration().getFileName());
         return List.of(server, server.withConfiguration(file));
     }
 

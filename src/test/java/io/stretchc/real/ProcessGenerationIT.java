@@ -1,25 +1,26 @@
 package io.stretchc.real;
 
-import org.junit.jupiter.api.AfterEach;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.Map;
-import io.stretchc.recovery.run.Driver.Outcome;
-import java.nio.file.Path;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.stretchc.Topologies;
+import io.stretchc.compiler.resolve.Role;
 import io.stretchc.driver.ProcessDriver;
 import io.stretchc.driver.process.Processes;
-import io.stretchc.recovery.steps.RestartServer;
-import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.run.Driver.Outcome;
+import io.stretchc.recovery.steps.RestartServer;
 import io.stretchc.recovery.steps.StartServer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.Test;
-import io.stretchc.Topologies;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The process driver finds a replacement whose file has moved, because the topology now declares its generation. */
 @Tag("slow")

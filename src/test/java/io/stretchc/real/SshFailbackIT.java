@@ -1,23 +1,25 @@
 package io.stretchc.real;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.stretchc.application.session.ExitCode;
+import io.stretchc.recovery.plan.Scenario;
 import java.io.IOException;
 import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.stretchc.recovery.plan.Scenario;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** A site on hosts with systemd is lost and rebuilt by the runbook alone, without an edit of {@code generation}. */
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 @SuppressWarnings("NullAway.Init") // each test deploys the cluster first
 final class SshFailbackIT extends OnSystemdHosts {
     private static final List<String> PARIS = List.of("h1", "h2");
+    private static final String SERVERS = "/opt/stretchc/STRETCH/servers/";
 
     private SystemdHosts hosts;
     private SshOperator operator;
@@ -25,22 +27,29 @@ final class SshFailbackIT extends OnSystemdHosts {
     @Test
     void aFailbackLeavesTheClusterReadyForTheNextFailover() throws Exception {
         deploy("2.12.15");
-        failOverFromAHalfDeadSite();
-        failBack();
-
-        assertThat(hosts.run("h4", "ls /opt/stretchc/STRETCH/servers")).contains("paris_1.1-stand-in");
+        hosts.run("h4", "rm -r " + SERVERS + "paris_2-stand-in");
         operator.environment.put("NATS_APP_PASSWORD", Operator.NEW_APP_PASSWORD);
         operator.edit("user: app", "user: revoked");
-        hosts.run("h4", "rm -r /opt/stretchc/STRETCH/servers/paris_2.1-stand-in");
-        failOver();
 
-        for (String standIn : List.of("paris_1.1-stand-in", "paris_2.1-stand-in")) {
-            String process = hosts.pidOf("h4", "nats-" + standIn);
-            assertThat(hosts.run("h4", "grep -z ^NATS_APP_PASSWORD= /proc/" + process + "/environ"))
-                    .contains(Operator.APP_PASSWORD);
-            assertThat(hosts.run("h4", "cat /opt/stretchc/STRETCH/servers/" + standIn + "/current/accounts.conf"))
-                    .doesNotContain("revoked");
-        }
+        failOverFromAHalfDeadSite();
+        assertCredentialsOfSurvivors("h3", "paris_1-stand-in");
+        assertCredentialsOfSurvivors("h4", "paris_2-stand-in");
+
+        operator.environment.put("NATS_APP_PASSWORD", Operator.APP_PASSWORD);
+        operator.edit("user: revoked", "user: app");
+        failBack();
+        assertThat(hosts.run("h4", "ls " + SERVERS)).contains("paris_2.1-stand-in");
+
+        failOver();
+        assertCredentialsOfSurvivors("h4", "paris_2.1-stand-in");
+    }
+
+    private void assertCredentialsOfSurvivors(String host, String standIn) {
+        String process = hosts.pidOf(host, "nats-" + standIn);
+        assertThat(hosts.run(host, "grep -z ^NATS_APP_PASSWORD= /proc/" + process + "/environ"))
+                .contains(Operator.APP_PASSWORD);
+        assertThat(hosts.run(host, "cat " + SERVERS + standIn + "/current/accounts.conf"))
+                .doesNotContain("revoked");
     }
 
     @Tag("long")

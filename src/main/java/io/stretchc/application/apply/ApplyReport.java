@@ -1,6 +1,5 @@
 package io.stretchc.application.apply;
 
-import io.stretchc.recovery.plan.hosts.LostSiteProtection;
 import static io.stretchc.recovery.steps.Trait.NEVER_SKIPPED;
 import static io.stretchc.recovery.steps.Trait.WAITS;
 
@@ -17,6 +16,7 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.journal.StepState;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.hosts.LostSiteProtection;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.PlanGoal;
 import io.stretchc.recovery.run.StepLabels;
@@ -124,14 +124,16 @@ record ApplyReport(Console console, ApplyOptions options, Plan plan) {
             return;
         }
         String names = Messages.format("stretchc has not fenced the lost [server|servers] %s.", unfenced);
-        String warning = "Warning: " + names + " A lost server that starts can acknowledge messages and then lose them. ";
+        String warning =
+                "Warning: " + names + " A lost server that starts can acknowledge messages and then lose them. ";
         if (inventory.isEmpty()) {
             console.say(warning + "Keep them stopped.");
             return;
         }
         String nextPlan = " Once their site is reachable, the next plan fences them first: stretchc plan "
                 + options.commandArguments(topologyFile) + " -o next.yaml";
-        LostSiteProtection protection = LostSiteProtection.of(topology.topology().source(), inventory.get());
+        LostSiteProtection protection =
+                LostSiteProtection.of(topology.topology().source(), inventory.get());
         String start = protection == LostSiteProtection.BOOT_CHECKS ? names + " " : warning;
         console.say(start + protection.describe() + nextPlan);
     }

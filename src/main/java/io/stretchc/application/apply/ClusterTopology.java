@@ -39,7 +39,8 @@ final class ClusterTopology {
     LiveTopology find() throws ApplyFailure, CredentialsException {
         LiveTopology topology =
                 source.find(this::read, file -> new ReplanCommand(options, plan, file, progress).forSameGoal());
-        return withStandbys(topology.withGenerationsOf(plan.topology().laterNames())).withFailureScope(PlanGoal.of(plan).failureScope());
+        return withStandbys(topology.withGenerationsOf(plan.topology().laterNames()))
+                .withFailureScope(PlanGoal.of(plan).failureScope());
     }
 
     private Optional<PlanTopology.Candidate<LiveTopology>> read(Path file) throws CredentialsException {

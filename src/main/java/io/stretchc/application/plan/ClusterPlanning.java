@@ -1,15 +1,9 @@
 package io.stretchc.application.plan;
 
 import io.stretchc.application.session.CommandExitException;
-import io.stretchc.compiler.resolve.FailureScope;
-import io.stretchc.recovery.plan.hosts.Generations;
-import java.util.List;
-import io.stretchc.recovery.plan.context.Lists;
-import io.stretchc.application.session.LiveHosts;
-import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.topology.ServerName;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LiveAccounts;
+import io.stretchc.application.session.LiveHosts;
 import io.stretchc.application.session.LiveSource;
 import io.stretchc.application.session.LiveStreamContents;
 import io.stretchc.application.session.LiveTopology;
@@ -19,17 +13,23 @@ import io.stretchc.backups.store.BackupException;
 import io.stretchc.cluster.codec.SnapshotCodec;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.diag.StretchcException;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.nats.ClusterConnectionSettings;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.flow.MessageForecast;
+import io.stretchc.recovery.plan.hosts.Generations;
 import io.stretchc.recovery.simulate.PlanVerifier;
 import io.stretchc.release.Technique;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -91,31 +91,38 @@ final class ClusterPlanning {
         if (!LiveHosts.areUsedBy(topology) || !Generations.canAdvance(topology.topology())) {
             return this;
         }
-        List<ServerName> names = topology.findLaterNames(observeAhead());
+        PlanInput first = observeAhead();
+        List<ServerName> names = topology.findLaterNames(first == null ? null : first.snapshot());
         if (names.isEmpty() || declaresReplacedServerLost(goal, names)) {
             return this;
         }
         var advanced =
                 new ClusterPlanning(console, request, verifier, topology.withGenerationsOf(names), technique, backups);
         advanced.laterNames = names;
+        if (first != null && request.snapshot() != null) { // Standard input can be read only once.
+            advanced.observation =
+                    () -> advanced.inputFor(advanced.topology.topology(), first.snapshot(), first.fingerprint());
+        }
         return advanced;
     }
 
     private boolean declaresReplacedServerLost(PlanCreator.Goal goal, List<ServerName> names) {
         ResolvedTopology advanced = Generations.advance(topology.topology(), names);
         List<ServerName> replaced = Lists.without(
-                advanced.everyName(), advanced.backbone().all().map(ServerModel::name).toList());
+                advanced.everyName(),
+                advanced.backbone().all().map(ServerModel::name).toList());
         return goal.findAnswers().stream()
                 .flatMap(answers -> FailureScope.decode(FailureScope.encode(answers.lost())).stream())
-                .anyMatch(lost -> replaced.stream().anyMatch(server -> server.text().equals(lost)));
+                .anyMatch(lost ->
+                        replaced.stream().anyMatch(server -> server.text().equals(lost)));
     }
 
     /** Keeps the result or the failure for {@link #observe}. Returns null after a failure. */
-    private @Nullable ClusterSnapshot observeAhead() {
+    private @Nullable PlanInput observeAhead() {
         try {
             PlanInput input = observeNow();
             observation = () -> input;
-            return input.snapshot();
+            return input;
         } catch (QueryFault | CredentialsException | CommandExitException e) {
             observation = () -> {
                 throw e;

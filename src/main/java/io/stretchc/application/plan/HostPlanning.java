@@ -1,7 +1,5 @@
 package io.stretchc.application.plan;
 
-import io.stretchc.recovery.plan.hosts.Generations;
-import io.stretchc.cluster.status.RunningStandbys;
 import io.stretchc.application.plan.ClusterPlanning.LostServersRunException;
 import io.stretchc.application.plan.ClusterPlanning.Result;
 import io.stretchc.application.plan.RecommendationPresenter.Answers;
@@ -15,6 +13,7 @@ import io.stretchc.cluster.host.InstalledServer;
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.status.RunningStandbys;
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.driver.HostException;
@@ -28,6 +27,7 @@ import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.hosts.Generations;
 import io.stretchc.recovery.plan.hosts.HostDiagnosis;
 import io.stretchc.recovery.plan.hosts.HostDiagnosis.StartDecision;
 import io.stretchc.recovery.plan.hosts.HostSteps;
@@ -258,9 +258,11 @@ record HostPlanning(Console console, PlanVerifier verifier, ClusterPlanning clus
     }
 
     private void warnOfUnreachableHosts(PlanInput input) {
-        List<ServerName> standIns = ServerModel.names(RunningStandbys.findStandIns(input.topology().backbone(), input.snapshot()));
+        List<ServerName> standIns =
+                ServerModel.names(RunningStandbys.findStandIns(input.topology().backbone(), input.snapshot()));
         List<ServerName> down = ServerModel.names(hosts.topology().backbone().servers()).stream()
-                .filter(server -> standIns.contains(server) || input.snapshot().server(server).isEmpty())
+                .filter(server -> standIns.contains(server)
+                        || input.snapshot().server(server).isEmpty())
                 .toList();
         hosts.warnOfUnreachableHosts("only what their servers report was compared", down);
     }

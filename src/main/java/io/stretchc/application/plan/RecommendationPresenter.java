@@ -1,8 +1,8 @@
 package io.stretchc.application.plan;
 
-import io.stretchc.application.session.LiveHosts;
 import io.stretchc.application.session.CommandExitException;
 import io.stretchc.application.session.Console;
+import io.stretchc.application.session.LiveHosts;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.Guidance;
@@ -101,7 +101,9 @@ public record RecommendationPresenter(
             selector.describeDeferredChanges(decision, commandArguments).ifPresent(console::say);
             return proposal.result();
         }
-        return recommendation instanceof LossQuestion question ? ask(adviseOn(question, topology, input)) : (PlanResult) recommendation;
+        return recommendation instanceof LossQuestion question
+                ? ask(adviseOn(question, topology, input))
+                : (PlanResult) recommendation;
     }
 
     @Override

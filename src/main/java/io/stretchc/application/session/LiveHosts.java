@@ -1,15 +1,5 @@
 package io.stretchc.application.session;
 
-import io.stretchc.recovery.steps.Action;
-import io.stretchc.recovery.plan.hosts.Generations;
-import io.stretchc.recovery.plan.context.Lists;
-import java.util.Optional;
-import io.stretchc.recovery.plan.Plan;
-import io.stretchc.compiler.resolve.Role;
-import io.stretchc.driver.ServerRuntime;
-import io.stretchc.driver.ssh.SshDriver;
-import io.stretchc.recovery.steps.Step;
-import java.util.stream.Stream;
 import io.stretchc.binary.HostBinaries;
 import io.stretchc.change.baseline.InstalledState;
 import io.stretchc.change.diff.ServerChange;
@@ -26,27 +16,38 @@ import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.conf.ConfReader;
 import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.driver.HostException;
 import io.stretchc.driver.Hosts;
+import io.stretchc.driver.ServerRuntime;
 import io.stretchc.driver.kubernetes.KubernetesHosts;
+import io.stretchc.driver.ssh.SshDriver;
 import io.stretchc.driver.ssh.SshHosts;
 import io.stretchc.importer.ServerConf;
 import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.recovery.plan.hosts.Generations;
 import io.stretchc.recovery.plan.hosts.HostDiagnosis;
 import io.stretchc.recovery.plan.hosts.HostWording;
+import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.Step;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.SortedMap;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The hosts of a cluster whose driver manages them, for the duration of one command. */
 public final class LiveHosts implements AutoCloseable {
@@ -56,7 +57,7 @@ public final class LiveHosts implements AutoCloseable {
     private final String file;
 
     /** The same hosts for other generations of their servers. They are closed with these. */
-    private final List<LiveHosts> views = new ArrayList<>();
+    private final Map<List<ServerLocation>, LiveHosts> views = new HashMap<>();
 
     private LiveHosts(Console console, ResolvedTopology topology, Hosts hosts, String file) {
         this.file = file;
@@ -97,11 +98,12 @@ public final class LiveHosts implements AutoCloseable {
 
     /** Begins to inspect the same hosts for a topology with other generations. */
     LiveHosts inspectFor(ResolvedTopology other) {
-        LiveHosts view = hosts instanceof SshHosts ssh
-                ? new LiveHosts(console, other, ssh.inspectFor(other), file)
-                : inspect(console, other, file);
+        LiveHosts view = views.computeIfAbsent(
+                other.backbone().all().map(ServerLocation::of).toList(),
+                servers -> hosts instanceof SshHosts ssh
+                        ? new LiveHosts(console, other, ssh.inspectFor(other), file)
+                        : inspect(console, other, file));
         console.passwordRotations().useHosts(view.hosts);
-        views.add(view);
         return view;
     }
 
@@ -147,7 +149,8 @@ public final class LiveHosts implements AutoCloseable {
 
     private boolean isReplacementAsServer(ServerLocation server) {
         return server.role() == Role.SERVER
-                && ServerModel.names(topology.backbone().standbys(Role.REPLACEMENT)).contains(server.server());
+                && ServerModel.names(topology.backbone().standbys(Role.REPLACEMENT))
+                        .contains(server.server());
     }
 
     private static Hosts inspectOverSsh(
@@ -290,12 +293,13 @@ public final class LiveHosts implements AutoCloseable {
                 .map(ServerLocation::of)
                 .filter(server -> server.host().equals(host))
                 .toList();
-        return !servers.isEmpty() && servers.stream().allMatch(server -> down.contains(server.server()) && inventory.isLost(server));
+        return !servers.isEmpty()
+                && servers.stream().allMatch(server -> down.contains(server.server()) && inventory.isLost(server));
     }
 
     @Override
     public void close() {
-        views.forEach(LiveHosts::close);
+        views.values().forEach(LiveHosts::close);
         console.passwordRotations().useHosts(null);
         hosts.close();
     }

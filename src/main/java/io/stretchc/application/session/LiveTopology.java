@@ -1,8 +1,6 @@
 package io.stretchc.application.session;
 
-import io.stretchc.recovery.plan.hosts.Generations;
 import io.stretchc.cluster.host.HostInventory;
-import java.util.TreeMap;
 import io.stretchc.cluster.snapshot.Census;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
@@ -18,11 +16,13 @@ import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.hosts.Generations;
 import io.stretchc.release.Upgrades;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**

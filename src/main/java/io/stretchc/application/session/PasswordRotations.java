@@ -1,9 +1,8 @@
 package io.stretchc.application.session;
 
-import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.driver.Hosts;
+import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.nats.ClusterConnectionSettings;
 import io.stretchc.nats.ConnectionSettings;
 import io.stretchc.nats.Credentials;
@@ -43,12 +42,13 @@ public final class PasswordRotations {
     }
 
     /** A password that the operator has given in another way is not that of a rotation. */
-    private ConnectionSettings addTo(ConnectionSettings settings, Map<String, String> variablesByUser, ResolvedTopology topology) {
+    private ConnectionSettings addTo(
+            ConnectionSettings settings, Map<String, String> variablesByUser, ResolvedTopology topology) {
         if (settings.credentials() instanceof Credentials.UserPassword login) {
             String variable = variablesByUser.get(login.user());
             if (variable != null && login.password().equals(environment.get(variable))) {
-                return settings.with(
-                        new Credentials.UserPassword(login.user(), login.password(), new VariableRotation(variable, topology)));
+                return settings.with(new Credentials.UserPassword(
+                        login.user(), login.password(), new VariableRotation(variable, topology)));
             }
         }
         return settings;
@@ -77,7 +77,8 @@ public final class PasswordRotations {
         @Override
         public String describeProcedure() {
             if (topology.source().lifecycle().kind() == Lifecycle.Kind.SSH) {
-                boolean isMirrored = topology.isMirrored() || topology.backbone().isMirroredSite();
+                boolean isMirrored =
+                        topology.isMirrored() || topology.backbone().isMirroredSite();
                 String previous =
                         isMirrored ? Messages.format("set `%s` to the old one, and ", variable + PREVIOUS_SUFFIX) : "";
                 return Messages.format(

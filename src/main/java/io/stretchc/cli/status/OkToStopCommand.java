@@ -205,7 +205,9 @@ public final class OkToStopCommand extends AbstractCommand {
         int consecutiveSuccesses = 0;
         while (true) {
             ClusterSnapshot snapshot = live.observe();
-            ResolvedTopology adopted = topology.withRunningGenerations(snapshot).withCurrentNames(snapshot).topology();
+            ResolvedTopology adopted = topology.withRunningGenerations(snapshot)
+                    .withCurrentNames(snapshot)
+                    .topology();
             CatchUp state = CatchUp.of(adopted, snapshot, servers.resolve(adopted));
             console.waits(StopView.renderText(state));
             consecutiveSuccesses = state.isComplete() ? consecutiveSuccesses + 1 : 0;

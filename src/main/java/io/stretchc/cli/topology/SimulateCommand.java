@@ -129,7 +129,9 @@ public final class SimulateCommand extends AbstractCommand {
         }
         ResolvedTopology topology = snapshot == null
                 ? loaded.topology()
-                : loaded.withRunningGenerations(snapshot).withCurrentNames(snapshot).topology();
+                : loaded.withRunningGenerations(snapshot)
+                        .withCurrentNames(snapshot)
+                        .topology();
         if (snapshot != null) {
             Census census = Census.of(snapshot, Census.ExpectedServers.of(topology));
             if (census.isClusterDown()) {

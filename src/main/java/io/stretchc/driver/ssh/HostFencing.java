@@ -1,12 +1,10 @@
 package io.stretchc.driver.ssh;
 
-import java.time.Duration;
-import io.stretchc.cluster.host.InstalledServer;
-import java.util.Optional;
-import io.stretchc.compiler.resolve.Role;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.stretchc.cluster.host.HostInventory;
+import io.stretchc.cluster.host.InstalledServer;
 import io.stretchc.cluster.host.ServerLocation;
+import io.stretchc.compiler.resolve.Role;
 import io.stretchc.driver.Deadlines;
 import io.stretchc.driver.Fencing;
 import io.stretchc.driver.Fencing.Result;
@@ -15,9 +13,10 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.process.ProcessResult;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.steps.HostAction.FenceServers.Cause;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Writes the records of lost servers on hosts, and stops and masks their units. */
@@ -96,7 +95,7 @@ record HostFencing(SshHosts hosts) implements Fencing.Target {
             run(host, script, wasRunning ? Deadlines.OPERATION : LOST_HOST_TIMEOUT);
             return new Result.Fenced();
         } catch (HostException e) {
-            String cause = e.getMessage() + Messages.format("\nRepair host `%s`, or power it off.", host);
+            String cause = e.getMessage() + "\n" + Messages.format("Repair host `%s`, or power it off.", host);
             if (isRunningNow(server).orElse(wasRunning)) {
                 throw new HostException(cause);
             }

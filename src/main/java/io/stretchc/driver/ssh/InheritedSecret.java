@@ -1,11 +1,11 @@
 package io.stretchc.driver.ssh;
 
+import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.driver.CompiledServer;
+import io.stretchc.driver.ssh.SurvivorCredentials.Survivor;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import io.stretchc.cluster.host.ServerLocation;
-import io.stretchc.driver.ssh.SurvivorCredentials.Survivor;
 
 /**
  * A variable or included file that a new server takes from a running one on its host. It never leaves the host.

@@ -85,7 +85,8 @@ record Revision(
         CompiledServer server = survivors.withInstalledAccounts(compiled);
         ServerInspection installed = host.server(server.location());
         List<SecretTransfer> transfers = SecretTransfer.findAll(server, host, hosts.secrets()).stream()
-                .filter(transfer -> !survivors.differFrom(transfer.kind(), transfer.name(), transfer.secret().digest()))
+                .filter(transfer -> !survivors.differFrom(
+                        transfer.kind(), transfer.name(), transfer.secret().digest()))
                 .filter(transfer -> !transfer.replaces()
                         || installed
                                 .findDigest(transfer.kind(), transfer.name())
@@ -115,7 +116,7 @@ record Revision(
         return SecretTransfer.findAll(server, host, hosts.secrets()).stream()
                 .filter(transfer -> !transfer.replaces()
                         || switch (policy) {
-                                                        case REPLACE_UNUSED ->
+                            case REPLACE_UNUSED ->
                                 transfer.kind() != SecretTransfer.Kind.FILE || !filesInUse.contains(transfer.name());
                             case REPLACE -> true;
                         })
@@ -137,7 +138,8 @@ record Revision(
     }
 
     boolean inherits(SecretTransfer.Kind kind, String name) {
-        return inherited.stream().anyMatch(secret -> secret.kind() == kind && secret.name().equals(name));
+        return inherited.stream()
+                .anyMatch(secret -> secret.kind() == kind && secret.name().equals(name));
     }
 
     /** Adds the calls that build and test this revision, and make it the current one. */

@@ -80,7 +80,9 @@ record SecretChecks(SshHosts hosts, HostReport host, Revision revision) {
             return false;
         }
         return survivors.differFrom(
-                kind, name, host.server(server().location()).findDigest(kind, name).orElse(""));
+                kind,
+                name,
+                host.server(server().location()).findDigest(kind, name).orElse(""));
     }
 
     private CompiledServer server() {

@@ -1,7 +1,5 @@
 package io.stretchc.driver.ssh;
 
-import io.stretchc.recovery.plan.context.Lists;
-import java.util.stream.Stream;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.compile.TagsLine;
@@ -23,6 +21,7 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.process.ProcessResult;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.simulate.Outcome;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ConfigureServer;
@@ -41,6 +40,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Operates servers on Linux hosts with systemd. Each operation inspects the host, and then runs scripts there. A

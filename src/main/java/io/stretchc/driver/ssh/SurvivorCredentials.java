@@ -1,9 +1,9 @@
 package io.stretchc.driver.ssh;
 
-import java.util.ArrayList;
 import io.stretchc.driver.CompiledServer;
-import java.util.List;
 import io.stretchc.language.topology.Password;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * The credentials of the running servers, for a standby server that starts beside them. This machine, the topology and

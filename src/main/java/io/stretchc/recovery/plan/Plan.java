@@ -377,7 +377,9 @@ public record Plan(
     public record Source(
             @JsonProperty("file") String file,
             @JsonProperty("hash") @Stored(mayBeEmpty = true) String hash,
-            @JsonProperty("later_names") @Stored(optional = true) List<ServerName> laterNames) {
+
+            @JsonProperty("later_names") @Stored(optional = true)
+            List<ServerName> laterNames) {
         /** A file whose generations are those of the cluster. */
         public Source(String file, String hash) {
             this(file, hash, List.of());

@@ -1,16 +1,16 @@
 package io.stretchc.driver.ssh;
 
-import io.stretchc.recovery.steps.HostAction.FenceServers;
-import org.junit.jupiter.api.Test;
-import io.stretchc.recovery.steps.HostAction.FenceServers.Cause;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.driver.CallFaults.Fault;
 import io.stretchc.driver.FailingCallsContract;
 import io.stretchc.driver.SimulatedServers;
 import io.stretchc.recovery.run.Driver.Outcome;
+import io.stretchc.recovery.steps.HostAction.FenceServers;
+import io.stretchc.recovery.steps.HostAction.FenceServers.Cause;
 import io.stretchc.recovery.steps.RebootHost;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 

@@ -13,6 +13,7 @@ final class SimulatedHost {
     private static final int START_FAILED = 22;
 
     final Map<String, String> losses = new TreeMap<>();
+    final Map<String, String> variableDigests = new TreeMap<>();
     int runningLimit;
     int boots;
     boolean isReadOnly;
@@ -115,6 +116,7 @@ final class SimulatedHost {
             report.append("[server %s]\nmanaged true\nenabled true\nname %s\nsite %s\nconfiguration %s\n"
                     .formatted(name, HostScript.encode(name), HostScript.encode("site"), HostScript.encode(current)));
             report.append(runningLimit == 0 ? "" : "running true\n");
+            variableDigests.forEach((variable, digest) -> report.append("variable " + variable + " " + digest + "\n"));
             report.append(previous.isEmpty() ? "" : "changed-by " + changedBy + "\n");
         }
         return report.toString();

@@ -54,6 +54,7 @@ final class SimulatedHosts implements SimulatedServers, Clock {
 
     private final Map<String, SimulatedHost> hosts = new TreeMap<>();
     private final CallFaults faults = new CallFaults(255);
+    final Map<String, String> environment = new TreeMap<>();
     private boolean isOperating;
     private long nanos;
 
@@ -90,7 +91,7 @@ final class SimulatedHosts implements SimulatedServers, Clock {
     }
 
     private SshHosts open(ResolvedTopology topology) throws IOException {
-        var workstation = new SshHosts.Workstation(Map.of(), Path.of(""), (version, machine) -> Path.of(""), this);
+        var workstation = new SshHosts.Workstation(environment, Path.of(""), (version, machine) -> Path.of(""), this);
         return new SshHosts(topology, COMPILER, workstation, this::exchange);
     }
 

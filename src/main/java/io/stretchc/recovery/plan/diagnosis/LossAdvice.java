@@ -118,9 +118,10 @@ public record LossAdvice(LossQuestion question, PlanInput input, String commandA
     private NextStep stepIfPermanent() {
         String scope = question.unreachable().text();
         String file = PLAIN_FILE_NAME.matcher(scope).matches() ? "recover-" + scope + ".yaml" : "recover.yaml";
-        String instruction = hasManagedHosts && input.topology().source().cluster().isFencingEnabled()
-                ? "Declare " + unreachable().with("lost. The plan fences it:", "lost. The plan fences them:")
-                : "Fence " + unreachable().with("so that it", "so that they") + " cannot restart, then run:";
+        String instruction =
+                hasManagedHosts && input.topology().source().cluster().isFencingEnabled()
+                        ? "Declare " + unreachable().with("lost. The plan fences it:", "lost. The plan fences them:")
+                        : "Fence " + unreachable().with("so that it", "so that they") + " cannot restart, then run:";
         return stepFor(
                 question.ifLost(),
                 NextStep.run(NextStep.Kind.PLAN_LOST, instruction, command("--lost", file), commandArguments));

@@ -1,28 +1,28 @@
 package io.stretchc.recovery.plan.hosts;
 
-import java.util.ArrayList;
-import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import java.util.Collection;
-import java.util.stream.Collectors;
 import io.stretchc.cluster.host.HostInventory;
-import java.util.stream.IntStream;
-import java.util.List;
+import io.stretchc.cluster.host.ServerLocation;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Member;
-import org.jspecify.annotations.Nullable;
-import io.stretchc.recovery.plan.Plan;
-import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Resolver;
 import io.stretchc.compiler.resolve.Role;
-import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerSpec;
-import java.util.Set;
 import io.stretchc.language.topology.Site;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.PlanInput;
+import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.steps.Step;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the generations under which servers run after a failback, and reads a topology as if it declared them. The
@@ -36,7 +36,9 @@ public final class Generations {
 
     /** Returns whether a topology can follow the running generations. Mirrored sites keep their names. */
     public static boolean canAdvance(ResolvedTopology topology) {
-        return topology.source().lifecycle().managesHosts() && !topology.isMirrored() && !topology.backbone().isMirroredSite();
+        return topology.source().lifecycle().managesHosts()
+                && !topology.isMirrored()
+                && !topology.backbone().isMirroredSite();
     }
 
     /**
@@ -99,7 +101,8 @@ public final class Generations {
                 ? snapshot.streams().stream().flatMap(stream -> stream.members().stream())
                 : snapshot.meta().members().stream();
         return Stream.concat(
-                        snapshot.ownClusterServers().stream().map(server -> server.name().peerId()),
+                        snapshot.ownClusterServers().stream()
+                                .map(server -> server.name().peerId()),
                         members.map(Member::peer))
                 .collect(Collectors.toSet());
     }

@@ -1,12 +1,12 @@
 package io.stretchc.recovery.plan.hosts;
 
-import io.stretchc.language.topology.ServerName;
 import io.stretchc.cluster.host.HostInventory;
 import io.stretchc.cluster.host.InstalledServer;
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.Plan;

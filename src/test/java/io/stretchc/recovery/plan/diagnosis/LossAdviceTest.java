@@ -1,12 +1,12 @@
 package io.stretchc.recovery.plan.diagnosis;
 
-import io.stretchc.language.topology.SiteName;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.GoldenTexts;
 import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.cluster.status.NextStep;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
@@ -26,7 +26,8 @@ final class LossAdviceTest {
         var input = new PlanInput(
                 LostSite.RICH, LostSite.SOURCE, LostSite.of(version).snapshot(), "sha256:s", null);
         var selector = new ScenarioSelector(input, Planner::plan, lost -> new PlanResult.NothingToDo(""), Set.of());
-        return new LossAdvice((LossQuestion) selector.decide().recommendation(), input, "t.yaml", /* hasManagedHosts= */ false);
+        return new LossAdvice(
+                (LossQuestion) selector.decide().recommendation(), input, "t.yaml", /* hasManagedHosts= */ false);
     }
 
     @Test
@@ -57,8 +58,15 @@ final class LossAdviceTest {
     @Test
     void aDriverWithHostsFencesAndRebuildsByItself() {
         var input = new PlanInput(
-                LostSite.RICH, LostSite.SOURCE, ClusterFixture.healthy().killed("us_1").snapshot(), "sha256:s", null);
-        var question = new LossQuestion(new SiteName("us_1"), adviceOn("2.10.27").question().ifLost(), adviceOn("2.10.27").question().ifAway());
+                LostSite.RICH,
+                LostSite.SOURCE,
+                ClusterFixture.healthy().killed("us_1").snapshot(),
+                "sha256:s",
+                null);
+        var question = new LossQuestion(
+                new SiteName("us_1"),
+                adviceOn("2.10.27").question().ifLost(),
+                adviceOn("2.10.27").question().ifAway());
 
         List<NextStep> steps = new LossAdvice(question, input, "t.yaml", /* hasManagedHosts= */ true).steps();
 

@@ -1,15 +1,16 @@
 package io.stretchc.recovery.plan.hosts;
 
-import io.stretchc.cluster.status.ClusterFixture;
-import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stretchc.Topologies;
 import io.stretchc.cluster.host.HostInventory;
-import java.util.List;
-import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.recovery.plan.context.Lists;
+import java.util.List;
 import org.junit.jupiter.api.Test;
-import io.stretchc.Topologies;
-import static org.assertj.core.api.Assertions.assertThat;
 
 final class GenerationsTest {
     private static final List<String> FIRST = List.of("us_1.1", "us_2.1", "us_3.1");
@@ -38,9 +39,12 @@ final class GenerationsTest {
 
     @Test
     void advancingEqualsTheEdit() {
-        ResolvedTopology edited = Topologies.resolve(Inventories.TEXT.replace("name: us_2,", "name: us_2, generation: 2,"));
+        ResolvedTopology edited =
+                Topologies.resolve(Inventories.TEXT.replace("name: us_2,", "name: us_2, generation: 2,"));
 
-        assertThat(Generations.advance(Inventories.TOPOLOGY, List.of(new ServerName("us_2.2"))).backbone().servers())
+        assertThat(Generations.advance(Inventories.TOPOLOGY, List.of(new ServerName("us_2.2")))
+                        .backbone()
+                        .servers())
                 .isEqualTo(edited.backbone().servers());
     }
 
