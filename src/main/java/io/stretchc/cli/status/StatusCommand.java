@@ -203,7 +203,8 @@ public final class StatusCommand extends AbstractCommand {
         Console console = context.console();
         Survey survey = source.isLive() ? live.surveyHealth() : source.survey(console, context.topology(), live);
         ClusterSnapshot snapshot = survey.snapshot();
-        LiveTopology current = context.topology().withCurrentNames(snapshot);
+        LiveTopology current =
+                context.topology().withRunningGenerations(snapshot).withCurrentNames(snapshot);
         if (ClusterSourceOptions.reportOtherClusters(console, current.census(snapshot))) {
             return ExitCode.REFUSED;
         }
@@ -227,7 +228,10 @@ public final class StatusCommand extends AbstractCommand {
         try {
             Survey survey = live.surveyHealth();
             ClusterSnapshot snapshot = survey.snapshot();
-            Census census = context.topology().withCurrentNames(snapshot).census(snapshot);
+            Census census = context.topology()
+                    .withRunningGenerations(snapshot)
+                    .withCurrentNames(snapshot)
+                    .census(snapshot);
             return census.hasForeignClusters()
                     ? renderFailure("refused", String.join(" ", ReachabilityText.describe(census)))
                     : render(context.console(), context.status(survey));
@@ -249,11 +253,12 @@ public final class StatusCommand extends AbstractCommand {
             String clusterArguments) {
         ClusterStatus status(Survey survey) {
             ClusterSnapshot snapshot = survey.snapshot();
-            Guidance guidance = RecommendationPresenter.guidance(console, topology, snapshot, clusterArguments)
-                    .withTopologyEdits(ReplacementResolver.of(topology.topology(), snapshot)
-                            .notes());
+            LiveTopology running = topology.withRunningGenerations(snapshot);
+            Guidance guidance = RecommendationPresenter.guidance(console, running, snapshot, clusterArguments)
+                    .withTopologyEdits(
+                            ReplacementResolver.of(running.topology(), snapshot).notes());
             return StatusReader.read(
-                    topology.withCurrentNames(snapshot).topology(), survey, baseline, clusterArguments, guidance);
+                    running.withCurrentNames(snapshot).topology(), survey, baseline, clusterArguments, guidance);
         }
     }
 
