@@ -281,7 +281,9 @@ final class KubernetesLifecycleIT extends OnKubernetes {
         assertThat(settingOf("east", "east-0", "server_name")).isEqualTo(expectedName);
         assertThat(podIds()).as("no standby server is left").hasSize(6);
         if (!EAST_PODS.contains(expectedName)) {
-            assertThat(operator.run("verify", Operator.TOPOLOGY).out()).contains("generation: 1");
+            await().pollInSameThread()
+                    .untilAsserted(() -> assertExit(ExitCode.OK, operator.run("verify", Operator.TOPOLOGY)));
+            operator.assertNoChanges();
             for (String pod : EAST_PODS) {
                 operator.edit("{ name: " + pod + ",", "{ name: " + pod + ", generation: 1,");
             }
