@@ -14,8 +14,11 @@ import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.Step;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -113,10 +116,12 @@ record OldStores(PlanInput input, HostInventory inventory) {
         return "ssh " + port + ShellWord.joinQuoted(user + store.server().host(), archive);
     }
 
+    /** Returns the oldest stream, because an old store lacks those that were created after the loss. */
     private String exampleStream() {
         return input.snapshot().streams().stream()
+                .min(Comparator.comparing(
+                        stream -> Objects.requireNonNullElse(stream.live().latestCreation(), Instant.MAX)))
                 .map(StreamState::name)
-                .findFirst()
                 .orElse("STREAM");
     }
 }
