@@ -55,14 +55,8 @@ final class CrashedSiteIT {
         try (var cluster = SharedCluster.ofThreeSites(version, home, CrashedSiteIT::withPairInEast);
                 TestClient app = cluster.connectAs("app")) {
             cluster.planAndApply();
-            cluster.createStream("log", 2, "dc:east");
+            cluster.createStream("log", 3, "pair");
             cluster.removePlacement("log");
-            cluster.runAsOwner("nats stream edit -f --replicas=3 log");
-            await().until(
-                            () -> cluster.streamInfo("log")
-                                    .at("/cluster/replicas")
-                                    .findValuesAsText("current"),
-                            List.of("true", "true")::equals);
             app.connection().jetStream().publish("pair", "before".getBytes(UTF_8));
             await().untilAsserted(() -> assertThat(currentPeers(app, "PAIR")).hasSize(3));
 

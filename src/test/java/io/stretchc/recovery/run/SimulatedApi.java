@@ -151,7 +151,7 @@ final class SimulatedApi {
     /** Describes a request for the log. Of a stream's configuration, it shows only what changes. */
     String describe(String account, String subject, String payload) {
         JsonNode request = parse(payload);
-        if (!request.has("name")) {
+        if (!request.has("name") || SHUTDOWN_SUBJECT.matcher(subject).matches()) {
             return (subject + " " + payload).strip();
         }
         Optional<StreamGroup> stream = servers.stream(
