@@ -17,7 +17,8 @@ public record Witnesses(List<ServerModel> servers) {
 
     /**
      * Returns the witnesses of a server; empty if it needs no evidence. A regular server does not accept a later
-     * generation, which runs because the site was lost.
+     * generation, which runs because the site was lost. No standby server is a witness, because it can outlast the loss
+     * of the servers beside it.
      */
     public static Optional<Witnesses> of(ServerModel self, ClusterModel cluster) {
         if (!self.votes() || (cluster.isStandalone() && !cluster.isMirroredSite())) {

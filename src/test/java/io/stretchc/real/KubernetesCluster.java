@@ -185,6 +185,13 @@ final class KubernetesCluster implements AutoCloseable {
         kubectl("--namespace=" + namespace, "wait", "--for=delete", "pods", "--all", "--timeout=3m");
     }
 
+    /** Ends all servers of a namespace at the same moment, without a shutdown, and has their pods created again. */
+    void crashAndRecreatePods(String namespace) {
+        control(List.of("signal", namespace, "STOP"), "");
+        kubectl("--namespace=" + namespace, "delete", "pods", "--all", "--wait=false");
+        control(List.of("signal", namespace, "KILL"), "");
+    }
+
     /** Drops all traffic between the present pods of a namespace and other pods. */
     void isolate(String namespace) {
         String addresses = kubectl("--namespace=" + namespace, "get", "pods", "--output=jsonpath={..status.podIP}")

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,10 +38,12 @@ final class KubernetesLifecycleIT extends OnKubernetes {
         reloadAndRestart();
         loseEast();
         failOver(Technique.STAND_INS);
+        restartAllSurvivors();
         changeWhileFailedOver();
         syncEastAndExpectItFenced();
         restore("east-0.1");
         assertOldStoreIsKept();
+        assertWestNeedsAnAnswerFromEastAgain();
     }
 
     @Test
@@ -248,6 +251,30 @@ final class KubernetesLifecycleIT extends OnKubernetes {
                 .isEqualTo("ORDERS");
         writer.awaitWrites();
         return apply;
+    }
+
+    /** East has no pods, so it cannot answer. A pod is ready only when its server runs. */
+    private void restartAllSurvivors() throws IOException {
+        String west = "--namespace=" + namespaceOf("west");
+        List<String> pods = podIds();
+        cluster.crashAndRecreatePods(namespaceOf("west"));
+        await().untilAsserted(() -> assertThat(podIds()).hasSameSizeAs(pods).doesNotContainAnyElementsOf(pods));
+        cluster.kubectl(west, "wait", "pods", "--all", "--for=condition=Ready", "--timeout=120s");
+        assertThat(EAST_PODS).allMatch(pod -> runsServer("west", pod + "-stand-in-0"));
+        writer.awaitWrites();
+        await().pollInSameThread()
+                .untilAsserted(
+                        () -> assertExit(ExitCode.OK, operator.run("verify", Operator.TOPOLOGY, "--allow-failover")));
+    }
+
+    private void assertWestNeedsAnAnswerFromEastAgain() {
+        assertThat(cluster.runInPod(namespaceOf("west"), "west-0", "cat /etc/stretchc/" + PodLayout.LOSS_RECORD)
+                        .lines())
+                .filteredOn(line -> line.contains("@east "))
+                .extracting(line -> line.substring(line.indexOf(' ')))
+                .as("the epochs of its loss and of its return")
+                .hasSize(2)
+                .satisfies(epochs -> assertThat(Set.copyOf(epochs)).hasSize(1));
     }
 
     /** The change must reach the stand-ins, too. Otherwise the next plan would not be empty. */

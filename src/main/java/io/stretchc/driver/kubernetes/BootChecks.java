@@ -4,7 +4,9 @@ import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.compile.AccountsArchive;
 import io.stretchc.compiler.compile.PodLayout;
 import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.driver.LostSites;
 import io.stretchc.driver.Witnesses;
 import io.stretchc.driver.kubernetes.ServersSecret.Entry;
 import io.stretchc.language.topology.KubernetesSettings.MirroredSites;
@@ -25,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>{@code apply} has given its pod a permit, which lasts for one start.
  *   <li>One of its {@link Witnesses} is running.
- *   <li>Every other site serves a record of lost servers that does not have it.
+ *   <li>Every other site serves a record of lost servers that does not have it. {@link LostSites} need not answer.
  * </ul>
  *
  * <p>The same script extracts the {@link AccountsArchive} first.
@@ -40,7 +42,7 @@ record BootChecks(
     static final String PERMIT = "/dev/shm/stretchc-permit";
 
     private static final String FUNCTIONS =
-            Witnesses.SHELL_FUNCTION + PackagedText.read("driver/kubernetes/boot-check.sh");
+            Witnesses.SHELL_FUNCTION + LostSites.SHELL_FUNCTIONS + PackagedText.read("driver/kubernetes/boot-check.sh");
 
     private static final String RECORD_FOOTER = "(end)";
 
@@ -49,13 +51,15 @@ record BootChecks(
         var record = new StringBuilder(recordHeader() + "\n");
         secret.losses().forEach((instance, epoch) -> record.append(formatLoss(instance, epoch) + "\n"));
         secret.setLossRecord(record + RECORD_FOOTER + "\n");
+        String sitesRecord =
+                record.toString().lines().filter(LostSites::isAboutSite).collect(Collectors.joining("\n"));
         secret.entries().forEach((pod, entry) -> {
             String extraction = secret.file(pod)
                     .filter(AccountsArchive::isMarked)
                     .map(file -> AccountsArchive.EXTRACT_SCRIPT)
                     .orElse("");
             if (secret.file(pod).isPresent() && isFencingEnabled && !needsNoWitness(entry)) {
-                findScript(entry).ifPresent(script -> secret.setBootCheck(pod, extraction + script));
+                findScript(entry, sitesRecord).ifPresent(script -> secret.setBootCheck(pod, extraction + script));
             } else if (extraction.isEmpty()) {
                 secret.removeBootCheck(pod);
             } else {
@@ -81,9 +85,10 @@ record BootChecks(
     }
 
     /** A server that the topology no longer has keeps the check that it had. */
-    private Optional<String> findScript(Entry entry) {
+    private Optional<String> findScript(Entry entry, String ownRecord) {
         return findServer(entry)
-                .flatMap(server -> Witnesses.of(server, cluster).map(witnesses -> toScript(server, entry, witnesses)));
+                .flatMap(server ->
+                        Witnesses.of(server, cluster).map(witnesses -> toScript(server, entry, witnesses, ownRecord)));
     }
 
     private Optional<ServerModel> findServer(Entry entry) {
@@ -92,7 +97,7 @@ record BootChecks(
                 .findFirst();
     }
 
-    private String toScript(ServerModel server, Entry entry, Witnesses witnesses) {
+    private String toScript(ServerModel server, Entry entry, Witnesses witnesses, String ownRecord) {
         // Mirrored sites count their epochs apart, so any record of the other one counts until a start removes it.
         long epoch = mirrored == null ? entry.epoch() : 0;
         String call = ShellWord.joinQuoted(
@@ -101,23 +106,30 @@ record BootChecks(
                 String.valueOf(epoch),
                 witnesses.toLines(),
                 listOtherSites(server));
+        String hostingSite = server.role() == Role.STAND_IN
+                ? LostSites.identifierOf(Objects.requireNonNull(server.declaredSite()))
+                : "";
         return FUNCTIONS
                 + "PERMIT=" + PERMIT + "\n"
                 + "LOSS_RECORD_PORT=" + PodLayout.LOSS_RECORD_PORT + "\n"
                 + "RECORD_HEADER=" + ShellWord.quote(recordHeader()) + "\n"
                 + "RECORD_FOOTER=" + ShellWord.quote(RECORD_FOOTER) + "\n"
+                + "OWN_RECORD=" + ShellWord.quote(ownRecord) + "\n"
+                + "HOSTING_SITE=" + ShellWord.quote(hostingSite) + "\n"
                 + call + "\n";
     }
 
     private String listOtherSites(ServerModel self) {
         if (mirrored != null) {
-            return String.join(" ", mirrored.otherHosts());
+            return LostSites.identifierOf(mirrored.otherSite()) + " " + String.join(" ", mirrored.otherHosts());
         }
         var hostsBySite = new TreeMap<SiteName, StringJoiner>();
         cluster.servers().stream()
                 .filter(other -> !Objects.equals(other.declaredSite(), self.declaredSite()))
                 .forEach(other -> hostsBySite
-                        .computeIfAbsent(Objects.requireNonNull(other.declaredSite()), site -> new StringJoiner(" "))
+                        .computeIfAbsent(
+                                Objects.requireNonNull(other.declaredSite()),
+                                site -> new StringJoiner(" ").add(LostSites.identifierOf(site)))
                         .add(other.host()));
         return hostsBySite.values().stream().map(StringJoiner::toString).collect(Collectors.joining("\n"));
     }

@@ -135,6 +135,7 @@ final class KubernetesDriver implements ServerRuntime {
                         Pod `%s` still has the configuration of another server, or of one that was declared lost. Create
                         a new plan, which fences it first.""", server.pod()));
             }
+            new PodFencing(hosts).recordReturns(server);
             if (server.workload().isStandby()
                     && objects.statefulSet(server.workload()).isEmpty()) {
                 Release release = Release.findNear(server, hosts);

@@ -33,7 +33,7 @@ record Pod(JsonNode json) {
         return !isTerminating() && status().path("state").has("running");
     }
 
-    /** Returns whether a probe shows that its server runs. Standby servers have no probes. */
+    /** Returns whether a probe shows that its server runs. */
     boolean isProvenReady() {
         JsonNode container = template().container();
         return (container.has("startupProbe") || container.has("readinessProbe"))

@@ -1,22 +1,25 @@
 package io.stretchc.driver.kubernetes;
 
+import io.stretchc.cluster.host.HostInventory;
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.driver.Fencing;
 import io.stretchc.driver.Fencing.Result;
 import io.stretchc.driver.HostException;
+import io.stretchc.driver.LostSites;
 import io.stretchc.driver.kubernetes.ServersSecret.Entry;
 import io.stretchc.driver.kubernetes.ServersSecret.Status;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.system.Threads;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.steps.HostAction.FenceServers.Cause;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 
 /**
@@ -24,7 +27,8 @@ import java.util.concurrent.Callable;
  * files, so the new pods keep waiting whatever it does. A node that returns stops its deleted pods.
  */
 record PodFencing(KubernetesHosts hosts) implements Fencing.Target {
-    private static final String NO_API = "The Kubernetes API of no site is reachable, so the loss cannot be recorded.";
+    private static final String NO_API =
+            "The Kubernetes API of no surviving site is reachable, so the loss cannot be recorded.";
 
     /** The boot check of a mirrored site takes any epoch above 0 as a loss. */
     private static final long PROMOTION_EPOCH = 1;
@@ -43,15 +47,56 @@ record PodFencing(KubernetesHosts hosts) implements Fencing.Target {
                 .allMatch(hosts::isLost);
     }
 
+    /** A site that is lost as a whole may answer and yet not work, so only {@link #fence} touches it. */
     @Override
     public void recordLoss(List<ServerLocation> servers, long epoch) throws HostException {
-        List<SiteInspection> sites = hosts.reachableSites();
+        HostInventory inventory = hosts.inventory();
+        List<SiteName> lostSites = new LostSites(hosts.cluster()).findLostWith(servers, inventory);
+        List<SiteInspection> sites = hosts.reachableSites().stream()
+                .filter(site -> !lostSites.contains(site.site().name()))
+                .filter(site -> !LostSites.isLost(site.site().name(), inventory))
+                .toList();
         if (sites.isEmpty()) {
             throw new HostException(NO_API);
         }
         var unused = recordInOtherSite(servers, epoch);
+        Map<String, Long> entries = toEntries(servers, epoch);
+        lostSites.forEach(site -> entries.put(LostSites.lossOf(site), epoch));
         for (SiteInspection site : sites) {
-            recordIn(site, servers, epoch, "stretchc.io/epoch=" + epoch);
+            recordLossIn(site, servers, entries, "stretchc.io/epoch=" + epoch);
+            hosts.refresh(site.site());
+        }
+    }
+
+    private static Map<String, Long> toEntries(List<ServerLocation> servers, long epoch) {
+        var entries = new TreeMap<String, Long>();
+        servers.forEach(server -> entries.put(server.instance(), epoch));
+        return entries;
+    }
+
+    /** Tells the surviving pods that the site of a server returns, before that server starts. */
+    void recordReturns(ServerPod starting) throws HostException {
+        LostSites.Returns returns =
+                new LostSites(hosts.cluster()).findReturns(starting.compiled().model(), hosts.inventory());
+        for (SiteInspection site : hosts.reachableSites()) {
+            List<ServerLocation> affected = site.occupants().stream()
+                    .filter(server -> returns.hosts().contains(server.host()))
+                    .toList();
+            if (affected.isEmpty()) {
+                continue;
+            }
+            site.site().update(secret -> secret.record(returns.entries()));
+            List<String> pods = findPodsWithBootCheck(site).stream()
+                    .filter(pod -> site.objects().secret().file(pod).isPresent())
+                    .filter(pod -> affected.stream()
+                            .anyMatch(server ->
+                                    SiteInspection.workloadOf(server).pod().equals(pod)))
+                    .toList();
+            publish(
+                    site,
+                    pods,
+                    returns.entries(),
+                    "stretchc.io/return=" + hosts.clock().now().toEpochMilli());
             hosts.refresh(site.site());
         }
     }
@@ -69,50 +114,54 @@ record PodFencing(KubernetesHosts hosts) implements Fencing.Target {
             return false;
         }
         // Its pods may have the annotation of an earlier loss with the same epoch.
-        recordIn(
+        recordLossIn(
                 inspection,
                 servers,
-                epoch,
+                toEntries(servers, epoch),
                 "stretchc.io/loss=" + hosts.clock().now().toEpochMilli());
         return true;
     }
 
-    private void recordIn(SiteInspection site, List<ServerLocation> servers, long epoch, String annotation)
+    private void recordLossIn(
+            SiteInspection site, List<ServerLocation> lost, Map<String, Long> entries, String annotation)
             throws HostException {
-        site.site().update(secret -> servers.forEach(server -> secret.recordLoss(server, epoch)));
-        publishRecord(site, servers, epoch, annotation);
+        site.site().update(secret -> secret.record(entries));
+        var pods = new ArrayList<>(findPodsWithBootCheck(site));
+        for (ServerLocation server : lost) {
+            pods.remove(ServerPod.of(server.server(), server.role(), hosts).pod());
+        }
+        publish(site, pods, entries, annotation);
+    }
+
+    private static List<String> findPodsWithBootCheck(SiteInspection site) {
+        return site.objects().pods().values().stream()
+                .filter(pod -> pod.isRunning() && pod.template().hasBootCheck())
+                .map(Pod::name)
+                .toList();
     }
 
     /**
-     * Makes the kubelets update the record that the pods serve, as any change of a pod does, and waits for that. A lost
-     * server that returned meanwhile would take an outdated record as evidence that it may start.
+     * Makes the kubelets update the record of the pods, as any change of a pod does, and waits for that. A server that
+     * restarted meanwhile would take an outdated record as evidence that it may start.
      */
-    private void publishRecord(SiteInspection site, List<ServerLocation> lost, long epoch, String annotation)
+    private static void publish(SiteInspection site, List<String> pods, Map<String, Long> entries, String annotation)
             throws HostException {
-        var lostPods = new HashSet<String>();
-        for (ServerLocation server : lost) {
-            lostPods.add(ServerPod.of(server.server(), server.role(), hosts).pod());
-        }
-        List<String> pods = site.objects().pods().values().stream()
-                .filter(pod -> pod.isRunning() && pod.template().hasBootCheck())
-                .map(Pod::name)
-                .filter(pod -> !lostPods.contains(pod))
-                .toList();
-        if (pods.isEmpty() || lost.isEmpty()) {
+        if (pods.isEmpty() || entries.isEmpty()) {
             return;
         }
+        List<String> lines = entries.entrySet().stream()
+                .map(entry -> BootChecks.formatLoss(entry.getKey(), entry.getValue()))
+                .toList();
         site.site().kubectl().annotate(pods.stream().map(pod -> "pod/" + pod).toList(), annotation);
         for (String pod : pods) {
             try {
-                site.site()
-                        .shell(pod)
-                        .awaitLossRecord(BootChecks.formatLoss(lost.get(0).instance(), epoch));
+                site.site().shell(pod).awaitLossRecord(lines);
             } catch (HostException e) {
                 String remedy = site.site().isMirrored()
                         ? "run " + site.site().kubectl().describe("delete", "pod", pod, "--wait=false")
                         : "name its server with `--lost` too";
                 throw new HostException(Messages.format(
-                                "A lost server could still start: pod `%s` is not known to serve the record of its loss.",
+                                "A lost server could still start: pod `%s` is not known to have the current record of losses.",
                                 pod)
                         + " " + e.getMessage() + " If its node is down, " + remedy + ".");
             }
@@ -133,11 +182,27 @@ record PodFencing(KubernetesHosts hosts) implements Fencing.Target {
                     .computeIfAbsent(server.site(), site -> new ArrayList<>())
                     .add(server);
         }
+        List<SiteName> lostSites = new LostSites(hosts.cluster()).findLostWith(locations, hosts.inventory());
         var results = new HashMap<ServerName, Result>();
         for (Map.Entry<KubernetesSite, List<ServerPod>> site : serversBySite.entrySet()) {
-            results.putAll(fenceIn(site.getKey(), site.getValue(), cause));
+            try {
+                results.putAll(fenceIn(site.getKey(), site.getValue(), cause));
+            } catch (HostException e) {
+                if (cause != Cause.FAILOVER
+                        || !lostSites.contains(site.getKey().name())
+                        || isAnySeenRunning(site.getKey(), site.getValue())) {
+                    throw e;
+                }
+                var failed = new Result.Impossible(e.getMessage());
+                site.getValue().forEach(server -> results.put(server.location().server(), failed));
+                hosts.refresh(site.getKey());
+            }
         }
         return results;
+    }
+
+    private boolean isAnySeenRunning(KubernetesSite site, List<ServerPod> servers) throws HostException {
+        return !findRunning(servers, hosts.inspection(site).objects()).isEmpty();
     }
 
     private Map<ServerName, Result> fenceIn(KubernetesSite site, List<ServerPod> servers, Cause cause)
@@ -158,9 +223,15 @@ record PodFencing(KubernetesHosts hosts) implements Fencing.Target {
                 .filter(server ->
                         objects.secret().entry(server.pod()).stream().allMatch(entry -> entry.is(server.location())))
                 .toList();
-        site.update(secret -> present.forEach(server -> removeFile(server, secret)));
+        Map<String, Long> losses = cause == Cause.FAILOVER ? hosts.losses() : Map.of();
+        site.update(secret -> {
+            secret.record(losses);
+            present.forEach(server -> removeFile(server, secret));
+        });
         List<ServerPod> running = switch (cause) {
             case FAILOVER -> List.of();
+            // A mirrored site may only have lost its link, and in lame duck mode it would serve its clients for
+            // minutes.
             case PROMOTION -> findRunning(present, objects);
             case RETURNED, PARTITIONED -> present;
         };
@@ -177,7 +248,6 @@ record PodFencing(KubernetesHosts hosts) implements Fencing.Target {
         secret.setEntry(server.pod(), Entry.of(server.location(), Status.FENCED, epoch));
     }
 
-    /** A mirrored site may only have lost its link, and in lame duck mode it would serve its clients for minutes. */
     private static List<ServerPod> findRunning(List<ServerPod> servers, KubernetesSite.Objects objects)
             throws HostException {
         List<Callable<Optional<ServerPod>>> probes = servers.stream()

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Runs shell scripts in the container of a pod. They need only BusyBox, and are sent as input because of secrets. */
 record PodShell(Kubectl kubectl, String pod) {
@@ -78,11 +79,14 @@ record PodShell(Kubectl kubectl, String pod) {
                 FILE_TIMEOUT);
     }
 
-    /** Waits until the record of lost servers that the pod serves to other sites has a line. */
-    void awaitLossRecord(String line) throws HostException {
+    /** Waits until the record of lost servers that the pod serves to other sites has these lines. */
+    void awaitLossRecord(List<String> lines) throws HostException {
+        String file = PodLayout.DIRECTORY + "/" + PodLayout.LOSS_RECORD;
         run(
-                "until grep -qsFx %s %s; do sleep 0.2; done"
-                        .formatted(ShellWord.quote(line), PodLayout.DIRECTORY + "/" + PodLayout.LOSS_RECORD),
+                lines.stream()
+                        .map(line ->
+                                "until grep -qsFx %s %s; do sleep 0.2; done".formatted(ShellWord.quote(line), file))
+                        .collect(Collectors.joining("\n")),
                 FILE_TIMEOUT);
     }
 

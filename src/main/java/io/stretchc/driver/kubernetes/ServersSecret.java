@@ -82,7 +82,7 @@ final class ServersSecret {
         }
     }
 
-    /** @param losses the epoch in which each server was last declared lost, by {@link ServerLocation#instance} */
+    /** @param losses the epoch in which each server was last declared lost, by {@link ServerLocation#instance}, and the entries of {@link LostSites} */
     private record State(
             @JsonProperty("format") int format,
             @JsonProperty(value = "pods", required = true) SortedMap<String, Entry> pods,
@@ -240,7 +240,8 @@ final class ServersSecret {
         state.losses().remove(server.instance());
     }
 
-    void recordLoss(ServerLocation server, long epoch) {
-        state.losses().put(server.instance(), epoch);
+    /** Adds entries to the record of lost servers. */
+    void record(Map<String, Long> epochs) {
+        state.losses().putAll(epochs);
     }
 }

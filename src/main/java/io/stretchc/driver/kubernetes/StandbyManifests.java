@@ -9,12 +9,13 @@ import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.compiler.resolve.Workload;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /**
  * Creates the objects of an arbiter or stand-in: a StatefulSet of one pod with a claim, and a headless Service. The pod
  * has the variables, certificates, resources, other containers and labels of a release. It does not match the release's
- * selector, so that neither clients nor the disruption budget see it.
+ * selector, so that its Service sends no clients there. The disruption budget selects it by name.
  *
  * @param release the StatefulSet to model it on
  */
@@ -122,16 +123,35 @@ record StandbyManifests(ServerModel server, PodLayout layout, StatefulSet releas
         return spec;
     }
 
-    /** The chart's probes fail while there is no meta leader, which is when a standby server is needed. */
+    /**
+     * The chart's probes would restart the container while there is no meta leader, which is when a standby server is
+     * needed. Readiness holds up nothing but evictions: neither the Service nor the driver waits for it.
+     */
     private ObjectNode container() {
         ObjectNode container = release.template().container().deepCopy();
         container.remove(List.of("startupProbe", "readinessProbe", "livenessProbe", "ports"));
+        container.set("readinessProbe", readinessProbe());
         container.setAll(JSON.<ObjectNode>valueToTree(layout.containerFields()));
         if (!release.template().importsVariablesOf(layout.variablesSecret())) {
             container.withArrayProperty("envFrom").add(JSON.<JsonNode>valueToTree(layout.variablesSource()));
         }
         container.set("volumeMounts", replaceVolume(container.path("volumeMounts"), PodLayout.volumeMount()));
         return container.put("image", image);
+    }
+
+    /** Passes once the server is a current peer. Without a monitoring port, it shows only that the server runs. */
+    private ObjectNode readinessProbe() {
+        ObjectNode probe = JSON.createObjectNode().put("periodSeconds", 5).put("timeoutSeconds", 5);
+        Integer port = server.ports().monitor();
+        if (port == null) {
+            probe.putObject("tcpSocket").put("port", server.ports().client());
+        } else {
+            String basePath = Objects.requireNonNullElse(server.monitoring().basePath(), "");
+            probe.putObject("httpGet")
+                    .put("path", ("/" + basePath + "/healthz").replaceAll("/+", "/"))
+                    .put("port", port);
+        }
+        return probe;
     }
 
     private static ArrayNode replaceVolume(JsonNode list, Map<String, Object> own) {

@@ -4,10 +4,13 @@ import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.driver.CompiledServer;
+import io.stretchc.driver.LostSites;
 import io.stretchc.driver.Witnesses;
 import io.stretchc.language.topology.SshSettings;
 import io.stretchc.platform.hash.Sha256;
 import io.stretchc.platform.template.PackagedText;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -21,8 +24,8 @@ record ServerSetup(ClusterModel cluster, boolean isFencingEnabled, SshSettings s
 
     static final String WITNESS_SEARCH = PackagedText.read("driver/ssh/greeting.sh") + "\n" + Witnesses.SHELL_FUNCTION;
 
-    private static final String BOOT_CHECK =
-            "#!/bin/sh\n" + WITNESS_SEARCH + "\n" + PackagedText.read("driver/ssh/boot-check.sh");
+    static final String BOOT_CHECK = "#!/bin/sh\n" + WITNESS_SEARCH + "\n" + LostSites.SHELL_FUNCTIONS + "\n"
+            + PackagedText.read("driver/ssh/boot-check.sh");
 
     private HostLayout layout() {
         return new HostLayout(cluster.name());
@@ -46,7 +49,8 @@ record ServerSetup(ClusterModel cluster, boolean isFencingEnabled, SshSettings s
                 server.model().role().title(),
                 HostLayout.storeOf(server),
                 String.valueOf(needsStore()),
-                String.valueOf(findWitnesses()));
+                String.valueOf(findWitnesses()),
+                listOtherSites());
         return Sha256.hex(
                 text.lines().filter(line -> !line.strip().startsWith("#")).collect(Collectors.joining("\n")));
     }
@@ -65,7 +69,8 @@ record ServerSetup(ClusterModel cluster, boolean isFencingEnabled, SshSettings s
                 .call("write_setting", "role", location.role().title())
                 .call("write_setting", "site", String.valueOf(server.model().declaredSite()))
                 .call("write_setting", "store", HostLayout.storeOf(server))
-                .call("write_setting", "hosts", listHosts());
+                .call("write_setting", "hosts", listHosts())
+                .call("write_setting", "other-sites", listOtherSites());
         findWitnesses()
                 .ifPresentOrElse(
                         witnesses -> script.call("write_setting", "witnesses", witnesses),
@@ -101,6 +106,18 @@ record ServerSetup(ClusterModel cluster, boolean isFencingEnabled, SshSettings s
     /** Lists the servers that let this one start after a boot; empty if it needs none. */
     Optional<String> findWitnesses() {
         return isFencingEnabled ? Witnesses.of(server.model(), cluster).map(Witnesses::toLines) : Optional.empty();
+    }
+
+    /** Lists the servers of the other sites, each after the name of its site. See {@link LostSites}. */
+    String listOtherSites() {
+        return cluster.all()
+                .filter(other -> other.isDeclared() && !other.role().votesOnly())
+                .filter(other ->
+                        !Objects.equals(other.declaredSite(), server.model().declaredSite()))
+                .map(other -> LostSites.identifierOf(Objects.requireNonNull(other.declaredSite())) + " "
+                        + new Witnesses(List.of(other)).toLines())
+                .sorted()
+                .collect(Collectors.joining());
     }
 
     String serverUnit() {

@@ -1,5 +1,5 @@
 # Succeeds if the server of a pod may start: check_evidence INSTANCE EPOCH WITNESSES OTHER_SITES. Each line of
-# OTHER_SITES has the hosts of one site.
+# OTHER_SITES has the name of one site, and its hosts.
 read_greeting() {
     timeout 3 nc "$1" "$2" </dev/null | head -n 1
 }
@@ -18,18 +18,19 @@ read_loss_record() {
     return 1
 }
 
-# Any other site can have recorded a failover, so all must answer.
+# Any other site can have recorded a failover, so all must answer, except those that this site knows to be lost. No
+# record names a stand-in: it is lost with HOSTING_SITE.
 ask_other_sites() {
-    while read -r hosts; do
+    while read -r site hosts; do
         [ -n "$hosts" ] || continue
         # The shell itself reports each `nc` that times out, which would bury the reason in the log of the pod.
-        record=$(read_loss_record $hosts 2>/dev/null) || {
+        if record=$(read_loss_record $hosts 2>/dev/null); then
+            if [ "$(read_epoch "$1" "$record")" -gt "$2" ] || is_site_lost "$HOSTING_SITE" "$record"; then
+                echo "This server was declared lost."
+                return 1
+            fi
+        elif ! is_site_lost "$site" "$OWN_RECORD"; then
             echo "No other server of this site is running, and another site does not answer on port $LOSS_RECORD_PORT."
-            return 1
-        }
-        lost_in=$(printf '%s\n' "$record" | while read -r name number; do [ "$name" != "$1" ] || echo "$number"; done)
-        if [ "${lost_in:-0}" -gt "$2" ]; then
-            echo "This server was declared lost."
             return 1
         fi
     done

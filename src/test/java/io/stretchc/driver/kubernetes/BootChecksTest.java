@@ -2,10 +2,16 @@ package io.stretchc.driver.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.compile.PodLayout;
+import io.stretchc.compiler.resolve.Role;
+import io.stretchc.driver.HostException;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.process.ProcessResult;
 import io.stretchc.platform.process.ProcessRunner;
 import io.stretchc.recovery.run.Driver.Outcome;
+import io.stretchc.recovery.steps.StartServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -89,6 +95,77 @@ class BootChecksTest {
     }
 
     @Test
+    void aSurvivorNeedsNoAnswerFromALostSiteUntilThatReturns() throws IOException {
+        for (int failover = 1; failover <= 2; failover++) {
+            declareLost("west");
+            assertThat(runCheck().isSuccess()).isTrue();
+
+            for (String server : List.of("west-0", "west-1", "west-2")) {
+                assertThat(cluster.rebuild(server)).isInstanceOf(Outcome.Acted.class);
+            }
+            assertWaits("another site does not answer");
+        }
+    }
+
+    @Test
+    void aSiteWhoseReplacementsServeIsNotLostWithItsOldNames() throws IOException {
+        declareLost("west");
+        var start =
+                new StartServer(new ServerName("west-0.1"), Role.REPLACEMENT, new SiteName("west"), /* blank= */ true);
+        assertThat(cluster.<Outcome>apply("failback", ExampleCluster.FIRST_LIMIT, driver -> driver.start(start)))
+                .isInstanceOf(Outcome.Acted.class);
+        declareLost("west");
+
+        assertWaits("another site does not answer");
+    }
+
+    @Test
+    void aSiteThatHasLostOnlySomeServersMustAnswer() throws IOException {
+        declareLost("west-1");
+
+        assertWaits("another site does not answer");
+    }
+
+    @Test
+    void aSurvivorBelievesALostSiteThatHasFailedOverInTurn() throws IOException {
+        kubernetes.cutOff("west");
+        declareLost("west");
+        var otherSide = new ExampleCluster();
+        var unused = otherSide.apply(
+                "failover", ExampleCluster.FIRST_LIMIT, driver -> driver.fence(ExampleCluster.failoverFromEast()));
+        serve(
+                WEST_RECORD,
+                Objects.requireNonNull(otherSide.kubernetes.secretOf("west").get(PodLayout.LOSS_RECORD)));
+
+        assertWaits("This server was declared lost");
+    }
+
+    @Test
+    void aStandInIsLostWithTheSiteThatHostsIt() throws IOException, HostException {
+        var standIn = new ServerLocation(new ServerName("west-0"), Role.STAND_IN, "west-0-stand-in.nats-east.svc");
+        String pod = "west-0-stand-in-0";
+        try (KubernetesHosts hosts = cluster.inspect(ExampleCluster.FIRST_LIMIT)) {
+            hosts.sites().get(0).update(secret -> {
+                secret.setEntry(pod, ServersSecret.Entry.of(standIn, ServersSecret.Status.STARTED, 0));
+                secret.setFile(pod, "");
+            });
+        }
+        serve(WEST_RECORD, recordOfWest());
+        assertThat(runCheckOf(pod).isSuccess()).isTrue();
+
+        kubernetes.cutOff("east");
+        declareLost("east");
+        serve(WEST_RECORD, recordOfWest());
+        assertThat(runCheckOf(pod).out()).contains("This server was declared lost");
+    }
+
+    private void declareLost(String servers) {
+        Outcome outcome = cluster.apply(
+                "failover", ExampleCluster.FIRST_LIMIT, driver -> driver.fence(ExampleCluster.failoverFrom(servers)));
+        assertThat(outcome).isInstanceOf(Outcome.Acted.class);
+    }
+
+    @Test
     void aPermitLastsForOneStart() throws IOException {
         Files.createFile(directory.resolve("permit"));
 
@@ -132,7 +209,11 @@ class BootChecksTest {
     }
 
     private ProcessResult runCheck() throws IOException {
-        String script = Objects.requireNonNull(kubernetes.secretOf("east").get("east-0.conf.check"));
+        return runCheckOf("east-0");
+    }
+
+    private ProcessResult runCheckOf(String pod) throws IOException {
+        String script = Objects.requireNonNull(kubernetes.secretOf("east").get(pod + ".conf.check"));
         Files.writeString(directory.resolve("check"), script.replace(BootChecks.PERMIT, "permit"));
         return new ProcessRunner(Map.of("PATH", directory + ":/usr/bin:/bin"))
                 .run(List.of("sh", "check"), directory, Duration.ofMinutes(1));

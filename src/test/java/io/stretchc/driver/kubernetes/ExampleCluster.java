@@ -8,14 +8,18 @@ import io.stretchc.compiler.compile.ConfigCompiler;
 import io.stretchc.compiler.compile.PodLayout;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.compiler.resolve.Role;
 import io.stretchc.driver.CallFaults;
 import io.stretchc.driver.ServerRuntime;
 import io.stretchc.driver.SimulatedServers;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.run.Driver.Outcome;
 import io.stretchc.recovery.steps.HostAction.FenceServers;
 import io.stretchc.recovery.steps.HostAction.PrepareServers;
+import io.stretchc.recovery.steps.StartServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -89,10 +93,24 @@ final class ExampleCluster implements SimulatedServers {
         return hosts;
     }
 
+    Outcome rebuild(String server) {
+        var start = new StartServer(
+                new ServerName(server),
+                Role.SERVER,
+                new SiteName(server.substring(0, server.indexOf('-'))),
+                /* blank= */ true);
+        return apply("failback", FIRST_LIMIT, driver -> driver.start(start));
+    }
+
     static FenceServers failoverFromEast() {
+        return failoverFrom("east");
+    }
+
+    /** Declares the servers lost whose names begin like this. */
+    static FenceServers failoverFrom(String prefix) {
         return new FenceServers(
                 topology(FIRST_LIMIT).backbone().servers().stream()
-                        .filter(server -> server.name().text().startsWith("east"))
+                        .filter(server -> server.name().text().startsWith(prefix))
                         .map(ServerLocation::of)
                         .toList(),
                 FenceServers.Cause.FAILOVER);

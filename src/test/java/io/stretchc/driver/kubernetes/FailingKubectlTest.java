@@ -2,6 +2,7 @@ package io.stretchc.driver.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.compiler.compile.PodLayout;
 import io.stretchc.driver.FailingCallsContract;
 import io.stretchc.driver.SimulatedServers;
 import io.stretchc.recovery.run.Driver.Outcome;
@@ -24,6 +25,48 @@ class FailingKubectlTest extends FailingCallsContract {
                 .isInstanceOf(Outcome.Failed.class)
                 .asString()
                 .contains("pod `west-1`");
+    }
+
+    @Test
+    void aLostSiteThatRejectsChangesStopsAFailoverOnlyWhileItsServersRun() {
+        var cluster = new ExampleCluster();
+        cluster.kubernetes.makeReadOnly("east");
+        assertThat(fenceEast(cluster)).isInstanceOf(Outcome.Failed.class);
+
+        cluster.kubernetes.crash("east");
+        assertThat(fenceEast(cluster))
+                .isInstanceOf(Outcome.Acted.class)
+                .asString()
+                .contains("`east-2` are not fenced yet", "database space exceeded");
+        assertThat(cluster.kubernetes.secretOf("west").get(PodLayout.LOSS_RECORD))
+                .contains("east-0 ");
+    }
+
+    @Test
+    void aLostSiteStartsOnlyWhenEverySurvivingPodKnowsOfItsReturn() {
+        var cluster = new ExampleCluster();
+        assertThat(fenceEast(cluster)).isInstanceOf(Outcome.Acted.class);
+        cluster.kubernetes.freezeFiles("west-1");
+
+        for (int attempt = 1; attempt <= 2; attempt++) {
+            assertThat(cluster.rebuild("east-0"))
+                    .isInstanceOf(Outcome.Failed.class)
+                    .asString()
+                    .contains("pod `west-1`");
+            assertThat(cluster.installedLimit("east-0")).isZero();
+        }
+    }
+
+    @Test
+    void aLostSiteDoesNotStartWhileTheSurvivorsCannotBeTold() {
+        var cluster = new ExampleCluster();
+        assertThat(fenceEast(cluster)).isInstanceOf(Outcome.Acted.class);
+        cluster.kubernetes.cutOff("west");
+
+        assertThat(cluster.rebuild("east-0"))
+                .isInstanceOf(Outcome.Failed.class)
+                .asString()
+                .contains("`west-0`");
     }
 
     private static Outcome fenceEast(ExampleCluster cluster) {

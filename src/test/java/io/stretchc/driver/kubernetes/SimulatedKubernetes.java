@@ -39,6 +39,7 @@ final class SimulatedKubernetes implements KubectlProcess, Clock {
     private final Map<String, ObjectNode> objects = new HashMap<>();
     private final Map<String, Container> containers = new HashMap<>();
     private final Set<String> unreachableSites = new HashSet<>();
+    private final Set<String> readOnlySites = new HashSet<>();
     private final Set<String> podsWithOutdatedFiles = new HashSet<>();
     private final Set<String> podsWithoutPermit = new HashSet<>();
     private final Set<String> podsStoppedAtOnce = new HashSet<>();
@@ -60,6 +61,11 @@ final class SimulatedKubernetes implements KubectlProcess, Clock {
 
     synchronized void cutOff(String site) {
         unreachableSites.add(site);
+    }
+
+    /** Lets the API of a site answer, but reject every change. */
+    synchronized void makeReadOnly(String site) {
+        readOnlySites.add(site);
     }
 
     /** Keeps the kubelet from updating the files of a pod, so that a script which waits for them does not end. */
@@ -120,6 +126,10 @@ final class SimulatedKubernetes implements KubectlProcess, Clock {
         }
         List<String> words =
                 command.stream().skip(1).filter(word -> !word.startsWith("--")).toList();
+        if (readOnlySites.stream().anyMatch(site -> command.contains("--context=" + site))
+                && !Set.of("get", "exec").contains(words.get(0))) {
+            return failure("etcdserver: mvcc: database space exceeded");
+        }
         Supplier<ProcessResult> call = words.get(0).equals("get") && !command.contains("--ignore-not-found")
                 ? () -> getOrReportMissing(words.subList(1, words.size()))
                 : () -> execute(words, input);

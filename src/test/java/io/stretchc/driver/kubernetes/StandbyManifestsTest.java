@@ -51,6 +51,17 @@ class StandbyManifestsTest {
     }
 
     @Test
+    void aProbeShowsWhetherTheServerServesButNoneRestartsItOrHidesItsAddress() {
+        JsonNode container = objects.at("/items/1/spec/template/spec/containers/0");
+
+        assertThat(container.at("/readinessProbe/httpGet/path").asText()).isEqualTo("/healthz");
+        assertThat(container.has("startupProbe") || container.has("livenessProbe"))
+                .isFalse();
+        assertThat(objects.at("/items/0/spec/publishNotReadyAddresses").asBoolean())
+                .isTrue();
+    }
+
+    @Test
     void everyPortOfTheServiceNamesItsProtocol() {
         assertThat(objects.at("/items/0/spec/ports")).isNotEmpty().allMatch(port -> port.has("appProtocol"));
     }

@@ -53,7 +53,7 @@ class ServerSetupTest {
         assertThat(adoption.dropIn().lines()).contains(dependency);
     }
 
-    private static ServerSetup setupOf(String name, Role role) {
+    static ServerSetup setupOf(String name, Role role) {
         CompiledServer server = CompiledServer.compileAll(CLUSTER, new ConfigCompiler(Topologies.templates())).stream()
                 .filter(compiled ->
                         compiled.location().equals(new ServerLocation(new ServerName(name), role, "127.0.0.1")))
