@@ -37,9 +37,10 @@ record HostFencing(SshHosts hosts) implements Fencing.Target {
     @Override
     public void recordLoss(List<ServerLocation> servers, long epoch) throws HostException {
         HostInventory inventory = hosts.inventory();
+        List<String> lostNames = new SiteRecords(hosts).namesOfLoss(servers, inventory);
         List<Boolean> recorded = hosts.forEachHost(inventory.hosts().keySet(), host -> {
             HostScript script = hosts.newScript();
-            servers.forEach(server -> script.call("record_loss", server.instance(), epoch));
+            lostNames.forEach(name -> script.call("record_loss", name, epoch));
             if (hasSurvivor(host, servers, inventory)) {
                 run(host, script, Deadlines.OPERATION);
                 return true;

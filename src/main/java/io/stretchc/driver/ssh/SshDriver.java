@@ -175,6 +175,7 @@ public final class SshDriver implements ServerRuntime {
             if (report.server(location).isUnmanaged() && report.server(location).isRunning()) {
                 return describeAlreadyRunning(location);
             }
+            new SiteRecords(hosts).recordBeforeStartOf(server.model());
             // A unit that was never adopted stays fenced, and the server gets one of the driver's.
             HostScript script =
                     hosts.newScript().set("plan", planId).call("lock_host").call("select_server", location.instance());
