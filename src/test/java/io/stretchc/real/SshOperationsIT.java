@@ -136,14 +136,10 @@ final class SshOperationsIT extends OnSystemdHosts {
 
         hosts.cutPower(SystemdHosts.concat(PARIS, MADRID));
         hosts.boot(MADRID);
-        Plan start = operator.planAndApply();
-
-        assertThat(start.scenario())
-                .isInstanceOfSatisfying(
-                        Scenario.Start.class,
-                        scenario -> assertThat(scenario.locations())
-                                .hasSize(6)
-                                .allMatch(server -> MADRID.contains(server.host())));
+        await("the survivors start by themselves")
+                .pollInSameThread()
+                .untilAsserted(
+                        () -> assertExit(ExitCode.OK, operator.run("verify", Operator.TOPOLOGY, "--allow-failover")));
 
         hosts.reinstall(PARIS);
         operator.planAndApply();
