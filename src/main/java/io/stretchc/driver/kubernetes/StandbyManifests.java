@@ -31,6 +31,9 @@ record StandbyManifests(ServerModel server, PodLayout layout, StatefulSet releas
 
     private static final Set<String> REPLACED_VOLUMES = Set.of(CHART_VOLUME, PodLayout.VOLUME);
 
+    /** As in the chart. The full check would fail for as long as one stream of a lost server cannot be repaired. */
+    private static final String HEALTH_CHECK = "/healthz?js-server-only=true";
+
     JsonNode toList() {
         ObjectNode list = JSON.createObjectNode().put("apiVersion", "v1").put("kind", "List");
         list.putArray("items").add(service()).add(statefulSet());
@@ -139,7 +142,7 @@ record StandbyManifests(ServerModel server, PodLayout layout, StatefulSet releas
         return container.put("image", image);
     }
 
-    /** Passes once the server is a current peer. Without a monitoring port, it shows only that the server runs. */
+    /** Without a monitoring port, it shows only that the server accepts connections. */
     private ObjectNode readinessProbe() {
         ObjectNode probe = JSON.createObjectNode().put("periodSeconds", 5).put("timeoutSeconds", 5);
         Integer port = server.ports().monitor();
@@ -148,7 +151,7 @@ record StandbyManifests(ServerModel server, PodLayout layout, StatefulSet releas
         } else {
             String basePath = Objects.requireNonNullElse(server.monitoring().basePath(), "");
             probe.putObject("httpGet")
-                    .put("path", ("/" + basePath + "/healthz").replaceAll("/+", "/"))
+                    .put("path", ("/" + basePath + HEALTH_CHECK).replaceAll("/+", "/"))
                     .put("port", port);
         }
         return probe;
