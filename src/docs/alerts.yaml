@@ -242,6 +242,13 @@ groups:
           summary: "{{ $value }} streams of {{ $labels.cluster }} have not been backed up for more than two days"
           description: Run `stretchc backup`. It lists any streams that it cannot back up.
 
+      - alert: JetStreamVolumeMayFill
+        expr: stretchc_store_volume_may_fill == 1
+        labels: { severity: warning }
+        annotations:
+          summary: "Store backups and old stores take space that {{ $labels.server }} of {{ $labels.cluster }} may need"
+          description: Run `stretchc status`. It lists them, and prints the command that plans their deletion.
+
       - alert: JetStreamMetaLeaderFlapping
         expr: sum by (cluster) (changes(stretchc_server_meta_leader[10m])) > 4
         labels: { severity: warning }

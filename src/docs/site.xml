@@ -58,6 +58,7 @@
       <item name="Plans" href="reference/plans.html"/>
       <item name="Safety checks" href="reference/safety-checks.html"/>
       <item name="Failover rules" href="reference/failover.html"/>
+      <item name="Kept stores" href="reference/kept-stores.html"/>
       <item name="Mirroring" href="reference/mirroring.html"/>
       <item name="Deletions in mirrored clusters" href="reference/mirrored-deletions.html"/>
       <item name="Plans without account credentials" href="reference/system-account.html"/>

@@ -28,6 +28,7 @@ enum OptionSection {
                             "--rejoin",
                             "--keep-stores",
                             "--remove-stale-peers",
+                            "--prune",
                             "--snapshot"),
             "apply",
                     Set.of(

@@ -15,7 +15,7 @@ import java.util.Optional;
  * The machines or pods on which a driver runs servers, for the duration of one command. Their inspection begins when
  * the object is created, and changes nothing.
  */
-public interface Hosts extends AutoCloseable {
+public interface Hosts extends ServerStore.Finder, AutoCloseable {
 
     /** The files of a server. */
     record ConfigurationSource(ServerName server, String path, ConfReader.IncludeSource files) {}

@@ -141,6 +141,11 @@ public record LocalStoreFiles(ServerName server, Path store, Path backupsDirecto
         } catch (IOException e) {
             throw failure(e);
         }
+        try {
+            new LocalKeptStoreFiles(store).recordMove(target);
+        } catch (IOException e) {
+            LOG.debug("Cannot record the place of {}; a full volume must still be released", backup);
+        }
         return Messages.escapeControls(target.toString());
     }
 
@@ -151,7 +156,7 @@ public record LocalStoreFiles(ServerName server, Path store, Path backupsDirecto
         delete(backup);
     }
 
-    private static HostException failure(IOException e) {
+    static HostException failure(IOException e) {
         String cause = Messages.sanitizeSentence(String.valueOf(e.getMessage()));
         boolean namesOnlyThePath = e instanceof FileSystemException fault && fault.getReason() == null;
         return new HostException(namesOnlyThePath ? "Cannot access " + cause + "." : cause + ".");

@@ -1,6 +1,9 @@
 package io.stretchc.driver;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.stretchc.cluster.host.KeptStore;
+import io.stretchc.driver.KeptStoreFiles.Directory;
+import io.stretchc.driver.KeptStoreFiles.Measurement;
 import io.stretchc.platform.process.ProcessResult;
 import io.stretchc.platform.template.PackagedText;
 import io.stretchc.platform.text.Messages;
@@ -13,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
@@ -22,7 +26,7 @@ import java.util.zip.GZIPInputStream;
  *
  * @param machine the name of the host or the pod
  */
-public record ShellStoreFiles(Shell shell, String machine, String store) implements StoreFiles {
+public record ShellStoreFiles(Shell shell, String machine, String store) implements StoreFiles, KeptStoreFiles {
     private static final String FUNCTIONS = PackagedText.read("driver/store.sh");
 
     /** No call handles more than a batch of content, so this holds for a store of any size. */
@@ -86,6 +90,44 @@ public record ShellStoreFiles(Shell shell, String machine, String store) impleme
         delete(backup + "/" + MARKER);
     }
 
+    @Override
+    public Optional<Measurement> measure(List<String> prefixes) throws HostException {
+        String output = run(call("measure_store", List.of(), prefixes));
+        try {
+            List<String[]> lines =
+                    decode(output).lines().map(line -> line.split("\t", -1)).toList();
+            return lines.isEmpty() ? Optional.empty() : Optional.of(parseMeasurement(lines));
+        } catch (IOException | IllegalArgumentException e) {
+            throw unreadableListing();
+        }
+    }
+
+    /** The first line has the volume, and each further one a directory. */
+    private Measurement parseMeasurement(List<String[]> lines) throws IOException {
+        if (lines.stream().anyMatch(fields -> fields.length != 4)) {
+            throw new IOException("unexpected line");
+        }
+        List<Directory> directories = lines.stream()
+                .skip(1)
+                .map(fields -> new Directory(
+                        fields[0],
+                        store + "/" + fields[0],
+                        Long.parseLong(fields[1]),
+                        Long.parseLong(fields[2]),
+                        Long.parseLong(fields[3]),
+                        /* isOnVolume= */ true))
+                .toList();
+        String[] volume = lines.get(0);
+        long blockBytes = Long.parseLong(volume[3]);
+        return new Measurement(
+                volume[0], Long.parseLong(volume[1]) * blockBytes, Long.parseLong(volume[2]) * blockBytes, directories);
+    }
+
+    @Override
+    public void prune(Directory directory, List<String> stores) throws HostException {
+        run(call("prune_directory", List.of(directory.name(), KeptStore.PARTIAL_SUFFIX), stores));
+    }
+
     private void runInBatches(String function, String directory, List<StoredFile> files, CopyProgress progress)
             throws HostException {
         long totalBytes = StoredFile.totalSize(files);
@@ -134,14 +176,24 @@ public record ShellStoreFiles(Shell shell, String machine, String store) impleme
         return result.out();
     }
 
-    /** A listing that was cut short must not pass for a small store. The checksum of gzip rules that out. */
     private Listing parseListing(String output) throws HostException {
+        try {
+            return parseLines(decode(output));
+        } catch (IOException | IllegalArgumentException e) {
+            throw unreadableListing();
+        }
+    }
+
+    /** A listing that was cut short must not pass for a small store. The checksum of gzip rules that out. */
+    private static String decode(String output) throws IOException {
         try (var text = new GZIPInputStream(
                 new ByteArrayInputStream(Base64.getMimeDecoder().decode(output)))) {
-            return parseLines(new String(text.readAllBytes(), StandardCharsets.UTF_8));
-        } catch (IOException | IllegalArgumentException e) {
-            throw new HostException("The list of the files in " + describe(".") + " is unreadable.");
+            return new String(text.readAllBytes(), StandardCharsets.UTF_8);
         }
+    }
+
+    private HostException unreadableListing() {
+        return new HostException("The list of the files in " + describe(".") + " is unreadable.");
     }
 
     private static Listing parseLines(String text) throws IOException {

@@ -4,6 +4,7 @@ import static io.stretchc.driver.StoreFiles.BACKUP_PREFIX;
 import static io.stretchc.driver.StoreFiles.DATA_DIRECTORY;
 import static io.stretchc.driver.StoreFiles.MARKER;
 
+import io.stretchc.cluster.host.KeptStore;
 import io.stretchc.driver.StoreFiles.Listing;
 import io.stretchc.driver.StoreFiles.StoredFile;
 import io.stretchc.language.topology.ServerName;
@@ -33,7 +34,7 @@ import org.slf4j.LoggerFactory;
 public record StoreBackups(ServerName server, StoreFiles store) {
     private static final Logger LOG = LoggerFactory.getLogger(StoreBackups.class);
     private static final String STORE = ".";
-    private static final String PARTIAL_SUFFIX = ".part";
+    private static final String PARTIAL_SUFFIX = KeptStore.PARTIAL_SUFFIX;
 
     /** A file is copied again if the server has rewritten it meanwhile. */
     private static final int MAX_COPY_ATTEMPTS = 3;

@@ -1,5 +1,6 @@
 package io.stretchc.driver;
 
+import io.stretchc.cluster.host.KeptStore;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.Driver.CopyProgress;
 import java.util.List;
@@ -14,7 +15,7 @@ public interface StoreFiles {
     String DATA_DIRECTORY = "jetstream";
 
     /** Begins the name of each backup. */
-    String BACKUP_PREFIX = "copy.";
+    String BACKUP_PREFIX = KeptStore.BACKUP_PREFIX;
 
     /** The file that marks a backup until it is independent of the store. It is younger than the backup's files. */
     String MARKER = "LINKED.txt";

@@ -22,6 +22,8 @@ import java.util.Objects;
  * sha256sum}.
  */
 record VerifiedCopy(Path source, Path target) {
+    static final String CHECKSUM_SUFFIX = ".sha256";
+
     void copy(List<StoredFile> files, CopyProgress progress) throws IOException {
         String name = String.valueOf(target.getFileName());
         Path partial = target.resolveSibling(name + ".part");
@@ -36,7 +38,7 @@ record VerifiedCopy(Path source, Path target) {
                 copiedBytes += file.size();
                 progress.update(copiedBytes, totalBytes);
             }
-            Path checksumFile = target.resolveSibling(name + ".sha256");
+            Path checksumFile = target.resolveSibling(name + CHECKSUM_SUFFIX);
             Files.deleteIfExists(checksumFile);
             Files.writeString(Files.createFile(checksumFile, OwnerOnly.file()), checksums);
             AtomicFile.rename(partial, target);

@@ -111,3 +111,72 @@ delete_path() {
     cd "$store"
     rm -rf "./${1:?}"
 }
+
+print_sizes() {
+    sizes=$(find "./$1" -type f -exec stat -c '%s %h' {} +) || exit
+    modified=$(stat -c %Y "./$1") || exit
+    printf '%s\n' "$sizes" | {
+        bytes=0 linked=0
+        while read -r size links; do
+            bytes=$((bytes + ${size:-0}))
+            [ "${links:-1}" = 1 ] || linked=$((linked + size))
+        done
+        printf '%s\t%s\t%s\t%s\n' "$1" "$bytes" "$linked" "$modified"
+    }
+}
+
+print_measurement() {
+    [ -e "$store" ] || return 0
+    cd "$store" || exit
+    device=$(stat -c %d .) || exit
+    stat -f -c "$device$tab%b$tab%a$tab%S" . || exit
+    for prefix; do
+        for name in "$prefix"*; do
+            [ ! -d "$name" ] || [ -L "$name" ] || print_sizes "$name" || exit
+        done
+    done
+}
+
+# measure_store PREFIX...
+measure_store() {
+    listing=$(print_measurement "$@")
+    printf %s "$listing" | gzip | base64
+}
+
+refuse() {
+    echo "$1" >&2
+    exit 1
+}
+
+# Prints the real paths of a data directory, and of the targets of its symbolic links, each with a final slash.
+print_used_paths() {
+    [ -e "$1" ] || return 0
+    find -L "$1" -maxdepth 4 -type d -exec sh -ec '
+        for path; do
+            [ ! -L "$path" ] && [ "$path" != "$0" ] || printf "%s/\n" "$(readlink -f "$path")"
+        done' "$1" {} +
+}
+
+# prune_directory NAME PARTIAL_SUFFIX STORE...
+prune_directory() {
+    name=$1
+    partial=${1%"$2"}$2
+    shift 2
+    cd "$store"
+    [ -d "$name" ] && [ ! -L "$name" ] || refuse "it is not a directory"
+    real=$(readlink -f "./$name")
+    for other; do
+        # find fails if a directory disappears while it is read.
+        data=$other/jetstream
+        used=$(print_used_paths "$data" 2>/dev/null) || used=$(print_used_paths "$data" 2>/dev/null) ||
+            used=$(print_used_paths "$data")
+        case $used in *"$real/"*) refuse "the store $other uses it" ;; esac
+    done
+    mounts=$(sed 's/\\040/ /g' /proc/self/mountinfo)
+    case $mounts in *" $real "* | *" $real/"*) refuse "a file system is mounted in it" ;; esac
+    if [ "$name" != "$partial" ]; then
+        [ ! -e "$partial" ] && [ ! -L "$partial" ] || refuse "$partial is in the way"
+        mv "./$name" "./$partial"
+    fi
+    rm -rf "./$partial"
+}

@@ -117,6 +117,8 @@ final class AlertsIT {
         assertAlerts("The status check fails", "stretchc_last_look_timestamp_seconds{cluster=\"STRETCH\"} 0");
         assertAlerts("The loss of a site is no longer tolerated", "stretchc_site_loss_survivable{site=\"us\"} 1+0x5 0");
         assertTroubleAlerts("Storage is nearly full", "servers", "storage_low");
+        assertAlerts(
+                "Store backups or old stores can fill a volume", "stretchc_store_volume_may_fill{server=\"us_1\"} 1");
         assertTroubleAlerts("Storage is full", "servers", "storage_full");
         assertTroubleAlerts("An account is near its storage limit", "servers", "account_low");
         assertAlerts("An account has expired or was deleted", "stretchc_account_usable{account_name=\"SHOP\"} 0");

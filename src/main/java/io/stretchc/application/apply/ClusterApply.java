@@ -2,6 +2,7 @@ package io.stretchc.application.apply;
 
 import io.stretchc.application.apply.PlanSelection.Decision;
 import io.stretchc.application.session.Console;
+import io.stretchc.application.session.LiveStores;
 import io.stretchc.application.session.LiveStreamContents;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.LocalCluster;
@@ -163,7 +164,10 @@ final class ClusterApply implements ApplyTarget {
         SortedSet<String> accounts = requiredAccounts();
         cluster.connectAccounts(accounts);
         LostServerCheck lostServers = probeLostServers();
-        if (!plan.needsRunningCluster() && takesLock() && !hosts.areLocalProcesses()) {
+        if (!plan.needsRunningCluster()
+                && takesLock()
+                && !hosts.areLocalProcesses()
+                && topology.localCluster().isEmpty()) {
             cluster.alsoCheck(hosts.lock());
         }
         hosts.checkStartIsSafe();
@@ -396,7 +400,8 @@ final class ClusterApply implements ApplyTarget {
         } catch (LocalServerException e) {
             throw labFailure(e);
         }
-        new StoreBackupCompletion(console, options, approved, driver()).run();
+        new StoreBackupCompletion(console, options, approved, driver())
+                .run(new LiveStores(console, topology), checked().snapshot(), source.file());
         reportOn(plan).printUnfencedServers(topology, source.file());
         if (!isStage) {
             reportOn(plan).printNextCommand(source.file());

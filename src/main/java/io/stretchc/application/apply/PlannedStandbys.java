@@ -2,6 +2,7 @@ package io.stretchc.application.apply;
 
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.Resources;
+import io.stretchc.cluster.host.KeptStore;
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.check.DerivedStandbys;
 import io.stretchc.compiler.compile.ConfigCompiler;
@@ -13,12 +14,14 @@ import io.stretchc.platform.system.AtomicFile;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
+import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Step;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The standby servers that a plan starts, stops or prepares although the topology does not declare them. */
@@ -43,11 +46,14 @@ final class PlannedStandbys {
     private static List<ServerModel> findStartedOrStopped(Plan plan, ResolvedTopology topology) {
         return new DerivedStandbys(topology, plan.version())
                 .all().stream()
-                        .filter(standby -> plan.steps().stream()
-                                .map(Step::action)
-                                .anyMatch(action -> action.role() == standby.role()
-                                        && standby.name().equals(action.server())))
+                        .filter(standby ->
+                                plan.steps().stream().map(Step::action).anyMatch(action -> actsOn(action, standby)))
                         .toList();
+    }
+
+    private static boolean actsOn(Action action, ServerModel standby) {
+        return (action.role() == standby.role() && standby.name().equals(action.server()))
+                || action.prunedStore().map(KeptStore::server).equals(Optional.of(ServerLocation.of(standby)));
     }
 
     /** Writes their configurations beside the compiled ones, as {@code stretchc arbiter} does. */

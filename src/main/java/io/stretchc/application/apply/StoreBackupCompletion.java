@@ -1,25 +1,42 @@
 package io.stretchc.application.apply;
 
 import io.stretchc.application.session.Console;
+import io.stretchc.application.session.LiveStores;
+import io.stretchc.cluster.host.StoreInventory;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.status.StoreAdvice;
 import io.stretchc.driver.ServerRuntime;
+import io.stretchc.driver.StoreInspection;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.run.CopyReporter;
 import io.stretchc.recovery.run.Driver.Outcome;
+import java.nio.file.Path;
+import java.util.List;
 
 /**
  * Does the part of a plan's store backups that takes time, after its last step. The cluster has recovered by then, so a
  * failure is only a warning.
  */
 record StoreBackupCompletion(Console console, ApplyOptions options, Plan plan, ServerRuntime driver) {
-    void run() {
+    /** Also warns of the volumes on which the backups take space that the servers may need. */
+    void run(LiveStores stores, ClusterSnapshot snapshot, Path topologyFile) {
         if (options.noCopies() || options.copiesMade()) {
             return;
         }
-        plan.steps().stream()
+        List<ServerName> servers = plan.steps().stream()
                 .flatMap(step -> step.action().serversToCopy().stream())
                 .distinct()
-                .forEach(this::complete);
+                .toList();
+        servers.forEach(this::complete);
+        if (servers.isEmpty() || !stores.areAccessible()) {
+            return;
+        }
+        StoreInventory inventory =
+                stores.inspectHostsOf(servers, snapshot, StoreInspection.Scope.BACKUPS_AND_OLD_STORES);
+        inventory.volumesAtRisk().forEach(volume -> console.say("Warning: " + volume.describeRisk()));
+        StoreAdvice.findNextStep(inventory, options.commandArguments(topologyFile))
+                .ifPresent(step -> console.say(step.text() + "\n  " + step.command()));
     }
 
     private void complete(ServerName server) {

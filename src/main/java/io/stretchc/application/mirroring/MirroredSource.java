@@ -41,6 +41,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /** Observes two mirrored clusters for the commands that change nothing. The connections stay open between observations. */
@@ -189,8 +190,13 @@ public final class MirroredSource implements AutoCloseable {
 
     /** Adds the ordinary status of each site to an observation. */
     public MirroredStatus statusOf(Observation observation) {
+        return statusOf(observation, (site, status) -> status);
+    }
+
+    /** Like {@link #statusOf(Observation)}, with an addition to the status of each site. */
+    public MirroredStatus statusOf(Observation observation, BiFunction<Site, ClusterStatus, ClusterStatus> addition) {
         var statuses = new TreeMap<SiteName, ClusterStatus>();
-        observation.sites().forEach(site -> statuses.put(site.name(), statusOf(site)));
+        observation.sites().forEach(site -> statuses.put(site.name(), addition.apply(site, statusOf(site))));
         List<MirroredStatus.Site> sites = topology.sites().stream()
                 .map(site -> new MirroredStatus.Site(
                         site,
@@ -208,7 +214,8 @@ public final class MirroredSource implements AutoCloseable {
                 topology.resolve(SiteView.ofServers(site)).backbone().servers());
     }
 
-    private String argumentsFor(SiteName site) {
+    /** Formats the topology file and the connection options, for a suggested command to one site. */
+    public String argumentsFor(SiteName site) {
         return DisplayedArgument.quote(file.name()) + connection.forSite(site).toArguments();
     }
 

@@ -2,6 +2,7 @@ package io.stretchc.cli.plan;
 
 import io.stretchc.application.plan.ConfigChangeGoal;
 import io.stretchc.application.plan.PlanCreator;
+import io.stretchc.application.plan.PruneGoal;
 import io.stretchc.application.session.Console;
 import io.stretchc.cli.common.UsageException;
 import io.stretchc.compiler.resolve.FailureScope;
@@ -46,6 +47,14 @@ final class PlanOverrides {
             description = "Spread replicas over sites and servers, and leaders over their preferred servers.")
     private boolean rebalances;
 
+    @Option(
+            names = "--prune",
+            paramLabel = "NAMES",
+            split = ",",
+            description =
+                    "Delete these store backups and old stores, as `status` names them; or those of a server; or `all`.")
+    private List<String> toPrune = List.of();
+
     /**
      * Returns the goals that the options request.
      *
@@ -70,6 +79,9 @@ final class PlanOverrides {
         }
         if (rebalances) {
             goals.add(PlanCreator.scenarioGoal(new Scenario.Rebalance()));
+        }
+        if (!toPrune.isEmpty()) {
+            goals.add(new PruneGoal(console, toPrune));
         }
         return goals;
     }

@@ -120,7 +120,12 @@ public final class StatusCommand extends AbstractCommand {
         }
         return source.compare(console, file, (topology, live) -> {
             ClusterSnapshot baseline = since.read(console, topology);
-            var context = new StatusContext(console, topology, baseline, source.clusterArguments(file));
+            var context = new StatusContext(
+                    console,
+                    topology,
+                    baseline,
+                    source.clusterArguments(file),
+                    source.isLive() ? new StoreStatus(file) : null);
             if (watchSeconds == null) {
                 return printOnce(context, live, backups);
             }
@@ -138,12 +143,13 @@ public final class StatusCommand extends AbstractCommand {
     private ExitCode runMirrored(Console console, MirroredFile file, @Nullable SavedStreams backups)
             throws QueryFault, CredentialsException {
         since.rejectFor(file);
+        var stores = new StoreStatus(file.name());
         try (var sites = new MirroredSource(console, source.connectionOptions.connection(), file)) {
             if (watchSeconds != null) {
-                return watch(console, watchSeconds, () -> observeAndRenderBoth(console, sites));
+                return watch(console, watchSeconds, () -> observeAndRenderBoth(console, sites, stores));
             }
             MirroredSource.Observation observation = sites.observe();
-            MirroredStatus status = sites.statusOf(observation);
+            MirroredStatus status = statusOf(sites, observation, stores);
             console.print(
                     format == Format.openmetrics
                             ? renderMetrics(status, observation, backups)
@@ -152,9 +158,21 @@ public final class StatusCommand extends AbstractCommand {
         }
     }
 
-    private String observeAndRenderBoth(Console console, MirroredSource sites) {
+    private static MirroredStatus statusOf(
+            MirroredSource sites, MirroredSource.Observation observation, StoreStatus stores) {
+        return sites.statusOf(
+                observation,
+                (site, status) -> stores.addTo(
+                        status,
+                        site.console(),
+                        site.topology(),
+                        site.survey().snapshot(),
+                        sites.argumentsFor(site.name())));
+    }
+
+    private String observeAndRenderBoth(Console console, MirroredSource sites, StoreStatus stores) {
         try {
-            return renderBoth(console, sites.statusOf(sites.observe()));
+            return renderBoth(console, statusOf(sites, sites.observe(), stores));
         } catch (QueryFault e) {
             return renderFailure("out of reach", e.getMessage());
         }
@@ -245,20 +263,23 @@ public final class StatusCommand extends AbstractCommand {
      *
      * @param baseline the snapshot of {@code --since}
      * @param clusterArguments the arguments for suggested commands to the same cluster
+     * @param stores null for a snapshot file, which has none
      */
     private record StatusContext(
             Console console,
             LiveTopology topology,
             @Nullable ClusterSnapshot baseline,
-            String clusterArguments) {
+            String clusterArguments,
+            @Nullable StoreStatus stores) {
         ClusterStatus status(Survey survey) {
             ClusterSnapshot snapshot = survey.snapshot();
             LiveTopology running = topology.withRunningGenerations(snapshot);
             Guidance guidance = RecommendationPresenter.guidance(console, running, snapshot, clusterArguments)
                     .withTopologyEdits(
                             ReplacementResolver.of(running.topology(), snapshot).notes());
-            return StatusReader.read(
+            ClusterStatus status = StatusReader.read(
                     running.withCurrentNames(snapshot).topology(), survey, baseline, clusterArguments, guidance);
+            return stores == null ? status : stores.addTo(status, console, running, snapshot, clusterArguments);
         }
     }
 

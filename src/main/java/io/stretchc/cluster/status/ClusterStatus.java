@@ -2,7 +2,11 @@ package io.stretchc.cluster.status;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.stretchc.cluster.host.StoreInventory;
+import io.stretchc.cluster.host.StoreVolume;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,4 +39,37 @@ public record ClusterStatus(
         @JsonProperty("split_brain") @Nullable SplitBrain splitBrain,
         @JsonProperty("accounts") List<AccountStatus> accounts,
         @JsonProperty("mirrors_and_sources") List<CopyStatus> copies,
-        @JsonIgnore Overview overview) {}
+        @JsonIgnore Overview overview,
+        @JsonIgnore StoreInventory stores) {
+    /** Returns this status with what the hosts keep, and with the warnings and the remedy that follow from it. */
+    public ClusterStatus withStores(StoreInventory inventory, String clusterArguments) {
+        List<String> risks = inventory.volumesAtRisk().stream()
+                .map(StoreVolume::describeRisk)
+                .toList();
+        var steps = new ArrayList<>(nextSteps);
+        if (!risks.isEmpty()) {
+            steps.removeIf(step -> step.kind() == NextStep.Kind.VERIFY);
+            steps.add(StoreAdvice.findNextStep(inventory, clusterArguments)
+                    .orElse(NextStep.manual(
+                            "Delete the listed directories that you no longer need, or enlarge the volume.")));
+        }
+        return new ClusterStatus(
+                cluster,
+                state,
+                headline,
+                meta,
+                sites,
+                servers,
+                streams,
+                undeclaredStreams,
+                streamProblems,
+                clusterProblems,
+                Stream.concat(risks.stream(), warnings.stream()).toList(),
+                steps,
+                splitBrain,
+                accounts,
+                copies,
+                overview,
+                inventory);
+    }
+}

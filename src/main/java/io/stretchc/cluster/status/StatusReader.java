@@ -1,5 +1,6 @@
 package io.stretchc.cluster.status;
 
+import io.stretchc.cluster.host.StoreInventory;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.DisplayedGaps;
 import io.stretchc.cluster.snapshot.Gap;
@@ -87,7 +88,8 @@ public final class StatusReader {
                 inputs.splitBrain(),
                 AccountStatus.of(context),
                 CopyStatus.of(context.snapshot()),
-                overview);
+                overview,
+                StoreInventory.NONE);
     }
 
     /**

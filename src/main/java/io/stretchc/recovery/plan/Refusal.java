@@ -73,6 +73,8 @@ public record Refusal(Reason reason, String problem, Remedy suggestedRemedy, Lis
 
     /** The kinds of reasons. */
     public enum Reason {
+        /** A name is not that of a store backup or an old store that a plan can delete. */
+        NOT_PRUNABLE,
         /** The topology has no such site. */
         UNKNOWN_SITE,
         /** The snapshot is of another cluster, or of more than one. */

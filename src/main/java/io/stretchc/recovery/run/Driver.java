@@ -1,5 +1,6 @@
 package io.stretchc.recovery.run;
 
+import io.stretchc.cluster.host.KeptStore;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
@@ -104,6 +105,11 @@ public interface Driver {
     /** Stops servers and keeps them from starting. Only plans for a driver with hosts have this step. */
     default Outcome fence(FenceServers action) {
         return new Outcome.Failed("This driver cannot fence servers.");
+    }
+
+    /** Deletes a store backup or an old store. Does nothing if it no longer exists. */
+    default Outcome prune(KeptStore store) {
+        return new Outcome.Failed("This driver cannot delete store backups.");
     }
 
     /** Reboots a host once for each plan, and starts its servers. Only plans for the SSH driver have this step. */

@@ -2,6 +2,7 @@ package io.stretchc.recovery.steps;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import io.stretchc.cluster.host.KeptStore;
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.json.Stored;
@@ -56,6 +57,25 @@ public sealed interface HostAction extends Action {
         @Override
         public Optional<ServerVersion> preparedVersion() {
             return Optional.of(version);
+        }
+    }
+
+    /** Deletes a store backup or an old store, provided that it is still the one that the plan saw. */
+    @JsonTypeName("prune_store")
+    record PruneStore(@JsonProperty("store") KeptStore store) implements HostAction {
+        @Override
+        public Optional<KeptStore> prunedStore() {
+            return Optional.of(store);
+        }
+
+        @Override
+        public String title() {
+            return "Delete " + store.kind().title() + " " + store.id();
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.pruneStore(this);
         }
     }
 

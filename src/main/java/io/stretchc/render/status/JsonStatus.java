@@ -40,7 +40,8 @@ public final class JsonStatus {
             @JsonProperty("troubles") List<Problem> streamProblems,
             @JsonProperty("warnings") List<String> warnings,
             @JsonProperty("next") List<NextStep> next,
-            @JsonProperty("split_brain") Optional<SplitBrain> splitBrain) {}
+            @JsonProperty("split_brain") Optional<SplitBrain> splitBrain,
+            @JsonProperty("stores") Optional<JsonStores> stores) {}
 
     private record ServerJson(
             @JsonProperty("name") ServerName name,
@@ -86,7 +87,8 @@ public final class JsonStatus {
                 status.streamProblems(),
                 status.warnings(),
                 status.nextSteps(),
-                Optional.ofNullable(status.splitBrain()));
+                Optional.ofNullable(status.splitBrain()),
+                JsonStores.of(status.stores()));
     }
 
     /** Renders the document for a cluster that could not be observed. */

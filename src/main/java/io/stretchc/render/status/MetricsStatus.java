@@ -3,6 +3,10 @@ package io.stretchc.render.status;
 import static io.stretchc.render.status.Exposition.oneIf;
 
 import io.stretchc.change.survival.FaultTolerance;
+import io.stretchc.cluster.host.KeptStore;
+import io.stretchc.cluster.host.ServerLocation;
+import io.stretchc.cluster.host.StoreInventory;
+import io.stretchc.cluster.host.StoreVolume;
 import io.stretchc.cluster.snapshot.AccountState;
 import io.stretchc.cluster.snapshot.OriginProgress;
 import io.stretchc.cluster.snapshot.ServerState.JetStream;
@@ -86,6 +90,7 @@ public final class MetricsStatus {
         addCopies(status.copies());
         addProblemCounts(status);
         addFaultTolerance(faultTolerance);
+        addStores(status.stores());
     }
 
     /** Adds what is known of a cluster of which no server is reachable. */
@@ -240,6 +245,34 @@ public final class MetricsStatus {
         faultTolerance
                 .sites()
                 .forEach((site, survives) -> gauge.addSample(oneIf(survives), new Label("site", site.text())));
+    }
+
+    private void addStores(StoreInventory stores) {
+        if (stores.equals(StoreInventory.NONE)) {
+            return;
+        }
+        beginGauge(
+                        "hosts_with_unknown_stores",
+                        "Number of hosts whose store backups and old stores could not be listed.")
+                .addSample(stores.uninspected().size());
+        for (StoreVolume volume : stores.volumes()) {
+            for (ServerLocation server : volume.servers()) {
+                var host = new Label("host", server.host());
+                var name = new Label("server", server.instance());
+                beginGauge(
+                                "store_volume_may_fill",
+                                "1 if store backups and old stores take space that the server may need.")
+                        .addSample(oneIf(volume.mayFill()), host, name);
+                for (KeptStore.Kind kind : KeptStore.Kind.values()) {
+                    long bytes = stores.keptStores().stream()
+                            .filter(kept -> kept.server().equals(server) && kept.kind() == kind)
+                            .mapToLong(KeptStore::bytes)
+                            .sum();
+                    beginGauge("kept_store_bytes", "Size of the server's store backups, old stores or unused store.")
+                            .addSample(bytes, host, name, new Label("kind", JsonResult.word(kind)));
+                }
+            }
+        }
     }
 
     void addBackupTimes(SortedMap<StreamId, Instant> backedUpUntil) {

@@ -52,6 +52,12 @@ public record TextMirroredStatus(Screen screen, TextStatus.Layout layout) {
                 text.renderList("Problems:", describe(mirroring, Severity.ERROR)),
                 text.renderList("Warnings:", describe(mirroring, Severity.WARNING)),
                 siteDetails,
+                status.sites().stream()
+                        .flatMap(site -> Stream.ofNullable(site.status()))
+                        .filter(site -> !hasDetails(site))
+                        .map(site -> text.renderStores(site.stores()))
+                        .distinct()
+                        .collect(Collectors.joining()),
                 text.renderNextSteps(status.nextSteps()));
     }
 

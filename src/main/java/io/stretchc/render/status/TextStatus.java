@@ -1,5 +1,7 @@
 package io.stretchc.render.status;
 
+import io.stretchc.cluster.host.KeptStore;
+import io.stretchc.cluster.host.StoreInventory;
 import io.stretchc.cluster.status.ClusterStatus;
 import io.stretchc.cluster.status.Health;
 import io.stretchc.cluster.status.MetaStatus;
@@ -10,11 +12,13 @@ import io.stretchc.cluster.status.ServerStatus;
 import io.stretchc.cluster.status.StreamStatus;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.platform.text.ByteCounts;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.render.FindingGroup;
 import io.stretchc.render.Grouping;
 import io.stretchc.render.Screen;
 import io.stretchc.render.TextLines;
+import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -66,8 +70,29 @@ public record TextStatus(Screen screen, Layout layout) {
                 layout == Layout.WIDE ? tables.renderServers(status.servers()) : "",
                 tables.renderStreams(listed) + renderOmitted(streams, listed.size()),
                 renderList("Stream details:", describeFurtherProblems(overview.streams())),
+                renderStores(status.stores()),
                 renderList("Expected until failback:", overview.intended()),
                 renderList("Warnings:", status.warnings()));
+    }
+
+    /** Lists the largest store backups and old stores, and the hosts of which they are unknown. */
+    String renderStores(StoreInventory stores) {
+        List<KeptStore> all = stores.keptStores();
+        List<KeptStore> listed = all.stream()
+                .sorted(Comparator.comparingLong(KeptStore::bytes).reversed())
+                .limit(layout == Layout.WIDE ? all.size() : MAX_LIST_ITEMS)
+                .toList();
+        String total = ByteCounts.formatMegabytes(
+                all.stream().mapToLong(KeptStore::bytes).sum());
+        String omitted = listed.size() == all.size()
+                ? ""
+                : wrap(
+                        "",
+                        "  ",
+                        "and " + (all.size() - listed.size()) + " more (" + total + " in total); `--wide` lists all");
+        return new TextStatusTables(screen).renderKeptStores(listed, layout)
+                + omitted
+                + stores.describeGaps().map(gaps -> wrap("", "  ", gaps)).orElse("");
     }
 
     private String renderSummary(ClusterStatus status, String impact) {

@@ -1,5 +1,6 @@
 package io.stretchc.render.status;
 
+import io.stretchc.cluster.host.KeptStore;
 import io.stretchc.cluster.status.DisplayedNames;
 import io.stretchc.cluster.status.ServerStatus;
 import io.stretchc.cluster.status.SiteOverview;
@@ -7,6 +8,7 @@ import io.stretchc.cluster.status.SplitBrain;
 import io.stretchc.cluster.status.StreamStatus;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.platform.json.JsonResult;
+import io.stretchc.platform.text.ByteCounts;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.render.Screen;
 import io.stretchc.render.TextTable;
@@ -52,6 +54,20 @@ record TextStatusTables(Screen screen) {
                     stream.upReplicas() + "/" + (stream.replicas() == 0 ? "?" : Integer.toString(stream.replicas())),
                     stream.writable().title(),
                     String.join("; ", stream.details()));
+        }
+        return table.hasBody() ? table.render("") : "";
+    }
+
+    /** Returns an empty string if there are none. */
+    String renderKeptStores(List<KeptStore> stores, TextStatus.Layout layout) {
+        boolean isWide = layout == TextStatus.Layout.WIDE;
+        TextTable table = screen.newTable().addRow("KEPT ON DISK", "KIND", "SIZE", isWide ? "PATH" : "");
+        for (KeptStore store : stores) {
+            table.addRow(
+                    Messages.escapeControls(store.id()),
+                    store.kind().title(),
+                    ByteCounts.formatMegabytes(store.bytes()),
+                    isWide ? Messages.escapeControls(store.server().host() + ":" + store.path()) : "");
         }
         return table.hasBody() ? table.render("") : "";
     }

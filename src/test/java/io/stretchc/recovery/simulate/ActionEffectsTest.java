@@ -2,6 +2,7 @@ package io.stretchc.recovery.simulate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.cluster.host.KeptStore;
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
@@ -10,6 +11,7 @@ import io.stretchc.recovery.plan.PlannedScenario;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ConsumerAction;
 import io.stretchc.recovery.steps.DeleteStream;
+import io.stretchc.recovery.steps.HostAction;
 import io.stretchc.recovery.steps.HostAction.FenceServers;
 import io.stretchc.recovery.steps.HostAction.PrepareServers;
 import io.stretchc.recovery.steps.MoveConsumerLeaders;
@@ -164,6 +166,7 @@ class ActionEffectsTest {
         var absent = List.of(new ServerLocation(new ServerName("absent"), Role.SERVER, "host"));
         return Stream.of(
                 new PrepareServers(absent, world.version(), /* isFirstDeployment= */ false),
+                new HostAction.PruneStore(new KeptStore(absent.get(0), "set-aside.1", "/store/set-aside.1", 1, 1)),
                 new FenceServers(absent, FenceServers.Cause.RETURNED),
                 new ConsumerAction.CreateConsumer(stream, "worker", List.of()),
                 new ConsumerAction.EditConsumer(stream, "worker", List.of()),

@@ -3,11 +3,16 @@ package io.stretchc.render.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.change.survival.FaultTolerance;
+import io.stretchc.cluster.host.KeptStore;
+import io.stretchc.cluster.host.ServerLocation;
+import io.stretchc.cluster.host.StoreInventory;
+import io.stretchc.cluster.host.StoreVolume;
 import io.stretchc.cluster.snapshot.AccountState;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.ServerState.JetStream;
 import io.stretchc.cluster.snapshot.ServerState.RoundTrip;
 import io.stretchc.cluster.status.ClusterFixture;
+import io.stretchc.compiler.resolve.Role;
 import io.stretchc.golden.GoldenFile;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.mirroring.StatusFixture;
@@ -33,9 +38,24 @@ final class MetricsStatusTest {
     private static final Pattern SAMPLE =
             Pattern.compile("([a-z_]+)\\{([a-z_]+=\"(?:[^\"\\\\\\n]|\\\\[\\\\\"n])*\",?)+} -?\\d+(\\.\\d+)?");
 
+    private static final ServerLocation US_1 = new ServerLocation(new ServerName("us_1"), Role.SERVER, "h1");
+    private static final StoreInventory STORES = new StoreInventory(
+            List.of(new StoreVolume(List.of(US_1), 640_000_000, 0, 320_000_000, 600_000_000, 320_000_000, 0)),
+            List.of(new KeptStore(US_1, "set-aside.1", "/data/set-aside.1", 320_000_000, 1)),
+            new TreeMap<>(Map.of("h2", "It is down.")));
+
+    @Test
+    void keptStoresHaveTheirSizesAndTheRiskForTheirVolume() {
+        assertThat(renderMetrics(ClusterFixture.healthy()).lines())
+                .contains(
+                        "stretchc_kept_store_bytes{cluster=\"STRETCH\",host=\"h1\",server=\"us_1\",kind=\"old_store\"} 320000000",
+                        "stretchc_store_volume_may_fill{cluster=\"STRETCH\",host=\"h1\",server=\"us_1\"} 1",
+                        "stretchc_hosts_with_unknown_stores{cluster=\"STRETCH\"} 1");
+    }
+
     private static String renderMetrics(ClusterFixture world) {
         return MetricsStatus.render(
-                world.status(),
+                world.status().withStores(STORES, "prod.yaml"),
                 FaultTolerance.of(ClusterFixture.TOPOLOGY, world.snapshot()),
                 new TreeMap<>(Map.of(new StreamId("APP", "foo"), Instant.EPOCH)),
                 Instant.ofEpochSecond(1_000_000_000));

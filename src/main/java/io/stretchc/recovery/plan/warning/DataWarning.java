@@ -1,6 +1,8 @@
 package io.stretchc.recovery.plan.warning;
 
 import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.ByteCounts;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
@@ -50,6 +52,32 @@ public sealed interface DataWarning extends PlanWarning {
             return Messages.format("""
                 Stream `%s` will no longer store all messages on %s. Publishers get an error unless another stream
                 covers these subjects.""", stream, subjects);
+        }
+    }
+
+    /** A volume is too small for a backup and the limit of its server, or else was not measured. */
+    record BackupMayFillVolume(ServerName server, long backupBytes, boolean isMeasured) implements DataWarning {
+        @Override
+        public String text() {
+            return Messages.format(
+                    """
+                    The store backup of `%s` can fill its volume, which stops JetStream there. It keeps up to %s that
+                    nats-server does not count, and %s. Delete it with `plan --prune` once you have checked the
+                    streams, or apply with `--no-copy-stores`.""",
+                    server,
+                    ByteCounts.formatMegabytes(backupBytes),
+                    isMeasured
+                            ? "the volume has no room for both that and `max_file_store`"
+                            : "the free space could not be checked");
+        }
+    }
+
+    record KeptStoresDeleted() implements DataWarning {
+        @Override
+        public String text() {
+            return Messages.joinLines("""
+                These directories may have the only copy of messages that a failover lost. Extract what you need with
+                `stretchc salvage` before you apply this plan.""");
         }
     }
 
