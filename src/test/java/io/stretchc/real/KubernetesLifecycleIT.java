@@ -323,8 +323,12 @@ final class KubernetesLifecycleIT extends OnKubernetes {
         operator.assertFilesHaveNoSecrets();
     }
 
-    private void assertOldStoreIsKept() {
+    private void assertOldStoreIsKept() throws IOException {
         assertThat(cluster.runInPod(namespaceOf("east"), "east-0", "ls /data/set-aside.*/jetstream/APP/streams"))
                 .isEqualTo("ORDERS");
+        KeptStores.assertPlanDeletesWhatStatusLists(operator, "west-0");
+        assertThat(cluster.runInPod(namespaceOf("west"), "west-0", "ls /data"))
+                .contains("jetstream")
+                .doesNotContain("copy.");
     }
 }

@@ -141,6 +141,10 @@ final class SshLifecycleIT extends OnSystemdHosts {
         assertThat(hosts.run("h4", "ls /var/lib/nats/madrid_1/copy.*/jetstream/APP/streams"))
                 .isEqualTo("ORDERS");
         writer.awaitWrites();
+        KeptStores.assertPlanDeletesWhatStatusLists(operator, "madrid_1");
+        assertThat(hosts.run("h4", "ls /var/lib/nats/madrid_1"))
+                .contains("jetstream")
+                .doesNotContain("copy.");
     }
 
     private void bootLostSiteBehindAPartition() throws IOException {

@@ -3,6 +3,7 @@ package io.stretchc.application.apply;
 import static io.stretchc.recovery.steps.Trait.NEEDS_DRIVER;
 
 import io.stretchc.application.session.Console;
+import io.stretchc.application.session.LiveStores;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.PlanFile;
 import io.stretchc.binary.BinaryException;
@@ -17,6 +18,7 @@ import io.stretchc.driver.Binaries;
 import io.stretchc.driver.CommandDriver;
 import io.stretchc.driver.ManualDriver;
 import io.stretchc.driver.ProcessDriver;
+import io.stretchc.driver.PruningDriver;
 import io.stretchc.driver.ServerRuntime;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.language.topology.Lifecycle;
@@ -127,6 +129,9 @@ record DriverFactory(
     }
 
     private ServerRuntime chooseDriver(EmptyStores emptyStores) throws ApplyFailure {
+        if (plan.steps().stream().anyMatch(step -> step.action().prunedStore().isPresent())) {
+            return new PruningDriver(new LiveStores(console, topology).finder());
+        }
         var renderer =
                 new ManualStepRenderer(console, options, topology.topology().backbone(), plan.version());
         var manualDriver = new ManualDriver(

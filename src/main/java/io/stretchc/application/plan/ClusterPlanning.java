@@ -2,9 +2,11 @@ package io.stretchc.application.plan;
 
 import io.stretchc.application.session.CommandExitException;
 import io.stretchc.application.session.Console;
+import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.LiveAccounts;
 import io.stretchc.application.session.LiveHosts;
 import io.stretchc.application.session.LiveSource;
+import io.stretchc.application.session.LiveStores;
 import io.stretchc.application.session.LiveStreamContents;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.LostServerCheck;
@@ -16,6 +18,7 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.driver.StoreInspection;
 import io.stretchc.language.diag.StretchcException;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.nats.ClusterConnectionSettings;
@@ -131,6 +134,22 @@ final class ClusterPlanning {
         }
     }
 
+    /** Plans a goal that needs the stores, but not the cluster. */
+    static Result planFromStores(
+            Console console, PlanRequest request, PlanVerifier verifier, LiveTopology topology, PlanCreator.Goal goal) {
+        if (request.snapshot() != null) {
+            throw new CommandExitException(
+                    ExitCode.USAGE, "--prune needs the hosts, so it cannot be used with --snapshot");
+        }
+        PlanInput input = new ClusterPlanning(console, request, verifier, topology, null, null)
+                .inputFor(
+                        topology.topology(),
+                        ClusterSnapshot.ofStoppedCluster(topology.topology().backbone()));
+        return new Result(
+                input,
+                LiveStores.withHosts(console, topology, request.file(), inspected -> goal.plan(inspected, input)));
+    }
+
     PlanInput observe() throws QueryFault, CredentialsException {
         return observation == null ? observeNow() : observation.get();
     }
@@ -180,9 +199,23 @@ final class ClusterPlanning {
         if (stillAlive.isPresent()) {
             throw new LostServersRunException(stillAlive.get());
         }
-        PlanResult counted = countAffectedMessages(planned, input);
+        PlanResult counted = countAffectedMessages(warnOfStoreBackups(planned, input), input);
         console.showActivity("Simulating the plan");
         return new Result(input, verifier.verify(input, counted));
+    }
+
+    private PlanResult.Planned warnOfStoreBackups(PlanResult.Planned planned, PlanInput input) {
+        var stores = new LiveStores(console, topology);
+        if (!stores.areAccessible()) {
+            return planned;
+        }
+        return new StoreBackupWarnings(
+                        input.snapshot(),
+                        servers -> request.snapshot() != null
+                                ? List.of()
+                                : stores.inspectHostsOf(servers, input.snapshot(), StoreInspection.Scope.VOLUMES)
+                                        .volumes())
+                .addTo(planned);
     }
 
     /** Replaces the planner's upper bounds by what the live streams hold. */

@@ -94,6 +94,11 @@ public final class PlanCreator {
             return false;
         }
 
+        /** Returns whether the goal is planned from the files of the stores, without observing the cluster. */
+        default boolean needsOnlyStores() {
+            return false;
+        }
+
         /** Returns what the operator has said about unreachable servers, if they leave the scenario to stretchc. */
         default Optional<RecommendationPresenter.Answers> findAnswers() {
             return Optional.empty();
@@ -257,6 +262,9 @@ public final class PlanCreator {
         LiveTopology topology = isLive
                 ? LiveTopology.load(request.file(), console, request.connection())
                 : LiveTopology.load(request.file(), console);
+        if (goal.needsOnlyStores()) {
+            return complete(goal, topology, ClusterPlanning.planFromStores(console, request, verifier, topology, goal));
+        }
         if (!isLive || !LiveHosts.areUsedBy(topology)) {
             ClusterPlanning cluster = new ClusterPlanning(console, request, verifier, topology, technique, backups)
                     .atRunningGenerations(goal);

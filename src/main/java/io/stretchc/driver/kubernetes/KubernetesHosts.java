@@ -17,6 +17,7 @@ import io.stretchc.driver.CompiledServer;
 import io.stretchc.driver.HostException;
 import io.stretchc.driver.Hosts;
 import io.stretchc.driver.ServerRuntime;
+import io.stretchc.driver.ServerStore;
 import io.stretchc.language.topology.KubernetesSettings;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
@@ -264,6 +265,11 @@ public final class KubernetesHosts implements Hosts {
                 .filter(server -> site.site().servers().stream()
                         .anyMatch(declared -> declared.location().equals(server)))
                 .toList();
+    }
+
+    @Override
+    public List<ServerStore> findStores(String host) throws HostException {
+        return new PodStores(this).findStores(host);
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.stretchc.driver.CompiledServer;
 import io.stretchc.driver.HostException;
 import io.stretchc.driver.Hosts;
 import io.stretchc.driver.ServerRuntime;
+import io.stretchc.driver.ServerStore;
 import io.stretchc.language.diag.StretchcException;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SshSettings;
@@ -343,6 +344,11 @@ public final class SshHosts implements Hosts {
     @Override
     public boolean isPartitioned(ServerLocation server) throws HostException {
         return new ReturnChecks(this).isPartitioned(server);
+    }
+
+    @Override
+    public List<ServerStore> findStores(String host) throws HostException {
+        return new SshStores(this).findStores(host);
     }
 
     @Override

@@ -34,6 +34,9 @@ final class PlanTitle {
         if (plan.isEmpty()) {
             return "No changes";
         }
+        if (plan.steps().stream().allMatch(step -> step.action().prunedStore().isPresent())) {
+            return "Delete store backups and old stores";
+        }
         Scenario scenario = plan.scenario();
         if (scenario.changesTopology()) {
             return new PlanTitle(plan).listChanges().orElseGet(scenario::title);

@@ -42,6 +42,7 @@ import io.stretchc.recovery.steps.ConsumerAction.EditConsumer;
 import io.stretchc.recovery.steps.ConsumerAction.RecreateConsumer;
 import io.stretchc.recovery.steps.ConsumerAction.ResetConsumer;
 import io.stretchc.recovery.steps.DeleteStream;
+import io.stretchc.recovery.steps.HostAction;
 import io.stretchc.recovery.steps.HostAction.FenceServers;
 import io.stretchc.recovery.steps.HostAction.PrepareServers;
 import io.stretchc.recovery.steps.MoveConsumerLeaders;
@@ -169,6 +170,11 @@ record ActionCalls(
     @Override
     public Optional<Call> copyStores(CopyStores action) {
         return Optional.of(driverCalls().copyStores(action.serversToCopy(), copyReporter));
+    }
+
+    @Override
+    public Optional<Call> pruneStore(HostAction.PruneStore action) {
+        return Optional.of(driverCalls().prune(action.store()));
     }
 
     @Override

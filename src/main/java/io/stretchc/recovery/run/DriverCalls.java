@@ -1,5 +1,6 @@
 package io.stretchc.recovery.run;
 
+import io.stretchc.cluster.host.KeptStore;
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.JetStreamApiError;
@@ -54,6 +55,10 @@ record DriverCalls(Driver driver, Cluster cluster, ServerVersion version, Cluste
         return driverCall(
                 "prepare " + Messages.quoteAll(ServerLocation.names(action.preparedServers())),
                 () -> driver.prepare(action));
+    }
+
+    Call prune(KeptStore store) {
+        return driverCall("delete " + Messages.quote(store.id()), () -> driver.prune(store));
     }
 
     Call fence(FenceServers action) {

@@ -32,6 +32,7 @@ import io.stretchc.recovery.steps.ConsumerAction.EditConsumer;
 import io.stretchc.recovery.steps.ConsumerAction.RecreateConsumer;
 import io.stretchc.recovery.steps.ConsumerAction.ResetConsumer;
 import io.stretchc.recovery.steps.DeleteStream;
+import io.stretchc.recovery.steps.HostAction;
 import io.stretchc.recovery.steps.HostAction.FenceServers;
 import io.stretchc.recovery.steps.HostAction.PrepareServers;
 import io.stretchc.recovery.steps.MoveConsumerLeaders;
@@ -116,6 +117,11 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
                         ViolationCause.SERVER_UNAVAILABLE, name + " is unreachable, so its store cannot be backed up");
             }
         }
+        return new Done(world);
+    }
+
+    @Override
+    public Outcome pruneStore(HostAction.PruneStore action) {
         return new Done(world);
     }
 

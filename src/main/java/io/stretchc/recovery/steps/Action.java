@@ -1,5 +1,6 @@
 package io.stretchc.recovery.steps;
 
+import io.stretchc.cluster.host.KeptStore;
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.compiler.resolve.Role;
@@ -250,6 +251,11 @@ public sealed interface Action permits ClusterAction, HostAction, Action.OnServe
         return Optional.empty();
     }
 
+    /** Returns the store backup or old store that the action deletes. */
+    default Optional<KeptStore> prunedStore() {
+        return Optional.empty();
+    }
+
     /** Returns the servers that the action stops and masks. */
     default List<ServerLocation> fencedServers() {
         return List.of();
@@ -334,6 +340,8 @@ public sealed interface Action permits ClusterAction, HostAction, Action.OnServe
         R prepareServers(PrepareServers action);
 
         R fenceServers(FenceServers action);
+
+        R pruneStore(HostAction.PruneStore action);
 
         R startServer(StartServer action);
 

@@ -1,11 +1,13 @@
 package io.stretchc.render.plan;
 
+import io.stretchc.cluster.host.KeptStore;
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ConsumerSpec;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.ByteCounts;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.ConfigurationChange;
 import io.stretchc.recovery.plan.ObservedConfiguration.ReportedChange;
@@ -31,6 +33,7 @@ import io.stretchc.recovery.steps.ConsumerAction.EditConsumer;
 import io.stretchc.recovery.steps.ConsumerAction.RecreateConsumer;
 import io.stretchc.recovery.steps.ConsumerAction.ResetConsumer;
 import io.stretchc.recovery.steps.DeleteStream;
+import io.stretchc.recovery.steps.HostAction;
 import io.stretchc.recovery.steps.HostAction.FenceServers;
 import io.stretchc.recovery.steps.HostAction.PrepareServers;
 import io.stretchc.recovery.steps.MoveConsumerLeaders;
@@ -85,6 +88,16 @@ record PlanStepChanges(Plan plan, Step step) implements Action.Visitor<List<Plan
     @Override
     public List<PlanChange> copyStores(CopyStores action) {
         return List.of();
+    }
+
+    @Override
+    public List<PlanChange> pruneStore(HostAction.PruneStore action) {
+        KeptStore store = action.store();
+        return change(
+                Kind.DELETE,
+                store.kind().title() + " " + store.id(),
+                ByteCounts.formatMegabytes(store.bytes()) + " in "
+                        + store.server().host() + ":" + store.path());
     }
 
     @Override

@@ -24,6 +24,7 @@ import io.stretchc.recovery.steps.ConsumerAction.EditConsumer;
 import io.stretchc.recovery.steps.ConsumerAction.RecreateConsumer;
 import io.stretchc.recovery.steps.ConsumerAction.ResetConsumer;
 import io.stretchc.recovery.steps.DeleteStream;
+import io.stretchc.recovery.steps.HostAction;
 import io.stretchc.recovery.steps.HostAction.FenceServers;
 import io.stretchc.recovery.steps.HostAction.PrepareServers;
 import io.stretchc.recovery.steps.MoveConsumerLeaders;
@@ -74,6 +75,11 @@ public record ShellActions(Step step) implements Action.Visitor<List<String>> {
     public List<String> copyStores(CopyStores action) {
         return List.of(askOperator(step.byHand().instructions() + ": " + NameLists.joinAll(action.serversToCopy())
                 + ". Follow symbolic links (`cp -aL`), and check that no copy is empty."));
+    }
+
+    @Override
+    public List<String> pruneStore(HostAction.PruneStore action) {
+        return commandsOrOperator();
     }
 
     @Override
