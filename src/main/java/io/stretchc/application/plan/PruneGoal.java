@@ -27,7 +27,10 @@ public record PruneGoal(Console console, List<String> names) implements PlanCrea
 
                     Delete them on their hosts.""")));
         }
-        StoreInventory inventory = stores.inspect(input.snapshot(), StoreInspection.Scope.BACKUPS_AND_OLD_STORES);
+        StoreInventory inventory = stores.inspect(
+                PrunePlanner.findServersToInspect(names, stores.findServers()),
+                input.snapshot(),
+                StoreInspection.Scope.BACKUPS_AND_OLD_STORES);
         return new PrunePlanner(input, stores.findServers(), inventory).plan(names);
     }
 }

@@ -77,9 +77,14 @@ public final class LiveStores {
 
     /** Measures the stores of all hosts. */
     public StoreInventory inspect(ClusterSnapshot snapshot, StoreInspection.Scope scope) {
+        return inspect(findServers(), snapshot, scope);
+    }
+
+    /** Measures the stores on the hosts of these servers. */
+    public StoreInventory inspect(List<ServerLocation> servers, ClusterSnapshot snapshot, StoreInspection.Scope scope) {
         StoreUse use = useIn(snapshot);
         var timeouts = new TreeMap<String, Duration>();
-        for (ServerLocation server : findServers()) {
+        for (ServerLocation server : servers) {
             boolean mayBeDown =
                     !snapshot.servers().isEmpty() && use.findUsage(server).isEmpty();
             timeouts.merge(

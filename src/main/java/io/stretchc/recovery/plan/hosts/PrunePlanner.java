@@ -69,6 +69,16 @@ public record PrunePlanner(PlanInput input, List<ServerLocation> servers, StoreI
         return new PlanResult.Planned(plan).withWarning(new DataWarning.KeptStoresDeleted());
     }
 
+    /** Returns the servers whose stores must be inspected for these names, so that no other host delays the plan. */
+    public static List<ServerLocation> findServersToInspect(List<String> names, List<ServerLocation> servers) {
+        List<String> instances =
+                names.stream().map(name -> name.split("/", 2)[0]).toList();
+        List<ServerLocation> named = servers.stream()
+                .filter(server -> instances.contains(server.instance()))
+                .toList();
+        return named.stream().map(ServerLocation::instance).toList().containsAll(instances) ? named : servers;
+    }
+
     private Optional<Refusal> findRefusal(String name) {
         List<ServerLocation> named =
                 servers.stream().filter(server -> isNameOf(name, server)).toList();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.Topologies;
 import io.stretchc.cluster.host.KeptStore;
+import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.cluster.host.StoreInventory;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.recovery.plan.Plan;
@@ -65,6 +66,16 @@ class PrunePlannerTest {
     @Test
     void serverWithOnlyItsOwnStoreNeedsNoPlan() {
         assertThat(plan("us_2")).isInstanceOf(PlanResult.NothingToDo.class);
+    }
+
+    @Test
+    void onlyNamedServersAreInspectedUnlessANameCanBeAnywhere() {
+        List<ServerLocation> all = Inventories.locationsOf(Inventories.ALL);
+
+        assertThat(PrunePlanner.findServersToInspect(List.of("emea_1/set-aside.1", "emea_2"), all))
+                .containsExactly(locationOf("emea_1"), locationOf("emea_2"));
+        assertThat(PrunePlanner.findServersToInspect(List.of("emea_1", "set-aside.1"), all))
+                .isEqualTo(all);
     }
 
     private static PlanResult plan(String name) {
