@@ -46,6 +46,7 @@ final class CallTracker {
     private @Nullable CompletableFuture<Call.Reply> pendingReply;
     private boolean succeeded;
     private long nextAttemptNanos;
+    private long lastReplyNanos;
     private int permanentFailures;
     private Duration backoff = INITIAL_BACKOFF;
     private String lastReply = "";
@@ -78,6 +79,11 @@ final class CallTracker {
     /** Returns whether a reply is ready to be collected. */
     boolean hasReturned() {
         return pendingReply != null && pendingReply.isDone();
+    }
+
+    /** Returns whether a call may have had an effect that the latest snapshot is too old to show. */
+    boolean isNewerThanSnapshot() {
+        return isInFlight() || (hasCalled() && session.lastObservationStartNanos < lastReplyNanos);
     }
 
     /** Returns whether the latest call succeeded, according to its reply. */
@@ -144,6 +150,7 @@ final class CallTracker {
             session.write(replyEntry(reply.text()));
         }
         pendingReply = null;
+        lastReplyNanos = session.clock().nanos();
         succeeded = reply.mayHaveSucceeded();
         if (reply.isRefusal()) {
             throw ApplyFailure.refused(Reason.STREAM_SETTINGS_CHANGED, "%s", reply.text());

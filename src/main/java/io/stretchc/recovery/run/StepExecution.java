@@ -236,7 +236,15 @@ final class StepExecution {
         Action action = step.action();
         boolean needsCall = action.is(NEVER_SKIPPED) && state != ExecutionState.AWAITING_RESULT;
         boolean lacksReply = action.is(Trait.NEEDS_SUCCESSFUL_REPLY) && !calls.hasSucceeded();
-        return needsCall || lacksReply || mayStillBeRolledBack();
+        return needsCall || lacksReply || mayStillBeRolledBack() || mayShowDeposedLeader();
+    }
+
+    /** A snapshot from before the reply to a step-down can show a leader that has stepped down since. */
+    private boolean mayShowDeposedLeader() {
+        Action action = step.action();
+        boolean deposesStreamLeader = (action.is(Trait.MOVES_LEADER) && action.stream() != null)
+                || !action.sourcingStreams().isEmpty();
+        return deposesStreamLeader && calls.isNewerThanSnapshot();
     }
 
     private boolean mayStillBeRolledBack() {
