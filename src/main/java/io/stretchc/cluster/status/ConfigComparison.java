@@ -63,6 +63,11 @@ public record ConfigComparison(
                 abbreviate(runningDigest), abbreviate(expectedDigest), model.configPath(), hint));
     }
 
+    /** Returns whether the tags are the only setting of a server that is known to differ. */
+    boolean differsOnlyInTags(ServerName server) {
+        return List.of("server_tags").equals(differences.get(server));
+    }
+
     private static String abbreviate(String digest) {
         return Messages.sanitize(digest.substring(0, Math.min(digest.length(), SHORT_DIGEST_LENGTH)));
     }

@@ -1,5 +1,7 @@
 package io.stretchc.cluster.status;
 
+import io.stretchc.compiler.resolve.Role;
+import io.stretchc.language.topology.Tag;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
@@ -54,7 +56,12 @@ record IntendedState(CheckContext context, List<ServerName> lost, List<ServerNam
             case DRAINED -> drained.containsAll(problem.servers());
             case WRONG_PLACEMENT -> !problem.servers().isEmpty() && standIns.containsAll(problem.servers());
             case META_LEADER_MISPLACED, LEADER_MISPLACED, ON_FALLBACK, ON_TEMPORARY_TAGS -> true;
-            case STANDBY_RUNNING -> !lost.isEmpty();
+            case TAGS_DIFFER -> problem.servers().stream().allMatch(this::hasOnlyIntendedTags);
+            case SETTINGS_DIFFER ->
+                problem.servers().stream()
+                        .allMatch(server ->
+                                hasOnlyIntendedTags(server) && context.configurations().differsOnlyInTags(server));
+            case STANDBY_RUNNING -> !lost.isEmpty() || areArbiters(problem.servers());
             case ONE_SITE ->
                 !phrase(lost).sites().isEmpty() || !phrase(drained).sites().isEmpty();
             case CONFIG_DIFFERS ->
@@ -65,6 +72,35 @@ record IntendedState(CheckContext context, List<ServerName> lost, List<ServerNam
                 stream.filter(s -> s.members().size() >= s.config().replicas()).isPresent();
             default -> false;
         };
+    }
+
+    /** Returns whether a server has its declared tags, and besides them only those of a drain or a failover. */
+    private boolean hasOnlyIntendedTags(ServerName name) {
+        MembershipView membership = context.membership();
+        return membership
+                .server(name)
+                .filter(server -> membership.missingTags(server).isEmpty())
+                .map(membership::extraTags)
+                .filter(extra -> !extra.isEmpty() && extra.stream().allMatch(tag -> isIntendedTag(tag, name)))
+                .isPresent();
+    }
+
+    private boolean isIntendedTag(String tag, ServerName server) {
+        if (tag.equals(Tag.NO_STREAMS)) {
+            return drained.contains(server);
+        }
+        boolean isPlacementTag = context.topology().source().placements().stream()
+                .anyMatch(placement -> Tag.normalizeAll(placement.tags()).contains(tag));
+        return !lost.isEmpty()
+                && isPlacementTag
+                && Tag.canBeTemporary(tag, context.declaredCluster().uniqueTag().prefix());
+    }
+
+    private boolean areArbiters(List<ServerName> servers) {
+        MembershipView membership = context.membership();
+        List<ServerName> arbiters = membership.respondingNames(
+                server -> membership.isDeclaredAs(server, model -> model.role() == Role.ARBITER));
+        return !servers.isEmpty() && arbiters.containsAll(servers);
     }
 
     /**
@@ -98,6 +134,10 @@ record IntendedState(CheckContext context, List<ServerName> lost, List<ServerNam
                 lost.stream().filter(server -> !standIns.contains(server)).toList();
         if (!removed.isEmpty()) {
             sentences.add("The meta group no longer includes " + phrase(removed).text() + ".");
+        }
+        List<ServerName> retagged = Problem.affectedServers(intended, ProblemKind.TAGS_DIFFER);
+        if (!retagged.isEmpty()) {
+            sentences.add(Messages.format("%s [has|have] temporary tags.", retagged));
         }
         addStreams(sentences, intended, ProblemKind.ON_FALLBACK, "on a fallback placement");
         addStreams(sentences, intended, ProblemKind.ON_TEMPORARY_TAGS, "placed with temporary tags");
