@@ -86,6 +86,8 @@ public enum ProblemKind {
     CATCHING_UP(Scope.STREAM, Severity.HINT, "replica lag"),
     @JsonProperty("one_site")
     ONE_SITE(Scope.STREAM, Severity.WARNING, "all replicas in one site"),
+    @JsonProperty("quorum_in_one_site")
+    QUORUM_IN_ONE_SITE(Scope.STREAM, Severity.WARNING, "quorum in one site"),
     @JsonProperty("consumer_overtaken")
     CONSUMER_OVERTAKEN(Scope.STREAM, Severity.WARNING, "messages removed undelivered"),
     @JsonProperty("consumer_stalled")
