@@ -13,6 +13,7 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.context.Lists;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,16 +87,42 @@ final class ThreeSitesIT {
 
             cluster.runOwnerTasks(cluster.planAndApply());
             writeAndReadAll(clients, "after the failback");
-            for (StreamClient client : placed) {
+            for (StreamClient client : clients) {
                 await().untilAsserted(() -> assertThat(client.sitesOfCurrentReplicas())
                         .as(client.stream)
                         .containsExactlyInAnyOrder("east", "west", "witness"));
             }
-            // Without a placement, a failback only keeps a stream from being confined to one site.
-            await().untilAsserted(() ->
-                    assertThat(free.sitesOfCurrentReplicas()).hasSize(3).contains("west", "witness"));
             assertThat(cluster.ackFloor("tagged")).isOne();
             assertThat(cluster.ackFloor("free")).isOne();
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void aPlanLeavesNoStreamWithItsQuorumInOneSite() throws Exception {
+        try (var cluster = SharedCluster.ofThreeSites("2.12.15", home);
+                TestClient app = cluster.connectAs("app");
+                TestClient shop = cluster.connectAs("shop")) {
+            cluster.createStream("crowded", 3, "!dc:witness");
+            cluster.removePlacement("crowded");
+            await().untilAsserted(() ->
+                    assertThat(cluster.stretchc("verify").toString()).containsIgnoringWhitespaces("FAIL IV213"));
+            Path topology = home.resolve("t.yaml");
+            String withoutPlacement = "  - { name: FREE, account: APP, subjects: [free], replicas: 3 }\n";
+            Files.writeString(
+                    topology, Files.readString(topology).replace("\nstreams:\n", "\nstreams:\n" + withoutPlacement));
+
+            cluster.planAndApply();
+
+            for (StreamClient client :
+                    List.of(new StreamClient(shop, "crowded", "crowded"), new StreamClient(app, "FREE", "free"))) {
+                await().untilAsserted(() -> assertThat(client.sitesOfCurrentReplicas())
+                        .as(client.stream)
+                        .containsExactlyInAnyOrder("east", "west", "witness"));
+            }
+            assertThat(cluster.ackFloor("crowded")).isOne();
+            assertThat(cluster.stretchc("verify").toString()).containsIgnoringWhitespaces("PASS IV213");
+            assertThat(cluster.stretchc("plan").toString()).contains("No changes");
         }
     }
 

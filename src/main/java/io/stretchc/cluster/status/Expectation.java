@@ -58,7 +58,9 @@ public enum Expectation {
     private final Predicate<Invariant> isExpected;
 
     Expectation(Predicate<Invariant> isExpected) {
-        this.isExpected = isExpected;
+        // Applications can create a stream with its quorum in one site at any time, which must not fail a plan. The
+        // steps that spread the streams of the plan have their own postconditions.
+        this.isExpected = isExpected.and(invariant -> invariant != Invariant.IV213);
     }
 
     private static boolean isPendingEdit(Finding finding) {

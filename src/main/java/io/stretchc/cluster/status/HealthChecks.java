@@ -165,6 +165,7 @@ public final class HealthChecks {
             if (findings.problems().subList(problemsBefore, findings.problems().size()).stream()
                     .allMatch(problem -> problem.kind().isNonDegrading())) {
                 PlacementChecks.checkSiteSpread(context, stream, findings);
+                PlacementChecks.checkSiteQuorum(context, stream, findings);
             }
         }
         if (context.baseline() != null) {

@@ -1,10 +1,10 @@
 package io.stretchc.cluster.status;
 
-import io.stretchc.compiler.resolve.Role;
-import io.stretchc.language.topology.Tag;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.Tag;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.platform.text.StreamPath;
 import java.util.ArrayList;
@@ -59,9 +59,10 @@ record IntendedState(CheckContext context, List<ServerName> lost, List<ServerNam
             case TAGS_DIFFER -> problem.servers().stream().allMatch(this::hasOnlyIntendedTags);
             case SETTINGS_DIFFER ->
                 problem.servers().stream()
-                        .allMatch(server ->
-                                hasOnlyIntendedTags(server) && context.configurations().differsOnlyInTags(server));
+                        .allMatch(server -> hasOnlyIntendedTags(server)
+                                && context.configurations().differsOnlyInTags(server));
             case STANDBY_RUNNING -> !lost.isEmpty() || areArbiters(problem.servers());
+            case QUORUM_IN_ONE_SITE -> !lost.isEmpty();
             case ONE_SITE ->
                 !phrase(lost).sites().isEmpty() || !phrase(drained).sites().isEmpty();
             case CONFIG_DIFFERS ->
@@ -144,6 +145,7 @@ record IntendedState(CheckContext context, List<ServerName> lost, List<ServerNam
         addStreams(sentences, intended, ProblemKind.CONFIG_DIFFERS, "moved or scaled down");
         addStreams(sentences, intended, ProblemKind.REPLICAS_MISSING, "scaled down");
         addStreams(sentences, intended, ProblemKind.ONE_SITE, "in a single site");
+        addStreams(sentences, intended, ProblemKind.QUORUM_IN_ONE_SITE, "dependent on one site for a quorum");
         if (Problem.containsKind(intended, ProblemKind.META_LEADER_MISPLACED)
                 || Problem.containsKind(intended, ProblemKind.LEADER_MISPLACED)) {
             sentences.add("Leaders are outside their preferred site.");

@@ -29,6 +29,7 @@ public enum Invariant {
     IV210(Category.STREAMS, "Consumers are healthy"),
     IV211(Category.STREAMS, "Mirrors and sources are up to date"),
     IV212(Category.STREAMS, "Server versions support their streams and consumers"),
+    IV213(Category.STREAMS, "No site has the quorum of a stream that could span three"),
     IV301(Category.HISTORY, "No stream or consumer has disappeared"),
     IV302(Category.HISTORY, "No stream has lost messages"),
     IV303(Category.HISTORY, "No ack floor has decreased"),
@@ -105,7 +106,7 @@ public enum Invariant {
         return switch (this) {
             // Servers disagree on the meta leader for a moment after each election. A missing leader degrades anyway.
             case IV101 -> false;
-            case IV107, IV108, IV109, IV208, IV404, IV406, IV407, IV408 -> false;
+            case IV107, IV108, IV109, IV208, IV213, IV404, IV406, IV407, IV408 -> false;
             default -> true;
         };
     }

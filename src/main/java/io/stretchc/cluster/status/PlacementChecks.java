@@ -5,11 +5,13 @@ import static io.stretchc.cluster.status.Invariant.IV205;
 import static io.stretchc.cluster.status.Invariant.IV206;
 import static io.stretchc.cluster.status.Invariant.IV207;
 import static io.stretchc.cluster.status.Invariant.IV208;
+import static io.stretchc.cluster.status.Invariant.IV213;
 import static io.stretchc.cluster.status.ProblemKind.CONFIG_DIFFERS;
 import static io.stretchc.cluster.status.ProblemKind.LEADER_MISPLACED;
 import static io.stretchc.cluster.status.ProblemKind.ONE_SITE;
 import static io.stretchc.cluster.status.ProblemKind.ON_FALLBACK;
 import static io.stretchc.cluster.status.ProblemKind.ON_TEMPORARY_TAGS;
+import static io.stretchc.cluster.status.ProblemKind.QUORUM_IN_ONE_SITE;
 import static io.stretchc.cluster.status.ProblemKind.REPLICAS_MISSING;
 import static io.stretchc.cluster.status.ProblemKind.TAG_SHARED;
 import static io.stretchc.cluster.status.ProblemKind.WRONG_PLACEMENT;
@@ -207,6 +209,26 @@ final class PlacementChecks {
                     "The leader `%s` is not in the preferred site (`%s`).",
                     leader,
                     preferredSite.get());
+        }
+    }
+
+    /** Checks that no site has the quorum of a stream whose placement allows better. */
+    static void checkSiteQuorum(CheckContext context, StreamState stream, FindingCollector findings) {
+        List<Member> crowded = new SiteConfinement(context.membership())
+                .findAvoidableQuorum(
+                        stream, context.declaredCluster().uniqueTag().prefix());
+        if (!crowded.isEmpty()) {
+            findings.addStreamProblem(
+                    IV213,
+                    QUORUM_IN_ONE_SITE,
+                    stream,
+                    crowded,
+                    """
+                    The stream rejects writes if the site of %s fails: it has %s of %s replicas, although the placement
+                    matches servers in enough other sites.""",
+                    crowded,
+                    crowded.size(),
+                    stream.members().size());
         }
     }
 

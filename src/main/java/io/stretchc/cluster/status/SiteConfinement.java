@@ -10,6 +10,7 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.Tag;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Finds the replicated streams that are confined to one site although their placement allows more. nats-server spreads
@@ -42,10 +43,53 @@ public record SiteConfinement(MembershipView membership) {
 
     /** Returns the running servers of other sites that can take a replica of a stream with these placement tags. */
     public List<ServerName> serversOutside(SiteName site, List<String> placementTags) {
-        return membership.respondingNames(server -> server.jetstream() == ServerState.JetStream.ENABLED
-                && membership.isDeclaredAs(server, m -> m.role() == Role.SERVER || m.role() == Role.REPLACEMENT)
+        return membership.respondingNames(server -> canHoldReplicas(server)
                 && Tag.matches(server.tags(), placementTags)
                 && siteOf(server).filter(other -> !other.equals(site)).isPresent());
+    }
+
+    /**
+     * Returns the replicas of a stream in the site that has their quorum. Empty if there is no such site, if the running
+     * servers allow nothing better, and while the stream is being moved or lacks a replica.
+     */
+    List<Member> findAvoidableQuorum(StreamState stream, String uniquePrefix) {
+        List<ServerName> peers = stream.members().stream()
+                .flatMap(member -> membership.server(member).stream())
+                .filter(server -> siteOf(server).isPresent())
+                .map(ServerState::name)
+                .toList();
+        if (peers.size() != stream.config().replicas()
+                || peers.size() != stream.members().size()) {
+            return List.of();
+        }
+        SiteQuorums quorums = amongRunningServers(uniquePrefix);
+        return quorums.findMoves(peers, stream.config().placementTags(), server -> true).stream()
+                .findFirst()
+                .map(move -> quorums.inSite(peers, quorums.siteOf().apply(move.source())))
+                .map(crowded -> stream.members().stream()
+                        .filter(member -> member.isAnyOf(crowded))
+                        .toList())
+                .orElse(List.of());
+    }
+
+    private SiteQuorums amongRunningServers(String uniquePrefix) {
+        var tags = new TreeMap<ServerName, List<String>>();
+        membership.responding().stream()
+                .filter(this::canHoldReplicas)
+                .forEach(server -> tags.put(server.name(), server.tags()));
+        return new SiteQuorums(
+                tags,
+                server -> membership
+                        .server(server)
+                        .flatMap(this::siteOf)
+                        .map(SiteName::text)
+                        .orElse(""),
+                uniquePrefix);
+    }
+
+    private boolean canHoldReplicas(ServerState server) {
+        return server.jetstream() == ServerState.JetStream.ENABLED
+                && membership.isDeclaredAs(server, m -> m.role() == Role.SERVER || m.role() == Role.REPLACEMENT);
     }
 
     private Optional<SiteName> siteOf(ServerState server) {

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.simulate;
 
+import java.util.Set;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.recovery.simulate.Outcome.AlreadyDone;
@@ -8,6 +9,7 @@ import io.stretchc.recovery.simulate.Outcome.Refused;
 import io.stretchc.recovery.simulate.Outcome.Stuck;
 import io.stretchc.recovery.simulate.StreamGroup.PeerChange;
 import io.stretchc.recovery.simulate.StreamGroup.Replica;
+import io.stretchc.recovery.steps.DestinationLimit;
 import io.stretchc.recovery.steps.MoveReplica;
 import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
@@ -173,7 +175,9 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
         List<ServerName> sources = move.sources().stream()
                 .filter(source -> stream.peers().containsKey(source))
                 .toList();
-        if (sources.size() <= move.remaining()) {
+        DestinationLimit unless = move.unless();
+        Set<ServerName> present = stream.peers().keySet();
+        if (sources.size() <= move.remaining() || (unless != null && unless.isReached(present::contains))) {
             return new AlreadyDone(world);
         }
         if (world.meta().leader() == null) {

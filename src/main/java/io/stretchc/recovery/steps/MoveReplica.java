@@ -16,7 +16,9 @@ import io.stretchc.platform.json.Stored;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Moves one replica of a stream to another server through the system account ({@code ACCOUNT.STREAM.MOVE}). The
@@ -26,14 +28,23 @@ import java.util.Set;
  * @param sources the servers that the replica may leave; the first that is a peer of the stream is chosen. An interest stream keeps its leaders and complete replicas if it can
  * @param remaining how many replicas may stay on the sources. Nothing moves unless there are more
  * @param tags the tags that the new server must have, in addition to those of the stream's placement
+ * @param unless the state of the destination in which nothing moves either; null if there is none
  */
 @JsonTypeName("move_replica")
 public record MoveReplica(
         StreamId stream,
         @JsonProperty("sources") List<ServerName> sources,
         @JsonProperty("remaining") @Stored(optional = true) int remaining,
-        @JsonProperty("tags") @Stored(optional = true) List<String> tags)
+        @JsonProperty("tags") @Stored(optional = true) List<String> tags,
+
+        @JsonProperty("unless") @Stored(optional = true) @Nullable
+        DestinationLimit unless)
         implements StreamAction {
+
+    /** Creates a move that depends only on its sources. */
+    public MoveReplica(StreamId stream, List<ServerName> sources, int remaining, List<String> tags) {
+        this(stream, sources, remaining, tags, null);
+    }
 
     /** Returns the subject of the request. */
     public String subject() {
@@ -50,7 +61,7 @@ public record MoveReplica(
     /** Describes where the replica moves, as in {@code off us_1 to a server with dc:2}. */
     public String describeRoute() {
         String destination = tags.isEmpty() ? "" : " to a server with " + String.join(", ", tags);
-        return "off " + NameLists.joinAlternatives(sources) + destination;
+        return "off " + NameLists.joinAlternatives(sources) + destination + (unless == null ? "" : ", if needed");
     }
 
     @Override
@@ -79,7 +90,7 @@ public record MoveReplica(
 
     @Override
     public Object equivalenceKey() {
-        return List.of(MoveReplica.class, sources, remaining, tags);
+        return List.of(MoveReplica.class, sources, remaining, tags, Optional.ofNullable(unless));
     }
 
     @Override

@@ -16,8 +16,10 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.steps.ServerCondition.JetStreamEnabled;
 import io.stretchc.release.Quorum;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A condition on one stream. Unless it says otherwise, it does not hold if the snapshot lacks the stream. */
 public sealed interface StreamCondition extends Condition
@@ -387,6 +389,8 @@ public sealed interface StreamCondition extends Condition
     /**
      * At most this many peers of the stream are on the servers, or the stream has an extra peer because it is moving.
      * Together with {@link StreamFullyReplicated}, which rules out the extra peer, it shows that a move has ended.
+     *
+     * @param unless the state of the destination that satisfies the condition too; null if there is none
      */
     @JsonTypeName("replicas_leaving")
     record ReplicasLeaving(
@@ -394,12 +398,21 @@ public sealed interface StreamCondition extends Condition
             @JsonProperty("servers") List<ServerName> servers,
 
             @JsonProperty("remaining") @Stored(optional = true)
-            int remaining)
+            int remaining,
+
+            @JsonProperty("unless") @Stored(optional = true) @Nullable
+            DestinationLimit unless)
             implements StreamCondition {
+        /** Creates the condition of a move that depends only on its sources. */
+        public ReplicasLeaving(StreamId stream, List<ServerName> servers, int remaining) {
+            this(stream, servers, remaining, null);
+        }
+
         @Override
         public boolean isSatisfiedBy(ClusterSnapshot snapshot, StreamState state) {
             boolean isMoving = state.members().size() > state.config().replicas();
             return isMoving
+                    || (unless != null && unless.isReached(state::hasMember))
                     || (!state.members().isEmpty()
                             && servers.stream().filter(state::hasMember).count() <= remaining);
         }
@@ -408,13 +421,21 @@ public sealed interface StreamCondition extends Condition
         @Override
         public List<ServerName> serversToLeave(StreamState state) {
             List<ServerName> peers = servers.stream().filter(state::hasMember).toList();
-            return peers.subList(0, Math.max(0, peers.size() - remaining));
+            int excess = Math.max(0, peers.size() - remaining);
+            if (unless == null) {
+                return peers.subList(0, excess);
+            }
+            // Other steps move the rest of the excess, to other destinations.
+            int extraPeers = Math.max(0, state.members().size() - state.config().replicas());
+            return peers.subList(0, Math.min(excess, extraPeers));
         }
 
         @Override
         public String describe() {
             String count = remaining == 0 ? "no replica" : "at most " + Messages.formatCount(remaining, "replica");
-            return Messages.format("stream `%s` has %s on %s, or is being moved", stream.path(), count, servers);
+            String alternative = unless == null ? "" : " or " + unless.describe();
+            return Messages.format(
+                    "stream `%s` has %s on %s%s, or is being moved", stream.path(), count, servers, alternative);
         }
 
         @Override
@@ -424,7 +445,7 @@ public sealed interface StreamCondition extends Condition
 
         @Override
         public Object equivalenceKey(LongUnaryOperator rank) {
-            return List.of(ReplicasLeaving.class, servers, remaining);
+            return List.of(ReplicasLeaving.class, servers, remaining, Optional.ofNullable(unless));
         }
     }
 

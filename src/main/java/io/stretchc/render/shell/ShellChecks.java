@@ -11,6 +11,7 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.ConsumerCondition;
+import io.stretchc.recovery.steps.DestinationLimit;
 import io.stretchc.recovery.steps.MetaCondition;
 import io.stretchc.recovery.steps.ServerCondition;
 import io.stretchc.recovery.steps.ShellWord;
@@ -192,7 +193,13 @@ public record ShellChecks(Plan plan, ShellContexts contexts) implements Conditio
     /** The script waits for the end of the move, which also satisfies the condition. */
     @Override
     public ShellCheck replicasLeaving(StreamCondition.ReplicasLeaving condition) {
-        return automatic(countHolders(condition, 0, condition.servers(), "-le " + condition.remaining()));
+        String hasLeft = countHolders(condition, 0, condition.servers(), "-le " + condition.remaining());
+        DestinationLimit unless = condition.unless();
+        if (unless == null) {
+            return automatic(hasLeft);
+        }
+        String hasArrived = countHolders(condition, 0, unless.servers(), "-ge " + unless.replicas());
+        return automatic("{ " + hasLeft + " || " + hasArrived + "; }");
     }
 
     @Override

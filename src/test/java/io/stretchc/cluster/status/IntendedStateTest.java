@@ -1,17 +1,18 @@
 package io.stretchc.cluster.status;
 
-import java.util.List;
-import io.stretchc.recovery.plan.context.Lists;
-import io.stretchc.recovery.plan.LostSite;
-import java.util.Map;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
-import java.util.Set;
 import io.stretchc.language.topology.Tag;
-import org.junit.jupiter.api.Test;
+import io.stretchc.recovery.plan.LostSite;
+import io.stretchc.recovery.plan.context.Lists;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Test;
 
 /** Which failures of {@code verify} count as the result of a drain or a failover. */
 final class IntendedStateTest {

@@ -31,6 +31,7 @@ final class SuggestedCommandsRunTest {
     private static final EnumSet<Invariant> EXCLUDED = EnumSet.of(
             Invariant.IV204,
             Invariant.IV108,
+            Invariant.IV213,
             Invariant.IV501,
             Invariant.IV502,
             Invariant.IV503,

@@ -1,18 +1,19 @@
 package io.stretchc.recovery.run;
 
-import io.stretchc.cluster.status.ClusterFixture;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import java.time.Duration;
+import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.cluster.status.ClusterFixture;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlannedScenario;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.language.topology.ServerName;
-import io.stretchc.recovery.steps.StreamId;
-import io.stretchc.cluster.snapshot.StreamState;
-import org.junit.jupiter.api.Test;
 import io.stretchc.recovery.simulate.World;
-import static org.assertj.core.api.Assertions.assertThat;
+import io.stretchc.recovery.steps.StreamId;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
 
 /** The leader of a stream is judged only by snapshots that are newer than its last step-down. */
 final class StepDownTest {

@@ -79,6 +79,7 @@ public abstract class AbstractScenarioPlanner {
     protected final AccountLimits limits;
 
     private final Scenario scenario;
+    private final QuorumSpreader quorumSpreader;
 
     protected AbstractScenarioPlanner(
             PlanningContext context, Scenario scenario, SortedMap<ServerName, List<String>> finalHostTags) {
@@ -88,6 +89,7 @@ public abstract class AbstractScenarioPlanner {
         steps = new PlanBuilder(context);
         limits = new AccountLimits(context);
         moves = new StreamMoves(context, steps, placements, limits);
+        quorumSpreader = new QuorumSpreader(context, placements, steps, moves);
     }
 
     /** Runs the planner. Call it once. */
@@ -235,6 +237,26 @@ public abstract class AbstractScenarioPlanner {
                 : "The server is unreachable, and counts toward the quorum until it is removed.";
     }
 
+    /**
+     * Moves replicas out of each site that has the quorum of a stream, if its placement allows that. Call it after all
+     * other changes of peers, and before leaders move. While declared servers stay away, only the streams that the plan
+     * changes anyway are spread; the others wait for the failback.
+     */
+    protected final void spreadQuorums(LeaderScope scope) {
+        boolean isComplete = finalHosts().containsAll(Lists.without(context.absentServers(), serversExpectedToBeDown()))
+                && finalHosts().stream()
+                        .noneMatch(host -> context.isRunningStandIn(host) && placements.isOutOfService(host));
+        boolean allStreams = scope == LeaderScope.ALL && isComplete;
+        quorumSpreader.spread(context.streams(stream ->
+                        (allStreams || steps.projected().isInvolved(stream)) && !findings.isLeftToOwner(stream.id()))
+                .toList());
+    }
+
+    /** Does what {@link #spreadQuorums} does for a stream that an earlier step creates with these tags. */
+    protected final void spreadQuorum(StreamSpec created, List<String> tags) {
+        quorumSpreader.spreadNew(created, tags);
+    }
+
     /** Moves the leader of a stream that the plan creates to its preferred site. Any peer may lead a new stream. */
     protected final void moveLeaderToPreferredSite(StreamSpec created) {
         List<ServerName> possiblePeers =
@@ -288,7 +310,8 @@ public abstract class AbstractScenarioPlanner {
     private void moveLeaderIfPossible(
             StreamId stream, List<ServerName> preferred, List<ServerName> possiblePeers, int replicas) {
         int outsidePreferredSite = possiblePeers.size() - preferred.size();
-        boolean hasPreferredPeerInAnyCase = Math.min(replicas, possiblePeers.size()) > outsidePreferredSite;
+        boolean hasPreferredPeerInAnyCase = Math.min(replicas, possiblePeers.size()) > outsidePreferredSite
+                || quorumSpreader.ensuresReplicaNear(stream, preferred);
         if (outsidePreferredSite > 0 && hasPreferredPeerInAnyCase) {
             steps.streams()
                     .moveLeader(stream, preferred)
@@ -298,11 +321,12 @@ public abstract class AbstractScenarioPlanner {
 
     // Ending a plan. Each finish method calls the next one.
 
-    /** Adds the usual last steps (stream leaders, the meta leader, verification) and calls {@link #finishIfNeeded}. */
+    /** Adds the usual last steps (spreading, stream leaders, the meta leader, verification) and calls {@link #finishIfNeeded}. */
     protected final PlanResult finishWithLeadersAndVerification(
             LeaderScope scope, String strategy, String nothingToDoReason) {
         ProjectedState projected = steps.projected();
         boolean allLeaders = scope == LeaderScope.ALL;
+        spreadQuorums(scope);
         boolean causesNoElection = causesNoElection();
         if (allLeaders) {
             awaitStreams(
@@ -361,7 +385,9 @@ public abstract class AbstractScenarioPlanner {
     protected final PlanResult finishIfNeeded(String strategy, String nothingToDoReason) {
         List<Step> allSteps = steps.sequence().steps();
         if (allSteps.stream().allMatch(this::isAlreadySatisfied)) {
-            return new PlanResult.NothingToDo(nothingToDoReason);
+            return new PlanResult.NothingToDo(appendWarnings(
+                    nothingToDoReason,
+                    quorumSpreader.describeUnspread().stream().toList()));
         }
         List<ServerName> started = allSteps.stream()
                 .flatMap(step -> Stream.ofNullable(step.action().startedServer()))
@@ -380,6 +406,7 @@ public abstract class AbstractScenarioPlanner {
                 .flatMap(condition -> condition.describeAssumption().stream())
                 .distinct()
                 .forEach(text -> findings.warn(new ServerWarning.UnverifiedPrecondition(text)));
+        quorumSpreader.describeUnspread().ifPresent(findings::warn);
         StepLimits.findWarnings(context, scenario, steps.sequence().steps()).forEach(findings::warn);
         return new PlanAssembler(context, scenario, steps, findings).assemble(strategy);
     }

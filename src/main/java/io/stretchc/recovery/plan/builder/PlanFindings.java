@@ -73,6 +73,11 @@ public final class PlanFindings {
                 .toList();
     }
 
+    boolean isLeftToOwner(StreamId stream) {
+        return tasksByAccount.getOrDefault(stream.account(), List.of()).stream()
+                .anyMatch(task -> task.stream().equals(stream.name()) && task.state() != OwnerTask.State.MISPLACED);
+    }
+
     Set<String> accountsWithTasks() {
         return Collections.unmodifiableSet(tasksByAccount.keySet());
     }

@@ -20,6 +20,7 @@ import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.DeleteStream;
+import io.stretchc.recovery.steps.DestinationLimit;
 import io.stretchc.recovery.steps.MetaCondition.MetaLeaderElected;
 import io.stretchc.recovery.steps.MetaCondition.ReportedOffline;
 import io.stretchc.recovery.steps.MoveConsumerLeaders;
@@ -195,16 +196,42 @@ public final class StreamSteps {
     StepDraft moveReplica(StreamAssessment stream, MoveReplica move) {
         Condition hasAllReplicas = new StreamCurrent(stream.id(), projected.replicas(stream), stream.lastSequence());
         projected.recordReplicaMove(stream, move);
+        return moveReplica(move, hasAllReplicas);
+    }
+
+    /** Moves a replica of a stream that an earlier step creates, and waits until the move has ended. */
+    void addMoveOfNewReplica(StreamSpec created, MoveReplica move, String reason) {
+        StreamId stream = move.stream();
+        int replicas = created.replicas();
+        long bytes = Optional.ofNullable(context.input().backups().get(stream))
+                .map(Backup::bytes)
+                .orElse(0L);
+        moveReplica(move, new StreamCurrent(stream, replicas, 0)).addWithReason(reason);
+        draft("await", new AwaitStream(stream, replicas, 0, false))
+                .timeout(ReplicationTimeout.forStreamSize(bytes))
+                .manually(describeReplicas(replicas, 0), infoCommand(stream))
+                .ensures(new StreamFullyReplicated(stream, replicas, 0), leaving(move))
+                .addWithReason("The stream must be fully replicated before its next change.");
+    }
+
+    private StepDraft moveReplica(MoveReplica move, Condition hasAllReplicas) {
         String[] requests = move.sources().stream()
                 .map(source -> commands.systemRequest(move.subject(), move.payload(source)))
                 .toArray(String[]::new);
         String choice = requests.length == 1 ? "" : "run only the first command whose server has a replica; ";
+        DestinationLimit unless = move.unless();
+        String exception = unless == null
+                ? ""
+                : Messages.format(
+                        "skip this step if the stream has at most %s [replica|replicas] on %s, or %s; ",
+                        move.remaining(), move.sources(), unless.describe());
         return draft("shift", move)
                 .requires(new MetaLeaderElected(), hasAllReplicas)
                 .ensures(leaving(move))
                 .disruptive("move the replica back")
                 .manually(
-                        choice + "a response without \"error\"; do not repeat the command while the stream is moving",
+                        exception + choice
+                                + "a response without \"error\"; do not repeat the command while the stream is moving",
                         requests);
     }
 
@@ -214,7 +241,7 @@ public final class StreamSteps {
     }
 
     private static Condition leaving(MoveReplica move) {
-        return new StreamCondition.ReplicasLeaving(move.stream(), move.sources(), move.remaining());
+        return new StreamCondition.ReplicasLeaving(move.stream(), move.sources(), move.remaining(), move.unless());
     }
 
     public StepDraft moveConsumerLeaders(StreamId stream, List<ServerName> candidates) {

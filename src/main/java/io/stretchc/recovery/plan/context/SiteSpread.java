@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan.context;
 
+import io.stretchc.cluster.status.SiteQuorums;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import java.util.Collection;
@@ -40,6 +41,12 @@ public record SiteSpread(PlanningContext context) {
             Collection<ServerName> candidates) {
         return countSitesInWorstCase(stayingPeers, candidates, leavingPeers.size())
                 >= countSites(Lists.concat(stayingPeers, leavingPeers));
+    }
+
+    /** Returns the rule for quorums in one site, among servers with these tags. */
+    public SiteQuorums quorumsAmong(SortedMap<ServerName, List<String>> serverTags) {
+        return new SiteQuorums(
+                serverTags, this::siteOf, context.cluster().uniqueTag().prefix());
     }
 
     public boolean hasKnownSite(ServerName server) {

@@ -73,6 +73,7 @@ import java.util.stream.Collectors;
  *   <li>Remove and stop the servers that leave.
  *   <li>Reload the servers of which only the routes change. A server closes the routes that its new list lacks, so this
  *       must follow the removals.
+ *   <li>Move replicas out of each site that has the quorum of a stream, if its placement allows that.
  *   <li>Move leaders to their preferred sites, and verify the cluster.
  * </ol>
  *
@@ -357,12 +358,14 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         consumerChanges.forEach(consumers -> consumers.addSteps(steps, findings));
         removeServers(serversToRemove());
         change.reroute().forEach(server -> configureServer(server, List.of()));
+        LeaderScope leaders = change.partial() ? LeaderScope.INVOLVED_STREAMS : LeaderScope.ALL;
+        missingStreams.forEach(spec -> spreadQuorum(spec, targets.findTags(spec).orElseThrow()));
+        spreadQuorums(leaders);
         missingStreams.stream()
                 .filter(spec -> targets.findTags(spec)
                         .equals(Optional.of(context.topology().placementTags(spec))))
                 .forEach(this::moveLeaderToPreferredSite);
         addWarnings();
-        LeaderScope leaders = change.partial() ? LeaderScope.INVOLVED_STREAMS : LeaderScope.ALL;
         String subject = change.partial() ? "The selected part of the cluster" : "The cluster";
         List<PlanWarning> deferred = describeDeferredChanges();
         deferred.forEach(findings::warn);

@@ -119,6 +119,7 @@ public final class StartPlanner extends AbstractScenarioPlanner {
                     .create(spec, context.topology().placementTags(spec))
                     .addWithReason("The topology declares this stream.");
         }
+        originsFirst.forEach(spec -> spreadQuorum(spec, context.topology().placementTags(spec)));
         originsFirst.forEach(this::moveLeaderToPreferredSite);
         List<ServerName> preferred = context.preferredLeaders(finalHosts());
         if (preferred.size() < finalHosts().size() && !context.sharesMetaGroup()) {

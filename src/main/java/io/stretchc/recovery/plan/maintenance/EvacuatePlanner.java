@@ -40,6 +40,7 @@ import java.util.TreeMap;
  *   <li>Cordon the drained servers, so that the following moves do not choose them.
  *   <li>Take the streams off them that would lose their quorum: to other servers of the same placement if possible,
  *       otherwise to a fallback.
+ *   <li>Move replicas out of each site that has the quorum of a stream, if three sites stay in service.
  *   <li>Move only the leaders of their other streams, which copies no data, and finally the meta leader.
  *   <li>Verify the cluster.
  * </ol>
@@ -172,6 +173,8 @@ public final class EvacuatePlanner extends AbstractScenarioPlanner {
                 stream, tags, "The stream would lose its quorum, and too few other servers match its placement."));
         leavingReplicas.forEach((stream, peers) ->
                 moves.drain(stream, peers, "The stream would be unavailable without the drained servers."));
+        leaveUnrecoveredStreamsToOwners();
+        spreadQuorums(LeaderScope.ALL);
         leaderMoves.forEach((stream, candidates) -> steps.streams()
                 .moveLeader(stream.id(), candidates)
                 .addWithReason("The stream keeps its quorum without the drained servers, so only its leader moves."));
@@ -183,7 +186,6 @@ public final class EvacuatePlanner extends AbstractScenarioPlanner {
         findings.warn(new FollowUpWarning.MoveBackAfterMaintenance());
         warnAboutArbitersWithoutStandIn();
         warnAboutStandInsOnDrainedHosts();
-        leaveUnrecoveredStreamsToOwners();
         PlacementWarnings.describeManualFailback(context, fallbacks.keySet()).ifPresent(findings::warn);
         List<StreamId> movedWithinPlacement = context.streamIds(leavingReplicas::containsKey);
         if (!movedWithinPlacement.isEmpty()) {

@@ -73,9 +73,11 @@ public final class RebalancePlanner extends AbstractScenarioPlanner {
 
     private void moveReplicas(StreamAssessment stream, List<ReplicaBalance.Move> replicaMoves) {
         for (ReplicaBalance.Move move : replicaMoves) {
-            String cause = move.spansSites()
-                    ? "All replicas of the stream are in one site, and would be lost with it."
-                    : "The server has more replicas than others.";
+            String cause = switch (move.purpose()) {
+                case SPAN_SITES -> "All replicas of the stream are in one site, and would be lost with it.";
+                case SPREAD_QUORUM -> "The stream would reject writes without the site that has most of its replicas.";
+                case EVEN_LOAD -> "The server has more replicas than others.";
+            };
             moves.moveReplica(
                     stream,
                     new MoveReplica(stream.id(), List.of(move.source()), 0, move.tags()),

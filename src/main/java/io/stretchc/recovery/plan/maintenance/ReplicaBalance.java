@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan.maintenance;
 
+import io.stretchc.cluster.status.SiteQuorums;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.MoveCapacity;
@@ -19,7 +20,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Chooses the replica moves of a rebalance. Each stream that is confined to one site first gets a replica in another.
+ * Chooses the replica moves of a rebalance. Replicas first leave the site that has all or, avoidably, most of a stream's.
  * Then replicas go from the fullest server to the emptiest that can take one, until no two such servers differ by more
  * than one replica. No move leaves a stream in fewer sites, and no replica moves twice.
  */
@@ -28,12 +29,19 @@ final class ReplicaBalance {
      * One replica changes its server.
      *
      * @param tags the tags that make the meta leader choose the destination
-     * @param spansSites whether the move takes the stream to a second site
      */
-    record Move(ServerName source, ServerName destination, List<String> tags, boolean spansSites) {}
+    record Move(ServerName source, ServerName destination, List<String> tags, Purpose purpose) {}
+
+    /** Why a replica moves. */
+    enum Purpose {
+        SPAN_SITES,
+        SPREAD_QUORUM,
+        EVEN_LOAD
+    }
 
     private final PlacementSearch placements;
     private final SiteSpread spread;
+    private final SiteQuorums quorums;
     private final MoveCapacity capacity;
     private final Map<ServerName, Integer> load = new TreeMap<>();
     private final Map<StreamAssessment, List<ServerName>> peersByStream = new LinkedHashMap<>();
@@ -46,6 +54,7 @@ final class ReplicaBalance {
     ReplicaBalance(PlanningContext context, PlacementSearch placements, List<StreamAssessment> movable) {
         this.placements = placements;
         spread = new SiteSpread(context);
+        quorums = spread.quorumsAmong(context.hostTags());
         capacity = new MoveCapacity(context, placements);
         placements.possibleNewPeers(List.of(), List.of()).forEach(host -> load.put(host, 0));
         for (StreamAssessment stream : context.streams()) {
@@ -57,6 +66,7 @@ final class ReplicaBalance {
                         .thenComparing(StreamAssessment::bytes))
                 .forEach(
                         stream -> stream.peers().forEach(peer -> movableOn(peer).add(stream)));
+        movable.forEach(this::spreadQuorum);
         movable.forEach(this::spreadIfConfined);
         boolean hasMoved = true;
         while (hasMoved) {
@@ -81,6 +91,17 @@ final class ReplicaBalance {
         return peers.size() > 1
                 && spread.countSites(peers) == 1
                 && spread.countSites(Lists.concat(peers, placements.candidates(stream.tags()))) > 1;
+    }
+
+    private void spreadQuorum(StreamAssessment stream) {
+        for (SiteQuorums.Move move :
+                quorums.findMoves(stream.peers(), stream.tags(), host -> capacity.hasRoom(stream, host))) {
+            findMove(stream, move.source(), move.destination()).ifPresent(found -> record(stream, found));
+        }
+    }
+
+    private boolean hasAvoidableQuorum(StreamAssessment stream, List<ServerName> peers) {
+        return quorums.findSiteWithQuorum(peers).isPresent() && quorums.canSpread(stream.tags(), peers.size());
     }
 
     private void spreadIfConfined(StreamAssessment stream) {
@@ -134,7 +155,8 @@ final class ReplicaBalance {
                 : spread.groupBySite(after)
                         .keySet()
                         .containsAll(spread.groupBySite(peers).keySet());
-        if (!keepsSites) {
+        boolean createsQuorum = hasAvoidableQuorum(stream, after) && !hasAvoidableQuorum(stream, peers);
+        if (!keepsSites || createsQuorum) {
             return Optional.empty();
         }
         List<ServerName> possible = placements.possibleNewPeers(stream.tags(), staying);
@@ -143,12 +165,21 @@ final class ReplicaBalance {
         }
         List<ServerName> others =
                 Lists.without(placements.possibleNewPeers(stream.tags(), List.of()), List.of(destination));
-        boolean spansSites = spread.countSites(peers) == 1 && spread.countSites(after) > 1;
+        Purpose purpose = purposeOf(stream, peers, after);
         // Tags that name the destination alone are the clearest, but the stream's peers are never chosen anyway.
         return placements
                 .findSelectingTags(List.of(destination), others)
                 .or(() -> placements.findSelectingTags(List.of(destination), Lists.without(others, peers)))
-                .map(tags -> new Move(source, destination, tags, spansSites));
+                .map(tags -> new Move(source, destination, tags, purpose));
+    }
+
+    private Purpose purposeOf(StreamAssessment stream, List<ServerName> before, List<ServerName> after) {
+        if (spread.countSites(before) == 1 && spread.countSites(after) > 1) {
+            return Purpose.SPAN_SITES;
+        }
+        return hasAvoidableQuorum(stream, before) && spread.maxPerSite(after) < spread.maxPerSite(before)
+                ? Purpose.SPREAD_QUORUM
+                : Purpose.EVEN_LOAD;
     }
 
     private void record(StreamAssessment stream, Move move) {

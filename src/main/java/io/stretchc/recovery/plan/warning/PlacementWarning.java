@@ -62,6 +62,16 @@ public sealed interface PlacementWarning extends PlanWarning {
         }
     }
 
+    record QuorumsMayStayInOneSite(List<StreamId> streams) implements PlacementWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                %s may keep a quorum in one site, and would reject writes without it. The servers of the other sites
+                have too little storage, or no tags that select them. Free up storage, or give each site a `dc` and
+                each server its own unique tag. Then run `stretchc plan TOPOLOGY`.""", streams);
+        }
+    }
+
     record TemporaryTagsKept(ServerName server, List<String> tags) implements PlacementWarning {
         @Override
         public String text() {
