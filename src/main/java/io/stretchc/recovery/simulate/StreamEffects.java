@@ -1,6 +1,5 @@
 package io.stretchc.recovery.simulate;
 
-import java.util.Set;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.recovery.simulate.Outcome.AlreadyDone;
@@ -18,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
