@@ -44,6 +44,11 @@ public final class KnownVersions {
                 .findFirst();
     }
 
+    /** Returns the newest patch of the last known minor version before that of the given version. */
+    static Optional<ServerVersion> newestOfPreviousMinor(ServerVersion version) {
+        return Optional.ofNullable(ALL.lower(new ServerVersion(version.major(), version.minor(), 0)));
+    }
+
     /**
      * For a version that is newer than the known ones, returns the version that it is assumed to behave like: the
      * newest patch of its minor version, or the newest of all. Empty for any other version.

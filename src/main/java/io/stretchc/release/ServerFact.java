@@ -88,6 +88,14 @@ public enum ServerFact {
     API_LEVEL_5,
 
     // Mixed versions
+    /** A server takes over the store of the next minor version, and runs beside it. */
+    NEXT_MINOR_ROLLED_BACK,
+    /** A server reads the index of a stream that the next minor version has written, and need not rebuild it. */
+    NEXT_MINOR_INDEX_READ,
+    /** A server accepts a Raft snapshot of a stream that includes the positions of its sources. */
+    SOURCE_SNAPSHOTS_UNDERSTOOD,
+    /** A message schedule can repeat. */
+    SCHEDULES_REPEAT,
     /** A server replicates ranges of deleted messages as one entry. */
     DELETED_RANGES_REPLICATED,
     /** A server understands the entry for a range of deleted messages. */

@@ -54,6 +54,10 @@ class ServerFactTest {
         API_LEVEL_3                  2.12.4  | 2.12.5
         API_LEVEL_4                  2.13.99 | 2.14.0
         API_LEVEL_5                  2.14.99 | 2.15.0
+        NEXT_MINOR_ROLLED_BACK       2.10.26 | 2.10.27 -- 2.10.99 | 2.11.0 -- 2.11.16 | 2.11.17 -- 2.11.99 | 2.12.0 -- 2.12.7 | 2.12.8 -- 2.12.99 | 2.13.0 -- 2.14.10 | 2.14.11 -- 2.14.99 | 2.15.0
+        NEXT_MINOR_INDEX_READ        2.13.99 | 2.14.0 -- 2.14.99 | 2.15.0
+        SOURCE_SNAPSHOTS_UNDERSTOOD  2.14.99 | 2.15.0
+        SCHEDULES_REPEAT             2.13.99 | 2.14.0
         DELETED_RANGES_REPLICATED    2.14.99 | 2.15.0
         DELETED_RANGES_UNDERSTOOD    2.13.99 | 2.14.0
         COPYING_SURVIVES_GROWTH      2.8.99  | 2.9.0 -- 2.10.14 | 2.10.15 -- 2.15.2 | 2.15.3

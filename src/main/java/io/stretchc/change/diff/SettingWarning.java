@@ -1,5 +1,6 @@
 package io.stretchc.change.diff;
 
+import io.stretchc.release.Rollbacks;
 import io.stretchc.change.diff.Warning.Kind;
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Diagnostic;
@@ -59,9 +60,14 @@ public sealed interface SettingWarning extends Warning {
         }
 
         private String describeDowngrade() {
+            if (!Rollbacks.isPossible(before, after)) {
+                return Messages.format("""
+                        nats-server is downgraded from %s to %s, which no single plan does: a rollback goes back by at
+                        most one minor version, and only to one that is known to read the stores.""", before, after);
+            }
             return Messages.format("""
-                    nats-server is downgraded from %s to %s. The older version does not serve streams and consumers
-                    that use newer settings, so restart one server first and check its streams.""", before, after);
+                    nats-server is downgraded from %s to %s. `stretchc plan TOPOLOGY --upgrade-to %s` plans the
+                    rollback, unless a stream or consumer needs the newer version.""", before, after, after);
         }
 
         private String describeUpgrade() {

@@ -117,7 +117,7 @@ public final class PlanCommand extends AbstractCommand {
             names = "--upgrade-to",
             paramLabel = "VERSION",
             converter = VersionConverter.class,
-            description = "Plan a rolling upgrade to this version of nats-server.")
+            description = "Plan a rolling upgrade or rollback to this nats-server version.")
     private @Nullable ServerVersion upgradeVersion;
 
     @Option(names = "--target", paramLabel = "NAME", description = TARGET_HELP)

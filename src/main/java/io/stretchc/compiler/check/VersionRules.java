@@ -1,5 +1,6 @@
 package io.stretchc.compiler.check;
 
+import io.stretchc.release.SettingValue;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.diag.Code;
@@ -119,11 +120,10 @@ final class VersionRules implements Rule {
 
     private static void checkConsumer(DeclaredSettings settings, Path path, VersionGate gate) {
         checkSettings(settings, SettingTable.CONSUMER, path, gate);
-        if (settings.text("priority_policy").equals("prioritized")) {
-            gate.require(ServerFact.API_LEVEL_2, path.child("priority_policy"), "The policy `prioritized`");
-        }
-        if (settings.text("ack_policy").equals("flow_control")) {
-            gate.require(ServerFact.API_LEVEL_4, path.child("ack_policy"), "The policy `flow_control`");
+        for (SettingValue value : SettingValue.values()) {
+            if (settings.text(value.setting()).equals(value.text())) {
+                gate.require(value.fact(), path.child(value.setting()), "The policy " + Messages.quote(value.text()));
+            }
         }
     }
 

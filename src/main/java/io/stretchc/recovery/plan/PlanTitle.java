@@ -8,6 +8,8 @@ import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ConsumerAction;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.Trait;
+import io.stretchc.recovery.steps.UpgradeServer;
+import io.stretchc.release.Upgrades;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,8 +43,17 @@ final class PlanTitle {
         if (scenario.changesTopology()) {
             return new PlanTitle(plan).listChanges().orElseGet(scenario::title);
         }
+        if (scenario instanceof Scenario.Upgrade upgrade && rollsBack(plan)) {
+            return "Rollback to nats-server " + upgrade.to();
+        }
         SiteName scope = scenario.site();
         return scope != null && namesServer(plan, scope) ? scenario.titleFor("server " + scope) : scenario.title();
+    }
+
+    private static boolean rollsBack(Plan plan) {
+        return plan.steps().stream()
+                .anyMatch(step -> step.action() instanceof UpgradeServer change
+                        && Upgrades.isUpgrade(change.to(), change.from()));
     }
 
     /** A scenario stores a single server like a site, so only the steps show which of the two it is. */

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.steps;
 
+import io.stretchc.release.Upgrades;
 import static io.stretchc.recovery.steps.Trait.CHANGES_MEMBERS;
 import static io.stretchc.recovery.steps.Trait.COMPATIBLE_WITH_OLDER_SERVERS;
 import static io.stretchc.recovery.steps.Trait.NEEDS_DRIVER;
@@ -35,7 +36,7 @@ public record UpgradeServer(
 
     @Override
     public String title() {
-        return "Upgrade " + NameLists.describeServer(role, server) + " from " + from + " to " + to
+        return (Upgrades.isUpgrade(to, from) ? "Roll back " : "Upgrade ") + NameLists.describeServer(role, server) + " from " + from + " to " + to
                 + (usesFeatureFlag ? " with `js_raft_delete_range` disabled" : "");
     }
 

@@ -66,6 +66,30 @@ public final class RollingRestart {
     }
 
     /**
+     * Restarts servers, and makes the first of them the meta leader, so that all others restart under it.
+     *
+     * @param idSuffix what distinguishes the step ids of this round from those of other rounds
+     * @param reason why that member must lead
+     */
+    public void restartWithLeaderFirst(
+            Collection<ServerName> servers, String idSuffix, String reason, RestartStep restartStep) {
+        List<ServerName> order = sort(servers);
+        boolean leaderRestarts = expectedLeader == null || order.contains(expectedLeader);
+        if (!leaderRestarts || order.stream().filter(this::hasJetStream).count() < 2) {
+            restartInOrder(order, idSuffix, restartStep);
+            return;
+        }
+        ServerName first = order.stream()
+                .filter(server -> hasJetStream(server) && !server.equals(expectedLeader))
+                .findFirst()
+                .orElseThrow();
+        restartInOrder(List.of(first), idSuffix, restartStep);
+        steps.moveMetaLeader(List.of(first), "lead-meta-" + first + idSuffix).addWithReason(reason);
+        expectedLeader = first;
+        restartInOrder(Lists.without(order, List.of(first)), idSuffix, restartStep);
+    }
+
+    /**
      * Reboots hosts in the order of their last servers.
      *
      * @param hosts the running servers of each host

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan.builder;
 
+import io.stretchc.release.Upgrades;
 import com.google.errorprone.annotations.CheckReturnValue;
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.cluster.snapshot.ServerState;
@@ -154,7 +155,9 @@ public final class ServerSteps {
     public StepDraft upgrade(ServerModel model, UpgradeServer action, List<ServerName> otherServers) {
         ServerName server = action.server();
         String featureFlag = action.usesFeatureFlag() ? ", with this line added: `" + UpgradeServer.FLAG + "`" : "";
-        String undo = Messages.format("""
+        String undo = Upgrades.isUpgrade(action.to(), action.from())
+                ? "start nats-server " + action.from() + " with the same store and configuration"
+                : Messages.format("""
                 start nats-server %s with the same store and the previous configuration, before any feature of
                 %s is used""", action.from(), action.to());
         String instruction = Messages.format("""

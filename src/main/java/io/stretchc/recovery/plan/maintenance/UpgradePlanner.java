@@ -1,5 +1,7 @@
 package io.stretchc.recovery.plan.maintenance;
 
+import io.stretchc.platform.text.Messages;
+import io.stretchc.release.Rollbacks;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
@@ -28,14 +30,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Plans a rolling upgrade of nats-server.
+ * Plans a rolling upgrade of nats-server, or its rollback.
  *
  * <ol>
  *   <li>Check that all servers are reachable.
  *   <li>Give streams with two replicas a third, so that they accept writes during the restarts.
  *   <li>Restart the servers with the new version in the order of {@link RollingRestart}. The meta leader comes last: a
  *       2.15 leader blocks changes of streams that a 2.14 server leads, but not vice versa (2.14.10 and 2.15.3). If the
- *       two versions must not run side by side, there is first a round with a version between them.
+ *       two versions must not run side by side, there is first a round with a version between them. For
+ *       the same reason, a rollback makes its first server the meta leader.
  *   <li>Scale those streams back, move leaders to their preferred sites, and verify the cluster.
  * </ol>
  */
@@ -51,12 +54,19 @@ public final class UpgradePlanner extends AbstractScenarioPlanner {
     /** The version of each server after the steps so far. */
     private final SortedMap<ServerName, ServerVersion> versions = new TreeMap<>();
 
+    /** Present if a server runs a newer version than the target. */
+    private final Optional<RollbackChecks> rollback;
+
     public UpgradePlanner(PlanningContext context, Scenario.Upgrade scenario) {
         super(context, scenario, context.reachableMemberTags());
         target = scenario.to();
-        usesFeatureFlag = scenario.direct() && !Upgrades.areCompatible(context.version(), target);
         context.reachableServers().forEach((name, state) -> versions.put(name, state.version()));
         context.serversWithoutJetStream().forEach((name, state) -> versions.put(name, state.version()));
+        rollback = versions.values().stream()
+                .filter(running -> Upgrades.isUpgrade(target, running))
+                .max(Comparator.naturalOrder())
+                .map(newest -> new RollbackChecks(context, newest, target));
+        usesFeatureFlag = scenario.direct() && rollback.isEmpty() && !Upgrades.areCompatible(context.version(), target);
     }
 
     @Override
@@ -68,16 +78,7 @@ public final class UpgradePlanner extends AbstractScenarioPlanner {
                 The nearest versions are %s.""", target, KnownVersions.neighboursOf(target));
             return;
         }
-        Optional<ServerVersion> newer = versions.values().stream()
-                .filter(running -> Upgrades.isUpgrade(target, running))
-                .max(Comparator.naturalOrder());
-        if (newer.isPresent()) {
-            findings.refuse(Reason.DOWNGRADE, """
-                Downgrades are not supported. A server runs nats-server %s, and %s may not be able to read its
-                store.
-
-                Pass version %s or later.""", newer.get(), target, newer.get());
-        }
+        rollback.ifPresent(checks -> checks.findRefusals().forEach(findings::addRefusal));
         if (usesFeatureFlag && !Upgrades.allowsDirectUpgradeTo(target)) {
             findings.refuse(Reason.VERSIONS, """
                 A direct upgrade could crash the servers that still run %s. It needs a feature flag that nats-server
@@ -110,18 +111,43 @@ public final class UpgradePlanner extends AbstractScenarioPlanner {
         }
         steps.cluster().addPreflightCheck(context.reachableServers().keySet());
         awaitMovesUnderWay();
-        List<ServerVersion> rounds = usesFeatureFlag ? List.of(target) : Upgrades.path(context.version(), target);
+        List<ServerVersion> rounds = findRounds();
         var rollingRestart =
                 new RollingRestart(context, steps, context.reachableServers().keySet());
-        withThirdReplicas(() -> rounds.forEach(version -> upgradeOlderServers(rollingRestart, version)));
+        withThirdReplicas(() -> rounds.forEach(version -> {
+            rollBackNewerServers(rollingRestart, version);
+            upgradeOlderServers(rollingRestart, version);
+        }));
         leaveUnrecoveredStreamsToOwners();
         warnAboutClients();
         warnAboutConsumerLimit();
         warnAboutOperations();
+        rollback.ifPresent(checks -> checks.findWarnings().forEach(findings::warn));
         return finishWithLeadersAndVerification(LeaderScope.ALL, describeStrategy(rounds), nothingToDoReason);
     }
 
+    private List<ServerVersion> findRounds() {
+        if (rollback.isPresent()) {
+            return Rollbacks.path(rollback.get().newest(), target);
+        }
+        return usesFeatureFlag ? List.of(target) : Upgrades.path(context.version(), target);
+    }
+
+    private void rollBackNewerServers(RollingRestart rollingRestart, ServerVersion version) {
+        List<ServerName> newerServers = versions.keySet().stream()
+                .filter(server -> Upgrades.isUpgrade(version, Objects.requireNonNull(versions.get(server))))
+                .toList();
+        String leaderReason = "A server with the older version leads the meta group, so that all servers understand"
+                + " its changes to streams.";
+        rollingRestart.restartWithLeaderFirst(
+                newerServers, "-" + version, leaderReason, (server, others) -> upgradeServer(server, others, version));
+    }
+
+    /** A server that already runs the target of a rollback stays on it during a round with a newer version. */
     private void upgradeOlderServers(RollingRestart rollingRestart, ServerVersion version) {
+        if (Upgrades.isUpgrade(target, version)) {
+            return;
+        }
         List<ServerName> olderServers = versions.entrySet().stream()
                 .filter(entry -> Upgrades.isUpgrade(entry.getValue(), version))
                 .map(Map.Entry::getKey)
@@ -141,14 +167,23 @@ public final class UpgradePlanner extends AbstractScenarioPlanner {
                 : "current again on all its streams.";
         steps.servers()
                 .upgrade(model, action, serversThatMustBeUp)
-                .addWithReason("The server restarts. The next one is upgraded when this one is " + ready);
+                .addWithReason("The server restarts. The next one is " + describeChange() + " when this one is " + ready);
         versions.put(server, version);
     }
 
+    private String describeChange() {
+        return rollback.isPresent() ? "rolled back" : "upgraded";
+    }
+
     private String describeStrategy(List<ServerVersion> rounds) {
-        String approach = "Rolling restart: servers are upgraded one at a time, so that every quorum is kept.";
+        String approach =
+                "Rolling restart: servers are " + describeChange() + " one at a time, so that every quorum is kept.";
         if (rounds.size() == 1) {
             return approach;
+        }
+        if (rollback.isPresent()) {
+            return approach + " nats-server " + target + " is not known to take over from "
+                    + rollback.get().newest() + ". The servers are therefore rolled back to " + rounds.get(0) + " first.";
         }
         return approach + " nats-server " + target + " cannot run alongside " + context.version() + ": "
                 + Upgrades.describeIncompatibility(context.version(), target).orElseThrow()

@@ -87,6 +87,54 @@ public sealed interface VersionWarning extends PlanWarning {
         }
     }
 
+    record RollbackKeepsConfiguration(ServerVersion target) implements VersionWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                Servers keep their installed configuration, and do not start if it has a setting that nats-server %s
+                lacks. The topology has none. If you have just removed one, or upgraded with `--direct`, restart the
+                servers with the compiled configuration first.""", target);
+        }
+    }
+
+    record ResetCrashesOlderServers(ServerVersion target) implements VersionWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                Do not reset consumers, and do not create mirrors or sources of work queues and interest streams, until
+                all servers run %s. The Raft entry of a reset crashes that version, also if a server that was killed
+                replays it. Such a server starts with the newer version; stop it cleanly before the next attempt.""", target);
+        }
+    }
+
+    record OverwrittenMessagesMayReturn(List<StreamId> streams, ServerVersion target) implements VersionWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                Overwritten messages can return in %s, because nats-server %s rebuilds the index of each stream. This
+                affects subjects whose messages were all deleted or purged, such as keys whose delete markers were
+                compacted. Delete those again afterwards.""", streams, target);
+        }
+    }
+
+    record RepeatingSchedulesStop(List<StreamId> streams, ServerVersion target) implements VersionWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                Repeating message schedules in %s stop, because nats-server %s has only `@at`. Not checked: whether
+                there are any.""", streams, target);
+        }
+    }
+
+    record BackupsUnreadable(ServerVersion running, ServerVersion target) implements VersionWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                nats-server %s cannot restore the backups that %s has created. Back up the streams again after this
+                plan.""", target, running);
+        }
+    }
+
     record RecoveryTechniqueChanges(
             Technique oldTechnique, Technique newTechnique, ServerVersion target, String topologyFile)
             implements VersionWarning {

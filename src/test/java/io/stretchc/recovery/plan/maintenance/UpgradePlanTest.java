@@ -30,16 +30,6 @@ import org.junit.jupiter.api.Test;
 
 class UpgradePlanTest {
     @Test
-    void downgradeIsRefused() {
-        assertThat(refusals(UnreachableServerFixtures.world("2.15.3"), "2.14.10"))
-                .singleElement()
-                .satisfies(r -> {
-                    assertThat(r.reason()).isEqualTo(Reason.DOWNGRADE);
-                    assertThat(r.problem()).contains("2.15.3", "2.14.10");
-                });
-    }
-
-    @Test
     void upgradeToNonexistentVersionIsRefused() {
         assertThat(LostSite.refusedFor(
                                 Reason.NO_SUCH_VERSION, upgrade(UnreachableServerFixtures.world("2.12.15"), "2.13.1"))
