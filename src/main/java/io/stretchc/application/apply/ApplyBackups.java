@@ -143,7 +143,7 @@ public final class ApplyBackups {
     }
 
     /**
-     * Returns the call that creates the consumers missing from a restored stream's archive; empty if none is missing.
+     * Returns the call that creates the consumers that a restored stream lacks; empty if its backup has none.
      */
     Optional<Call> restoreConsumers(StreamId stream, Cluster cluster) {
         StoredBackup.Verified verifiedBackup = verified.get(stream);
@@ -151,10 +151,10 @@ public final class ApplyBackups {
             return Optional.empty();
         }
         var missing = new ConsumerRestore(verifiedBackup);
-        if (missing.remarks().isEmpty()) {
+        if (!missing.isNeeded()) {
             return Optional.empty();
         }
-        String detail = "create the consumers of " + Messages.quote(stream.name()) + " that its archive lacks";
+        String detail = "create the consumers of " + Messages.quote(stream.name()) + " that the restore has left out";
         return Optional.of(new Call(detail, Duration.ofSeconds(1), () -> {
             Optional<ClusterQuery> account = cluster.account(stream.account());
             if (account.isEmpty()) {
@@ -163,7 +163,10 @@ public final class ApplyBackups {
             }
             return missing.createMissing(account.get())
                     .map(failure -> Call.Reply.transientFailure(failure + "."))
-                    .orElseGet(() -> Call.Reply.success(String.join(" ", missing.remarks())));
+                    .orElseGet(() -> Call.Reply.success(
+                            missing.remarks().isEmpty()
+                                    ? "The stream has the consumers of its backup."
+                                    : String.join(" ", missing.remarks())));
         }));
     }
 

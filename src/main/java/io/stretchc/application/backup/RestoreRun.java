@@ -306,6 +306,12 @@ public record RestoreRun(
         var missingConsumers = new ConsumerRestore(pending.backup());
         recreateConsumers(missingConsumers, accounts.query(pending.account()), streamTitle);
         missingConsumers.remarks().forEach(remark -> console.say(pending.displayName() + ": " + remark));
+        if (!missingConsumers.unrecoverable().isEmpty()) {
+            throw new CommandExitException(ExitCode.STOPPED, streamTitle + " was restored without some of its consumers");
+        }
+        if (missingConsumers.isNeeded()) {
+            awaitConsumerLeaders(pending, new StreamInspector(accounts.query(pending.account())), streamTitle);
+        }
         int consumers = pending.consumerCount();
         console.println(pending.displayName() + ": restored, "
                 + Messages.formatCount(info.state().messages(), "message")
@@ -315,10 +321,27 @@ public record RestoreRun(
                 + (info.leader().isEmpty() ? "" : ", leader " + Messages.sanitize(info.leader())));
     }
 
-    /** Creates the consumers that the archive lacks. Right after a restore, the first attempts may fail. */
+    private void awaitConsumerLeaders(PendingRestore pending, StreamInspector inspector, String stream)
+            throws QueryFault {
+        long deadline = console.clock().nanos() + REPLICATION_TIMEOUT.toNanos();
+        while (inspector
+                .inspect(pending.stream())
+                .filter(inspection -> inspection.unreachable().isEmpty())
+                .isEmpty()) {
+            if (console.clock().nanos() >= deadline) {
+                throw new CommandExitException(
+                        ExitCode.STOPPED,
+                        stream + " was restored, but not all its consumers have a leader yet\n\n"
+                                + "Check it with `stretchc status`.");
+            }
+            console.pause(POLL_INTERVAL);
+        }
+    }
+
+    /** Creates the consumers that the restored stream lacks. Right after a restore, the first attempts may fail. */
     private void recreateConsumers(ConsumerRestore missingConsumers, ClusterQuery account, String stream)
             throws QueryFault {
-        if (missingConsumers.consumers().isEmpty()) {
+        if (!missingConsumers.isNeeded()) {
             return;
         }
         long deadline = console.clock().nanos() + CONSUMER_TIMEOUT.toNanos();
@@ -341,12 +364,11 @@ public record RestoreRun(
     }
 
     /**
-     * Waits until a restored stream has a leader, all its replicas, its messages and its consumers; empty on a timeout.
+     * Waits until a restored stream has a leader, all its replicas and its messages; empty on a timeout.
      */
     private Optional<StreamInspector.Info> awaitReplicated(
             PendingRestore pending, StreamInspector inspector, ReplicaStores stores) throws QueryFault {
         BackupManifest.State savedState = pending.backup().file().counts();
-        long consumers = pending.backup().contents().consumers().size();
         long deadline = console.clock().nanos()
                 + REPLICATION_TIMEOUT
                         .plusSeconds(savedState.bytes() / SLOWEST_BYTES_PER_SECOND)
@@ -355,9 +377,7 @@ public record RestoreRun(
             Optional<StreamInspector.Info> info = inspector.info(pending.stream());
             if (info.isPresent()
                     && info.get().isFullyReplicated()
-                    && info.get().consumers() >= consumers
                     && info.get().state().lastSequence() >= savedState.lastSequence()
-                    && (consumers == 0 || inspector.countReachableConsumers(pending.stream()) >= consumers)
                     && hasAllMessagesOnEachReplica(pending, info.get().replicas(), stores)) {
                 return info;
             }

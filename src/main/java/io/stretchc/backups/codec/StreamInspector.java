@@ -117,17 +117,6 @@ public record StreamInspector(ClusterQuery account) {
                 node.path("consumer_seq").asLong(), node.path("stream_seq").asLong());
     }
 
-    /** Counts the consumers that respond. Those without a leader do not. */
-    public int countReachableConsumers(String stream) throws QueryFault {
-        var consumers = new ArrayList<Consumer>();
-        try {
-            listConsumers(stream, consumers);
-        } catch (ListingException e) {
-            return 0;
-        }
-        return consumers.size();
-    }
-
     /** Lists the consumers of a stream, including those without a leader; empty if the request fails. */
     public Optional<Set<String>> consumerNames(String stream) throws QueryFault {
         try {
