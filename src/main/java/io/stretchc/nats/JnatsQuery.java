@@ -1,6 +1,7 @@
 package io.stretchc.nats;
 
 import io.nats.client.Connection;
+import io.nats.client.ConnectionListener;
 import io.nats.client.Dispatcher;
 import io.nats.client.Message;
 import io.nats.client.MessageHandler;
@@ -11,6 +12,7 @@ import io.nats.client.impl.Headers;
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.ClusterQuery.Doorkeeper;
 import io.stretchc.cluster.observe.ClusterQuery.Reply;
+import io.stretchc.cluster.observe.ConsumerDeletions;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.platform.system.Threads;
 import java.io.ByteArrayInputStream;
@@ -263,6 +265,23 @@ public record JnatsQuery(Connection connection, ConnectionMonitor monitor, Strin
             if (m.getReplyTo() != null) {
                 connection.publish(m.getReplyTo(), text.getBytes(StandardCharsets.UTF_8));
             }
+        });
+    }
+
+    /** Follows the deletions of consumers in this connection's account, until the connection is closed. */
+    public ConsumerDeletions watchConsumerDeletions() throws QueryFault {
+        var deletions = new ConsumerDeletions();
+        connection.addConnectionListener((source, event) -> {
+            if (event == ConnectionListener.Events.DISCONNECTED || event == ConnectionListener.Events.CLOSED) {
+                deletions.forgetAll();
+            }
+        });
+        return translateFailures(() -> {
+            Dispatcher dispatcher = connection.createDispatcher(message -> deletions.accept(
+                    message.getSubject(),
+                    message.getData() == null ? "" : new String(message.getData(), StandardCharsets.UTF_8)));
+            ConsumerDeletions.SUBJECTS.forEach(dispatcher::subscribe);
+            return deletions;
         });
     }
 

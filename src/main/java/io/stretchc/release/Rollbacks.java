@@ -1,7 +1,7 @@
 package io.stretchc.release;
 
-import java.util.List;
 import io.stretchc.language.topology.ServerVersion;
+import java.util.List;
 
 /** To which older versions of nats-server a cluster can return, and by which path. */
 public final class Rollbacks {

@@ -1,12 +1,12 @@
 package io.stretchc.release;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.stretchc.language.jetstream.ApiSetting;
+import io.stretchc.language.jetstream.SettingTable;
+import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.json.JsonText;
 import java.util.List;
-import io.stretchc.language.jetstream.SettingTable;
 import java.util.stream.Stream;
-import io.stretchc.language.jetstream.ApiSetting;
-import io.stretchc.language.topology.ServerVersion;
 
 /** Which versions of nats-server have a setting of streams or consumers. */
 public final class SettingSupport {

@@ -1,15 +1,16 @@
 package io.stretchc.real;
 
-import java.util.concurrent.atomic.AtomicLong;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Rolls three servers back to the previous minor version while a client writes. */
 @Tag("slow")
@@ -45,12 +46,19 @@ final class RollbackIT {
 
             assertThat(applied.code()).as("%s", applied).isZero();
             for (String server : List.of("n1", "n2", "n3")) {
-                assertThat(cluster.askServer(server, "VARZ", "{}").path("version").asText()).isEqualTo(OLDER);
+                assertThat(cluster.askServer(server, "VARZ", "{}")
+                                .path("version")
+                                .asText())
+                        .isEqualTo(OLDER);
             }
             long expected = acknowledged.get();
-            assertThat(cluster.api("STREAM.INFO.ORDERS", "").at("/state/messages").asLong())
+            assertThat(cluster.api("STREAM.INFO.ORDERS", "")
+                            .at("/state/messages")
+                            .asLong())
                     .isGreaterThanOrEqualTo(expected);
-            assertThat(cluster.api("CONSUMER.INFO.ORDERS.billing", "").at("/ack_floor/stream_seq").asLong())
+            assertThat(cluster.api("CONSUMER.INFO.ORDERS.billing", "")
+                            .at("/ack_floor/stream_seq")
+                            .asLong())
                     .isEqualTo(1);
             assertThat(cluster.peersOf("PAIR")).hasSize(2);
         }

@@ -11,6 +11,7 @@ import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.MetaBacklog;
 import io.stretchc.cluster.observe.Observer;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.observe.RaftGroupProbe;
 import io.stretchc.cluster.observe.ServerPingMonitor;
 import io.stretchc.cluster.observe.Timeouts;
 import io.stretchc.cluster.observe.UnsettledGroups;
@@ -34,8 +35,10 @@ import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Call;
 import io.stretchc.recovery.run.Cluster;
 import io.stretchc.recovery.steps.Condition;
+import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamAction.RestoreStream;
 import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.recovery.steps.Trait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -72,10 +75,20 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
      *
      * @param configurations whether snapshots have the servers' configurations, which take one more request to each server
      * @param health whether snapshots have the servers' health checks, which take another
+     * @param consumerDeletions whether steps assign consumers anew, which can undo their deletion
      */
-    private record Needs(boolean configurations, boolean health, boolean runningCluster, boolean onlyHosts) {
+    private record Needs(
+            boolean configurations,
+            boolean health,
+            boolean runningCluster,
+            boolean onlyHosts,
+            boolean consumerDeletions) {
         static final Needs OF_STREAM_CHANGES = new Needs(
-                /* configurations= */ false, /* health= */ false, /* runningCluster= */ true, /* onlyHosts= */ false);
+                /* configurations= */ false,
+                /* health= */ false,
+                /* runningCluster= */ true,
+                /* onlyHosts= */ false,
+                /* consumerDeletions= */ false);
 
         static Needs of(Plan plan) {
             boolean configurations = plan.steps().stream()
@@ -91,7 +104,11 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
                     configurations || concernsConnectedCluster,
                     health,
                     plan.needsRunningCluster(),
-                    plan.changesOnlyHosts());
+                    plan.changesOnlyHosts(),
+                    plan.steps().stream()
+                            .map(Step::action)
+                            .anyMatch(action -> action.is(Trait.CHANGES_REPLICAS)
+                                    || action.destinationTags().isPresent()));
         }
     }
 
@@ -256,6 +273,18 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
     }
 
     @Override
+    public ClusterSnapshot withEnlargedGroups(ClusterSnapshot snapshot) throws QueryFault {
+        return snapshot.streams().isEmpty()
+                ? snapshot
+                : new RaftGroupProbe(systemConnection(), POLLING_TIMEOUTS).probe(snapshot);
+    }
+
+    @Override
+    public synchronized boolean wasDeleted(StreamId stream, String consumer) {
+        return accounts != null && accounts.wasDeleted(stream.account(), stream.name(), consumer);
+    }
+
+    @Override
     public ClusterQuery system() throws QueryFault {
         return systemConnection();
     }
@@ -303,7 +332,13 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
     public Optional<ClusterQuery> account(String name) throws QueryFault {
         LiveAccounts cached = accounts();
         try {
-            return cached.hasCredentials(name) ? Optional.of(cached.query(name)) : Optional.empty();
+            if (!cached.hasCredentials(name)) {
+                return Optional.empty();
+            }
+            if (needs.consumerDeletions()) {
+                cached.watchConsumerDeletions(name);
+            }
+            return Optional.of(cached.query(name));
         } catch (QueryFault e) {
             if (e.reason() != QueryFault.Reason.LOGIN) {
                 throw e;

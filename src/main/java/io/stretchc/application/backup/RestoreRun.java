@@ -307,7 +307,8 @@ public record RestoreRun(
         recreateConsumers(missingConsumers, accounts.query(pending.account()), streamTitle);
         missingConsumers.remarks().forEach(remark -> console.say(pending.displayName() + ": " + remark));
         if (!missingConsumers.unrecoverable().isEmpty()) {
-            throw new CommandExitException(ExitCode.STOPPED, streamTitle + " was restored without some of its consumers");
+            throw new CommandExitException(
+                    ExitCode.STOPPED, streamTitle + " was restored without some of its consumers");
         }
         if (missingConsumers.isNeeded()) {
             awaitConsumerLeaders(pending, new StreamInspector(accounts.query(pending.account())), streamTitle);

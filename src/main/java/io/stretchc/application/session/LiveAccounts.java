@@ -3,6 +3,7 @@ package io.stretchc.application.session;
 import io.stretchc.backups.store.Accounts;
 import io.stretchc.backups.store.Transfer;
 import io.stretchc.cluster.observe.ClusterQuery;
+import io.stretchc.cluster.observe.ConsumerDeletions;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.nats.ClusterConnectionSettings;
 import io.stretchc.nats.ConnectionSettings;
@@ -29,6 +30,8 @@ public final class LiveAccounts implements Accounts, AutoCloseable {
     private final TreeMap<String, CompletableFuture<JnatsQuery>> queries = new TreeMap<>();
     private final TreeMap<String, Transfer> transfers = new TreeMap<>();
     private final Map<List<String>, Greetings> greetingsByUrls = new HashMap<>();
+
+    private final Map<String, ConsumerDeletions> deletions = new HashMap<>();
 
     public LiveAccounts(ClusterConnectionSettings credentials) {
         this.credentials = credentials;
@@ -99,6 +102,22 @@ public final class LiveAccounts implements Accounts, AutoCloseable {
         return new JetStreamClient(query.connection(), query.apiPrefix());
     }
 
+    /** Begins to follow the deletions of consumers in an account, unless that has begun. */
+    public void watchConsumerDeletions(String account) throws QueryFault {
+        JnatsQuery query = connection(account);
+        synchronized (this) {
+            if (!deletions.containsKey(account)) {
+                deletions.put(account, query.watchConsumerDeletions());
+            }
+        }
+    }
+
+    /** Returns whether a consumer was deleted while its account was {@linkplain #watchConsumerDeletions watched}. */
+    public synchronized boolean wasDeleted(String account, String stream, String consumer) {
+        ConsumerDeletions known = deletions.get(account);
+        return known != null && known.wasDeleted(stream, consumer);
+    }
+
     private JnatsQuery connection(String account) throws QueryFault {
         requireCredentials(account);
         CompletableFuture<JnatsQuery> query;
@@ -128,6 +147,7 @@ public final class LiveAccounts implements Accounts, AutoCloseable {
                 && query.join().isClosed()) {
             query.join().close();
             queries.remove(account);
+            deletions.remove(account);
             greetingsByUrls.clear();
         }
     }

@@ -1,8 +1,5 @@
 package io.stretchc.backups.store;
 
-import java.util.stream.Collectors;
-import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.stream.Stream;
 import io.stretchc.backups.codec.ConsumerRequest;
 import io.stretchc.backups.codec.StreamInspector;
 import io.stretchc.backups.manifest.BackupManifest;
@@ -16,6 +13,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Recreates the durable consumers that the manifest of a backup has and the restored stream lacks. Up to 2.14, an
@@ -61,8 +61,8 @@ public final class ConsumerRestore {
     /** Returns the consumers to recreate. */
     public List<Consumer> consumers() {
         return savedConsumers()
-                .filter(consumer -> !backup.contents().consumers().contains(consumer.name())
-                        || dropped.contains(consumer.name()))
+                .filter(consumer ->
+                        !backup.contents().consumers().contains(consumer.name()) || dropped.contains(consumer.name()))
                 .filter(ConsumerRequest::isDurable)
                 .toList();
     }

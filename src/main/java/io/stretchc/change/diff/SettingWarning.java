@@ -1,6 +1,5 @@
 package io.stretchc.change.diff;
 
-import io.stretchc.release.Rollbacks;
 import io.stretchc.change.diff.Warning.Kind;
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Diagnostic;
@@ -9,6 +8,7 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.release.Rollbacks;
 import io.stretchc.release.Upgrades;
 import java.util.List;
 

@@ -1,20 +1,20 @@
 package io.stretchc.cluster.safety;
 
-import io.stretchc.release.ApiLevel;
-import java.util.ArrayList;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
-import com.fasterxml.jackson.databind.JsonNode;
-import io.stretchc.platform.json.JsonText;
-import java.util.List;
-import io.stretchc.platform.text.Messages;
-import java.util.Optional;
-import io.stretchc.language.topology.ServerVersion;
-import io.stretchc.release.SettingSupport;
-import io.stretchc.language.jetstream.SettingTable;
-import io.stretchc.release.SettingValue;
-import io.stretchc.platform.text.StreamPath;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.language.jetstream.SettingTable;
+import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.platform.json.JsonText;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.platform.text.StreamPath;
+import io.stretchc.release.ApiLevel;
+import io.stretchc.release.SettingSupport;
+import io.stretchc.release.SettingValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Finds the streams and consumers that need a newer nats-server than the one to which a rollback leads. From 2.11.9 on,
@@ -46,7 +46,8 @@ public final class RollbackSafety {
         var settings = new ArrayList<>(SettingSupport.findUnsupported(table, json, target));
         JsonNode config = JsonText.parseOrMissing(json);
         for (SettingValue value : SettingValue.values()) {
-            if (config.path(value.setting()).asText().equals(value.text()) && !value.fact().isTrueFor(target)) {
+            if (config.path(value.setting()).asText().equals(value.text())
+                    && !value.fact().isTrueFor(target)) {
                 settings.add(value.setting() + ": " + value.text());
             }
         }

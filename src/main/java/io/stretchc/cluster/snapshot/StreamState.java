@@ -141,6 +141,15 @@ public record StreamState(
                 .findFirst();
     }
 
+    /** Returns the number of peers from which the stream computes its quorum. It can exceed that of its members. */
+    public int raftGroupSize() {
+        return live.enlargedGroups().stream()
+                .filter(EnlargedGroup::isOfStream)
+                .mapToInt(EnlargedGroup::size)
+                .findFirst()
+                .orElse(members.size());
+    }
+
     public boolean hasMember(ServerName server) {
         return members.stream().anyMatch(m -> m.is(server));
     }
@@ -168,6 +177,7 @@ public record StreamState(
      *     and repeated requests keep it, and only a change of the replicas can replace it; null if none is reported
      * @param flow null if it was not observed, or if the stream has no origin and is no work queue
      * @param comparison the result of further readings of the replicas; null if one was enough, or if there is no result
+     * @param enlargedGroups the Raft groups of the stream and its consumers that are known to count a former peer
      */
     public record Live(
             @JsonProperty("listed") @Nullable Boolean listed,
@@ -186,13 +196,44 @@ public record StreamState(
             @JsonProperty("latest_creation") @Nullable Instant latestCreation,
             @JsonProperty("raft_group") @Nullable String raftGroup,
             @JsonProperty("flow") @Nullable MessageFlow flow,
-            @JsonProperty("comparison") @Nullable ComparedReplicas comparison) {
+            @JsonProperty("comparison") @Nullable ComparedReplicas comparison,
+
+            @JsonProperty("enlarged_groups") @Stored(optional = true)
+            List<EnlargedGroup> enlargedGroups) {
         public Live {
             replicas = replicas.stream()
                     .sorted(Comparator.comparing(replica -> replica.server().text()))
                     .toList();
             origins =
                     origins.stream().sorted(Comparator.comparing(Origin::name)).toList();
+        }
+
+        /** Creates the state of a stream without a Raft group that is known to be enlarged. */
+        public Live(
+                @Nullable Boolean listed,
+                @Nullable ServerName leader,
+                List<Replica> replicas,
+                @Nullable String offlineReason,
+                List<Origin> origins,
+                @Nullable String pendingChange,
+                boolean unassigned,
+                @Nullable Instant latestCreation,
+                @Nullable String raftGroup,
+                @Nullable MessageFlow flow,
+                @Nullable ComparedReplicas comparison) {
+            this(
+                    listed,
+                    leader,
+                    replicas,
+                    offlineReason,
+                    origins,
+                    pendingChange,
+                    unassigned,
+                    latestCreation,
+                    raftGroup,
+                    flow,
+                    comparison,
+                    List.of());
         }
 
         /** Creates the state of a stream that is listed and served, and has no origins. */
@@ -271,7 +312,24 @@ public record StreamState(
                     latestCreation,
                     raftGroup,
                     observed,
-                    comparison);
+                    comparison,
+                    enlargedGroups);
+        }
+
+        public Live withEnlargedGroups(List<EnlargedGroup> groups) {
+            return new Live(
+                    listed,
+                    leader,
+                    replicas,
+                    offlineReason,
+                    origins,
+                    pendingChange,
+                    unassigned,
+                    latestCreation,
+                    raftGroup,
+                    flow,
+                    comparison,
+                    groups);
         }
 
         Live withComparison(ComparedReplicas result) {
@@ -286,7 +344,8 @@ public record StreamState(
                     latestCreation,
                     raftGroup,
                     flow,
-                    result);
+                    result,
+                    enlargedGroups);
         }
 
         Live withoutOrigins() {
@@ -301,7 +360,8 @@ public record StreamState(
                     latestCreation,
                     raftGroup,
                     null,
-                    comparison);
+                    comparison,
+                    enlargedGroups);
         }
 
         /** Returns the progress of the mirror or of each source; empty if it was not observed. */

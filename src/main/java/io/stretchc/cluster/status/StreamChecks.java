@@ -33,6 +33,7 @@ import static java.util.stream.Collectors.toList;
 
 import io.stretchc.cluster.snapshot.ConnectedStream;
 import io.stretchc.cluster.snapshot.ConsumerState;
+import io.stretchc.cluster.snapshot.EnlargedGroup;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.ParsedStreamConfig;
 import io.stretchc.cluster.snapshot.ServerState;
@@ -265,6 +266,13 @@ final class StreamChecks {
                     : needed + " "
                             + text("%s [is|are] partitioned, and may serve the stream on that side.", partitioned);
         }
+        int alive = (int)
+                stream.members().stream().filter(context.membership()::isAlive).count();
+        if (!Quorum.isReached(alive, stream.raftGroupSize())) {
+            return text(
+                    "The quorum is %s, because the Raft group counts a former peer.",
+                    Quorum.of(stream.raftGroupSize()));
+        }
         List<Member> stopped = stream.members().stream()
                 .filter(member -> ServerHealthChecks.hasStopped(context, stream, member))
                 .toList();
@@ -329,6 +337,18 @@ final class StreamChecks {
                 .toList();
         if (!stale.isEmpty()) {
             findings.addStreamProblem(IV105, STALE_PEER, stream, stale, "The stream has stale peers: %s.", stale);
+        }
+        for (EnlargedGroup group : stream.live().enlargedGroups()) {
+            String owner = group.isOfStream() ? "The stream" : "Consumer " + Messages.quote(group.consumer());
+            findings.addStreamProblem(
+                    IV105,
+                    STALE_PEER,
+                    stream.account(),
+                    stream.name(),
+                    List.of(),
+                    text("""
+                    %s needs %s of %s votes, because its Raft group still counts a former peer. A replaced server rejoins
+                    the group when it starts with its old store.""", owner, Quorum.of(group.size()), group.size()));
         }
     }
 

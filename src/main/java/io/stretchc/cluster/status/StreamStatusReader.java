@@ -133,7 +133,7 @@ record StreamStatusReader(CheckContext context) {
 
     /** Returns how many more peers the stream can lose; negative if it has no quorum. */
     private int faultTolerance(StreamState stream) {
-        return Quorum.margin(countRunningPeers(stream), stream.members().size());
+        return Quorum.margin(countRunningPeers(stream), stream.raftGroupSize());
     }
 
     private int countRunningPeers(StreamState stream) {

@@ -1,6 +1,5 @@
 package io.stretchc.compiler.check;
 
-import io.stretchc.release.SettingValue;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.diag.Code;
@@ -19,6 +18,7 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.release.KnownVersions;
 import io.stretchc.release.ServerFact;
 import io.stretchc.release.SettingSupport;
+import io.stretchc.release.SettingValue;
 import java.util.Optional;
 
 /** Checks settings against the declared nats-server version. */

@@ -46,5 +46,8 @@ public enum RepairKind {
     REPEAT_RESCUE,
     /** Repeats a leader move that an election has undone. */
     @JsonProperty("repeat_leader_move")
-    REPEAT_LEADER_MOVE
+    REPEAT_LEADER_MOVE,
+    /** Deletes a consumer that a client had deleted, and that a move of its stream has brought back. */
+    @JsonProperty("repeat_consumer_deletion")
+    REPEAT_CONSUMER_DELETION
 }

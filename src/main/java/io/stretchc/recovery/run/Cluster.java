@@ -77,6 +77,19 @@ public interface Cluster {
         return 0;
     }
 
+    /** Returns the snapshot with its {@linkplain EnlargedGroup enlarged Raft groups}, which polling leaves out. */
+    default ClusterSnapshot withEnlargedGroups(ClusterSnapshot snapshot) throws QueryFault {
+        return snapshot;
+    }
+
+    /**
+     * Returns whether a client is known to have deleted a consumer during this run, with a successful response, and no
+     * client has asked to create it since.
+     */
+    default boolean wasDeleted(StreamId stream, String consumer) {
+        return false;
+    }
+
     /** Describes another run of {@code apply} that holds the cluster lock; empty if there is none. */
     default Optional<String> otherRun() throws QueryFault {
         return Optional.empty();

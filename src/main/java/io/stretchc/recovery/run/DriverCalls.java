@@ -107,13 +107,15 @@ record DriverCalls(Driver driver, Cluster cluster, ServerVersion version, Cluste
                 ? RollbackSafety.findUnsupported(snapshot, action.to())
                 : List.of();
         if (!unsupported.isEmpty()) {
-            return new Call(detail, NO_RETRY, () -> Reply.permanentFailure(Messages.format("""
+            return new Call(
+                    detail,
+                    NO_RETRY,
+                    () -> Reply.permanentFailure(
+                            Messages.format("""
                     The server was not restarted, because nats-server %s does not support %s. Remove these settings, or
                     return to %s with `--upgrade-to`.""", action.to(), RollbackSafety.summarize(unsupported), action.from())));
         }
-        return driverCall(
-                detail,
-                () -> invoke("upgrade", server, () -> driver.upgrade(action, isReachable(server))));
+        return driverCall(detail, () -> invoke("upgrade", server, () -> driver.upgrade(action, isReachable(server))));
     }
 
     /**

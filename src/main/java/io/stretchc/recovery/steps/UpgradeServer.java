@@ -1,6 +1,5 @@
 package io.stretchc.recovery.steps;
 
-import io.stretchc.release.Upgrades;
 import static io.stretchc.recovery.steps.Trait.CHANGES_MEMBERS;
 import static io.stretchc.recovery.steps.Trait.COMPATIBLE_WITH_OLDER_SERVERS;
 import static io.stretchc.recovery.steps.Trait.NEEDS_DRIVER;
@@ -12,6 +11,7 @@ import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.json.Stored;
+import io.stretchc.release.Upgrades;
 import java.util.EnumSet;
 import java.util.Set;
 
@@ -36,8 +36,8 @@ public record UpgradeServer(
 
     @Override
     public String title() {
-        return (Upgrades.isUpgrade(to, from) ? "Roll back " : "Upgrade ") + NameLists.describeServer(role, server) + " from " + from + " to " + to
-                + (usesFeatureFlag ? " with `js_raft_delete_range` disabled" : "");
+        return (Upgrades.isUpgrade(to, from) ? "Roll back " : "Upgrade ") + NameLists.describeServer(role, server)
+                + " from " + from + " to " + to + (usesFeatureFlag ? " with `js_raft_delete_range` disabled" : "");
     }
 
     @Override

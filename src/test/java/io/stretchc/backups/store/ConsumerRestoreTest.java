@@ -1,21 +1,22 @@
 package io.stretchc.backups.store;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.stretchc.backups.archive.ArchiveContents;
-import java.util.ArrayList;
 import io.stretchc.backups.manifest.BackupManifest;
 import io.stretchc.cluster.observe.ClusterQuery;
+import io.stretchc.cluster.observe.ClusterQuery.Reply;
+import io.stretchc.language.topology.ServerVersion;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.nio.file.Path;
-import io.stretchc.cluster.observe.ClusterQuery.Reply;
-import io.stretchc.language.topology.ServerVersion;
 import java.util.Set;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A server's check for orphans can delete the consumers of an archive before they are assigned. */
 class ConsumerRestoreTest {
@@ -81,11 +82,22 @@ class ConsumerRestoreTest {
         }
         StoredBackup.Verified backup = new StoredBackup(home.resolve("APP/foo")).verify();
         BackupManifest saved = backup.manifest().orElseThrow();
-        var manifest = new BackupManifest(saved.account(), saved.stream(), saved.cluster(), saved.version(),
-                saved.format(), saved.createdAt(), saved.state(), saved.fingerprint(), saved.files(), saved.config(),
-                consumers, List.of());
+        var manifest = new BackupManifest(
+                saved.account(),
+                saved.stream(),
+                saved.cluster(),
+                saved.version(),
+                saved.format(),
+                saved.createdAt(),
+                saved.state(),
+                saved.fingerprint(),
+                saved.files(),
+                saved.config(),
+                consumers,
+                List.of());
         var contents = new ArchiveContents(saved.format(), Set.of("billing"), 40, 40);
-        return new StoredBackup.Verified(backup.directory(), backup.archive(), backup.file(), Optional.of(manifest), contents, backup.sha256());
+        return new StoredBackup.Verified(
+                backup.directory(), backup.archive(), backup.file(), Optional.of(manifest), contents, backup.sha256());
     }
 
     /** An account whose stream lists its consumer after a number of requests. */
@@ -109,9 +121,10 @@ class ConsumerRestoreTest {
 
         private Reply listConsumers() {
             listingsWithoutConsumer--;
-            return new Reply.Answer(listingsWithoutConsumer < 0
-                    ? "{\"consumers\":[\"billing\"],\"total\":1}"
-                    : "{\"consumers\":[],\"total\":0}");
+            return new Reply.Answer(
+                    listingsWithoutConsumer < 0
+                            ? "{\"consumers\":[\"billing\"],\"total\":1}"
+                            : "{\"consumers\":[],\"total\":0}");
         }
 
         private Reply create(String request) {

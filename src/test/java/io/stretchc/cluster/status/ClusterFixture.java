@@ -7,6 +7,7 @@ import io.stretchc.cluster.snapshot.Census;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ComparedReplicas;
 import io.stretchc.cluster.snapshot.ConsumerState;
+import io.stretchc.cluster.snapshot.EnlargedGroup;
 import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.MessageFlow;
@@ -137,6 +138,7 @@ public final class ClusterFixture {
         public Map<String, Long> gaps = new TreeMap<>();
 
         public @Nullable ComparedReplicas comparison;
+        public List<EnlargedGroup> enlargedGroups = List.of();
         public boolean consumerStalled;
         public long ackFloor = 3;
         public long delivered = 5;
@@ -437,16 +439,17 @@ public final class ClusterFixture {
                 members,
                 consumers,
                 new StreamState.Live(
-                        s.listed,
-                        leader,
-                        copies,
-                        s.refused,
-                        s.origins,
-                        null,
-                        /* unassigned= */ false,
-                        null,
-                        s.flow,
-                        s.comparison));
+                                s.listed,
+                                leader,
+                                copies,
+                                s.refused,
+                                s.origins,
+                                null,
+                                /* unassigned= */ false,
+                                null,
+                                s.flow,
+                                s.comparison)
+                        .withEnlargedGroups(s.enlargedGroups));
     }
 
     public Census census() {

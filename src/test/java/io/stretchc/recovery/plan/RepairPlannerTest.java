@@ -2,7 +2,9 @@ package io.stretchc.recovery.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.cluster.snapshot.EnlargedGroup;
 import io.stretchc.cluster.status.ClusterFixture;
+import io.stretchc.cluster.status.StreamStatus;
 import io.stretchc.compiler.compile.ConsumerEdit;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
@@ -182,6 +184,27 @@ final class RepairPlannerTest {
 
         assertThat(changes(VerifiedPlans.of(world.with("foo", stream)).plan(REPAIR)))
                 .startsWith("Scale stream APP/foo to 3 replicas");
+    }
+
+    @Test
+    void aGroupThatCountsAFormerPeerIsRepairedWithoutCopyingMessages() {
+        world.stream("foo").enlargedGroups = List.of(new EnlargedGroup("dur", 4));
+
+        Plan plan = VerifiedPlans.of(world).plan(REPAIR);
+
+        assertThat(plan.steps()).anyMatch(step -> step.action().awaitsReplication());
+        assertThat(changes(plan)).isEmpty();
+    }
+
+    @Test
+    void aStreamWhoseFormerPeerCostsItsQuorumIsNotWaitingForAnElection() {
+        world.stream("foo").enlargedGroups = List.of(new EnlargedGroup("", 4));
+        world.killed("us_1").stream("foo").leader = null;
+
+        assertThat(world.status().overview().streams())
+                .filteredOn(stream -> stream.path().equals("APP/foo"))
+                .extracting(StreamStatus::condition)
+                .containsExactly(StreamStatus.Condition.NO_QUORUM);
     }
 
     private void addUnplacedStream() {

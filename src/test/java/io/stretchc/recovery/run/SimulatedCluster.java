@@ -100,6 +100,9 @@ public final class SimulatedCluster implements Cluster, Clock {
     /** The number of restarts that were not interrupted while the server was down. */
     int completedRestarts;
 
+    /** The paths of the consumers whose deletion by a client was observed. */
+    final Set<String> deletedConsumers = new HashSet<>();
+
     final Set<String> rebootedHosts = new HashSet<>();
 
     /** A planted fault that no real server has: removing a server that is no member removes another one. */
@@ -369,6 +372,11 @@ public final class SimulatedCluster implements Cluster, Clock {
     @Override
     public Optional<StreamContents.Provider> streamContents() {
         return Optional.ofNullable(contents);
+    }
+
+    @Override
+    public boolean wasDeleted(StreamId stream, String consumer) {
+        return deletedConsumers.contains(stream.path() + "/" + consumer);
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.stretchc.recovery.plan.builder;
 
-import io.stretchc.release.Upgrades;
 import com.google.errorprone.annotations.CheckReturnValue;
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.cluster.snapshot.ServerState;
@@ -31,6 +30,7 @@ import io.stretchc.recovery.steps.ServerCondition.Unreachable;
 import io.stretchc.recovery.steps.StartServer;
 import io.stretchc.recovery.steps.StopServer;
 import io.stretchc.recovery.steps.UpgradeServer;
+import io.stretchc.release.Upgrades;
 import java.util.List;
 import java.util.Objects;
 

@@ -19,8 +19,10 @@ import io.stretchc.recovery.plan.Recommendation.Proposal;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.context.EnlargedGroups;
 import io.stretchc.recovery.plan.context.InactiveStreams;
 import io.stretchc.recovery.plan.context.PlanningContext;
+import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.plan.context.SuggestedCommands;
 import io.stretchc.recovery.plan.hosts.HostWording;
 import io.stretchc.recovery.steps.Action;
@@ -343,6 +345,10 @@ public final class ScenarioSelector {
     }
 
     private boolean needsRepair() {
+        return hasDamagedReplicas() || !EnlargedGroups.findRepairable(context).isEmpty();
+    }
+
+    private boolean hasDamagedReplicas() {
         return !diagnosis.damagedStreams().isEmpty()
                 || !diagnosis.serversWithStoppedReplicas().isEmpty()
                 || !InactiveStreams.findServersToRestart(context).isEmpty();
@@ -518,6 +524,14 @@ public final class ScenarioSelector {
     }
 
     private Optional<Recommendation> tryRepair() {
+        if (!hasDamagedReplicas()) {
+            String reason = Messages.format(
+                    "Fault tolerance is reduced: Raft groups of %s still count a former peer.",
+                    EnlargedGroups.findRepairable(context).stream()
+                            .map(StreamAssessment::id)
+                            .toList());
+            return tryPlan(reason, new Scenario.Refill());
+        }
         List<ServerName> stopped = diagnosis.serversWithStoppedReplicas();
         List<ServerName> inactive = InactiveStreams.findServersToRestart(context);
         if (stopped.isEmpty() && !inactive.isEmpty()) {

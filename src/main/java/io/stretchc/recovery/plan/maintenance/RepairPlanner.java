@@ -12,14 +12,17 @@ import io.stretchc.platform.text.StreamPath;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.ReplicaReplacements;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.Strategy;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
 import io.stretchc.recovery.plan.builder.DamagedStreams;
 import io.stretchc.recovery.plan.builder.RollingRestart;
+import io.stretchc.recovery.plan.context.EnlargedGroups;
 import io.stretchc.recovery.plan.context.InactiveStreams;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.plan.warning.FollowUpWarning;
 import io.stretchc.recovery.steps.MoveReplica;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +37,7 @@ import java.util.stream.Stream;
  *       their own, because such a replica cannot be compared yet.
  *   <li>A damaged follower moves to a spare server, which keeps the fault tolerance and needs no credentials.
  *   <li>Otherwise the stream is scaled down to a complete replica, and up again.
+ *   <li>A Raft group that counts a former peer gets a new assignment, as {@link EnlargedGroups} says.
  * </ul>
  *
  * <p>If neither is possible for any stream, {@link RefillPlanner} empties the stores of the damaged servers.
@@ -47,6 +51,8 @@ public final class RepairPlanner extends AbstractScenarioPlanner {
     private final Map<StreamAssessment, MoveReplica> movedReplicas = new LinkedHashMap<>();
     private final Map<StreamAssessment, ReplicaDamage> scaledStreams = new LinkedHashMap<>();
     private final Map<StreamAssessment, ReplicaDamage> remaining = new LinkedHashMap<>();
+
+    private final List<StreamAssessment> enlargedStreams = new ArrayList<>();
 
     public RepairPlanner(PlanningContext context, Scenario.Refill scenario) {
         super(context, scenario, context.hostTags());
@@ -62,6 +68,9 @@ public final class RepairPlanner extends AbstractScenarioPlanner {
             if (!stream.isDegraded() && !stream.isMoving() && stream.leader() != null) {
                 ReplicaDamage.find(context.snapshot(), stream.state()).ifPresent(damage -> choose(stream, damage));
             }
+        }
+        if (!hasOwnRepair() && remaining.isEmpty()) {
+            enlargedStreams.addAll(EnlargedGroups.findRepairable(context));
         }
         if (!hasOwnRepair() && findRefillable().isEmpty()) {
             remaining
@@ -125,6 +134,7 @@ public final class RepairPlanner extends AbstractScenarioPlanner {
         restartServers();
         movedReplicas.forEach(this::moveReplica);
         scaledStreams.forEach(this::scaleDownAndUp);
+        enlargedStreams.forEach(this::dropFormerPeers);
         context.streams(this::isLeftScaledDown)
                 .forEach(stream -> moves.scale(
                         stream, placements.homeReplicas(stream), "The stream has one replica, but should have more."));
@@ -133,10 +143,33 @@ public final class RepairPlanner extends AbstractScenarioPlanner {
             findings.warn(new FollowUpWarning.DamageRemains(
                     remaining.keySet().stream().map(StreamAssessment::id).toList()));
         }
-        return finishWithLeadersAndVerification(LeaderScope.INVOLVED_STREAMS, describeStrategy(), NOTHING_TO_DO);
+        PlanResult result =
+                finishWithLeadersAndVerification(LeaderScope.INVOLVED_STREAMS, describeStrategy(), NOTHING_TO_DO);
+        if (result instanceof PlanResult.NothingToDo && !enlargedStreams.isEmpty()) {
+            addCommonWarnings(); // The steps only wait, but their verification has a repair to make.
+            return finish(new Strategy(null, describeStrategy()));
+        }
+        return result;
+    }
+
+    private void dropFormerPeers(StreamAssessment stream) {
+        String problem = "A Raft group of the stream counts a former peer. ";
+        if (context.hasCredentialsFor(stream.id())) {
+            awaitStreams(
+                    Stream.of(stream), problem + "The verification resends its configuration, which drops that peer.");
+            return;
+        }
+        moves.moveReplica(
+                stream,
+                EnlargedGroups.findMove(context, stream).orElseThrow(),
+                problem + "Without the account's credentials, only a move drops that peer.");
+        steps.projected().recordSitesKept(stream);
     }
 
     private String describeStrategy() {
+        if (!enlargedStreams.isEmpty()) {
+            return "Raft groups get their assigned peers again, so that their quorum no longer counts a former one.";
+        }
         if (serversToRestart.isEmpty()) {
             return "Each damaged replica is discarded, and copied again from a complete one. Consumers keep their positions.";
         }

@@ -1,26 +1,26 @@
 package io.stretchc.recovery.plan.maintenance;
 
-import java.util.ArrayList;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.stretchc.platform.json.JsonText;
-import java.util.List;
-import java.util.Optional;
-import io.stretchc.recovery.plan.warning.PlanWarning;
-import io.stretchc.recovery.plan.context.PlanningContext;
-import io.stretchc.recovery.plan.Refusal.Reason;
-import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.cluster.safety.RollbackSafety;
-import io.stretchc.release.Rollbacks;
-import io.stretchc.release.ServerFact;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.Setting;
-import java.util.stream.Stream;
+import io.stretchc.platform.json.JsonText;
+import io.stretchc.recovery.plan.Refusal;
+import io.stretchc.recovery.plan.Refusal.Reason;
+import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
-import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.plan.context.SuggestedCommands;
-import io.stretchc.release.Upgrades;
+import io.stretchc.recovery.plan.warning.PlanWarning;
 import io.stretchc.recovery.plan.warning.VersionWarning;
+import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.release.Rollbacks;
+import io.stretchc.release.ServerFact;
+import io.stretchc.release.Upgrades;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Says what speaks against a rollback, and what the operator must know about one.
@@ -47,15 +47,19 @@ record RollbackChecks(PlanningContext context, ServerVersion newest, ServerVersi
                     Servers cannot be rolled back from nats-server %s to %s. No older minor version is known to read
                     their stores.
 
-                    Choose a version of %s.%s, or restore backups into a new cluster.""",
-                    newest, target, newest.major(), newest.minor());
+                    Choose a version of %s.%s, or restore backups into a new cluster.""", newest, target, newest.major(), newest.minor());
         }
-        return Refusal.of(Reason.DOWNGRADE, """
+        return Refusal.of(
+                Reason.DOWNGRADE,
+                """
                 Servers cannot be rolled back from nats-server %s to %s in one plan. Only the previous minor version is
                 known to read their stores and Raft logs.
 
                 Roll back to %s first: %s.""",
-                newest, target, furthest, SuggestedCommands.plan("--upgrade-to", List.of(furthest)));
+                newest,
+                target,
+                furthest,
+                SuggestedCommands.plan("--upgrade-to", List.of(furthest)));
     }
 
     private Optional<Refusal> checkStreamsAndConsumers() {
@@ -66,8 +70,7 @@ record RollbackChecks(PlanningContext context, ServerVersion newest, ServerVersi
         return Optional.of(Refusal.ofLiteral(Reason.DOWNGRADE, """
                 A rollback would break what nats-server %s does not support: %s.
 
-                Remove these settings, or delete what has them, then run this command again.""",
-                target, RollbackSafety.summarize(unsupported)));
+                Remove these settings, or delete what has them, then run this command again.""", target, RollbackSafety.summarize(unsupported)));
     }
 
     private Optional<Refusal> checkSourceSnapshots() {
@@ -78,12 +81,12 @@ record RollbackChecks(PlanningContext context, ServerVersion newest, ServerVersi
         if (flagged.isEmpty() || !isLost(ServerFact.SOURCE_SNAPSHOTS_UNDERSTOOD)) {
             return Optional.empty();
         }
-        return Optional.of(Refusal.of(Reason.DOWNGRADE, """
+        return Optional.of(
+                Refusal.of(Reason.DOWNGRADE, """
                 Streams with sources would lose replicas. With the feature flag `%s`, %s [writes|write] Raft snapshots
                 that nats-server %s rejects.
 
-                Remove the flag from the topology, and apply that change first.""",
-                SOURCE_SNAPSHOTS_FLAG, ServerModel.names(flagged), target));
+                Remove the flag from the topology, and apply that change first.""", SOURCE_SNAPSHOTS_FLAG, ServerModel.names(flagged), target));
     }
 
     /** The plan does not restart the servers of connected clusters, with which it shares the meta group. */
@@ -125,7 +128,8 @@ record RollbackChecks(PlanningContext context, ServerVersion newest, ServerVersi
         if (isLost(ServerFact.CONSUMERS_CAN_BE_RESET)) {
             warnings.add(new VersionWarning.ResetCrashesOlderServers(target));
         }
-        List<StreamId> scheduling = context.streamIds(stream -> settingOf(stream, "allow_msg_schedules").asBoolean());
+        List<StreamId> scheduling = context.streamIds(
+                stream -> settingOf(stream, "allow_msg_schedules").asBoolean());
         if (isLost(ServerFact.SCHEDULES_REPEAT) && !scheduling.isEmpty()) {
             warnings.add(new VersionWarning.RepeatingSchedulesStop(scheduling, target));
         }

@@ -1,7 +1,5 @@
 package io.stretchc.recovery.plan.maintenance;
 
-import io.stretchc.platform.text.Messages;
-import io.stretchc.release.Rollbacks;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
@@ -18,6 +16,7 @@ import io.stretchc.recovery.plan.warning.VersionWarning;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.UpgradeServer;
 import io.stretchc.release.KnownVersions;
+import io.stretchc.release.Rollbacks;
 import io.stretchc.release.ServerFact;
 import io.stretchc.release.Technique;
 import io.stretchc.release.Upgrades;
@@ -167,7 +166,8 @@ public final class UpgradePlanner extends AbstractScenarioPlanner {
                 : "current again on all its streams.";
         steps.servers()
                 .upgrade(model, action, serversThatMustBeUp)
-                .addWithReason("The server restarts. The next one is " + describeChange() + " when this one is " + ready);
+                .addWithReason(
+                        "The server restarts. The next one is " + describeChange() + " when this one is " + ready);
         versions.put(server, version);
     }
 
@@ -183,7 +183,8 @@ public final class UpgradePlanner extends AbstractScenarioPlanner {
         }
         if (rollback.isPresent()) {
             return approach + " nats-server " + target + " is not known to take over from "
-                    + rollback.get().newest() + ". The servers are therefore rolled back to " + rounds.get(0) + " first.";
+                    + rollback.get().newest() + ". The servers are therefore rolled back to " + rounds.get(0)
+                    + " first.";
         }
         return approach + " nats-server " + target + " cannot run alongside " + context.version() + ": "
                 + Upgrades.describeIncompatibility(context.version(), target).orElseThrow()

@@ -1,28 +1,29 @@
 package io.stretchc.recovery.plan.maintenance;
 
-import io.stretchc.recovery.plan.AfterRecovery;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.stretchc.cluster.status.ClusterFixture;
-import org.junit.jupiter.params.provider.CsvSource;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.recovery.plan.AfterRecovery;
 import io.stretchc.recovery.plan.LostSite;
-import org.junit.jupiter.params.ParameterizedTest;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.language.topology.ServerName;
-import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.recovery.plan.UnreachableServerFixtures;
+import io.stretchc.recovery.plan.Warnings;
+import io.stretchc.recovery.plan.warning.VersionWarning;
 import io.stretchc.recovery.simulate.Simulator;
+import io.stretchc.recovery.simulate.World;
 import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.UpgradeServer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import io.stretchc.recovery.plan.UnreachableServerFixtures;
-import io.stretchc.recovery.steps.UpgradeServer;
-import io.stretchc.recovery.plan.warning.VersionWarning;
-import io.stretchc.recovery.plan.Warnings;
-import io.stretchc.recovery.simulate.World;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RollbackPlanTest {
     @ParameterizedTest
@@ -68,7 +69,8 @@ class RollbackPlanTest {
     @ParameterizedTest
     @CsvSource({"2.15.4, 2.12.15", "2.14.11, 2.11.17", "2.10.27, 2.9.25", "2.16.0, 2.15.4"})
     void unmeasuredRollbackIsRefused(String from, String to) {
-        assertThat(LostSite.refusedFor(Reason.DOWNGRADE, plan(running(from), to)).problem())
+        assertThat(LostSite.refusedFor(Reason.DOWNGRADE, plan(running(from), to))
+                        .problem())
                 .contains(from, to);
     }
 
@@ -92,7 +94,8 @@ class RollbackPlanTest {
         ClusterFixture cluster = running("2.12.15");
         cluster.stream("foo").consumerConfig = "{\"priority_policy\":\"prioritized\"}";
 
-        assertThat(LostSite.refusedFor(Reason.DOWNGRADE, plan(cluster, "2.11.17")).problem())
+        assertThat(LostSite.refusedFor(Reason.DOWNGRADE, plan(cluster, "2.11.17"))
+                        .problem())
                 .contains("consumer `APP/foo/", "prioritized");
     }
 
@@ -113,7 +116,9 @@ class RollbackPlanTest {
 
     private static ClusterFixture running(String version) {
         var cluster = ClusterFixture.healthy();
-        cluster.snapshot().servers().forEach(server -> cluster.server(server.name().text()).version = version);
+        cluster.snapshot()
+                .servers()
+                .forEach(server -> cluster.server(server.name().text()).version = version);
         return cluster;
     }
 

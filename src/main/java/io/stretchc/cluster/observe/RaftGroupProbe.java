@@ -1,0 +1,186 @@
+package io.stretchc.cluster.observe;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ConsumerState;
+import io.stretchc.cluster.snapshot.EnlargedGroup;
+import io.stretchc.cluster.snapshot.Member;
+import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.json.JsonText;
+import io.stretchc.release.ServerFact;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Finds the {@linkplain EnlargedGroup enlarged Raft groups} of streams and durable consumers. All members of a group
+ * learn of a new peer, so one is asked, with one request for all its groups in an account.
+ */
+public record RaftGroupProbe(ClusterQuery system, Timeouts timeouts) {
+    /** Lets the members of a group apply a change of its assignment. */
+    private static final Duration SECOND_CHECK_DELAY = Duration.ofMillis(300);
+
+    private static final int MAX_CONCURRENT_REQUESTS = 16;
+
+    /** @param consumer empty for the group of the stream itself */
+    private record Group(StreamState stream, String consumer, String name, List<Member> members) {}
+
+    private record Request(ServerName server, String account) {}
+
+    private record Found(Group group, int size) {}
+
+    /** Returns the snapshot with the groups that are enlarged now. A server that does not answer adds none. */
+    public ClusterSnapshot probe(ClusterSnapshot snapshot) throws QueryFault {
+        var tasks = new ArrayList<Callable<List<Found>>>();
+        planRequests(snapshot)
+                .forEach((request, groups) -> tasks.add(
+                        () -> check(snapshot.server(request.server()).orElseThrow(), request.account(), groups)));
+        if (tasks.isEmpty()) {
+            return snapshot;
+        }
+        var enlarged = new IdentityHashMap<StreamState, List<EnlargedGroup>>();
+        JetStreamReader.runInParallel(tasks, MAX_CONCURRENT_REQUESTS).stream()
+                .flatMap(List::stream)
+                .sorted(Comparator.comparing(found -> found.group().consumer()))
+                .forEach(found -> enlarged.computeIfAbsent(found.group().stream(), stream -> new ArrayList<>())
+                        .add(new EnlargedGroup(found.group().consumer(), found.size())));
+        List<StreamState> streams = snapshot.streams().stream()
+                .map(stream -> stream.with(
+                        stream.members(),
+                        stream.consumers(),
+                        stream.live().withEnlargedGroups(enlarged.getOrDefault(stream, List.of()))))
+                .toList();
+        return snapshot.with(snapshot.servers(), snapshot.meta(), streams);
+    }
+
+    /** Gives each group to its first running member by name, so that few servers are asked. */
+    private static Map<Request, List<Group>> planRequests(ClusterSnapshot snapshot) {
+        var requests = new LinkedHashMap<Request, List<Group>>();
+        List<ServerState> servers = snapshot.ownClusterServers().stream()
+                .filter(server ->
+                        !server.isGreetingOnly() && !ServerFact.GROUP_CHANGES_DESIRED.isTrueFor(server.version()))
+                .sorted(Comparator.comparing(ServerState::name))
+                .toList();
+        Instant lastStart = servers.stream()
+                .map(RaftGroupProbe::startOf)
+                .max(Comparator.naturalOrder())
+                .orElse(Instant.MIN);
+        snapshot.streams().stream()
+                .filter(stream -> mayBeEnlarged(stream, lastStart))
+                .flatMap(RaftGroupProbe::groupsOf)
+                .forEach(group -> servers.stream()
+                        .filter(server -> group.members().stream().anyMatch(member -> member.is(server.name())))
+                        .findFirst()
+                        .ifPresent(server -> requests.computeIfAbsent(
+                                        new Request(
+                                                server.name(), group.stream().account()),
+                                        key -> new ArrayList<>())
+                                .add(group)));
+        return requests;
+    }
+
+    private static Instant startOf(ServerState server) {
+        return StreamReading.parseTime(TextNode.valueOf(
+                        server.live().started() == null ? "" : server.live().started()))
+                .orElse(Instant.MAX);
+    }
+
+    /** It takes the start of a server, which may be gone again if a leader is missing. A moving stream has more peers. */
+    private static boolean mayBeEnlarged(StreamState stream, Instant lastStart) {
+        if (stream.members().size() > stream.config().replicas()) {
+            return false;
+        }
+        Instant created = stream.live().latestCreation();
+        boolean lacksLeader = stream.live().leader() == null
+                || stream.consumers().stream().anyMatch(consumer -> consumer.durable() && consumer.live() == null);
+        return lacksLeader || created == null || created.isBefore(lastStart);
+    }
+
+    private static Stream<Group> groupsOf(StreamState stream) {
+        Stream<Group> own =
+                Stream.ofNullable(stream.live().raftGroup()).map(name -> new Group(stream, "", name, stream.members()));
+        Stream<Group> ofConsumers = stream.consumers().stream()
+                .filter(ConsumerState::durable)
+                .flatMap(consumer -> Stream.ofNullable(consumer.raftGroup())
+                        .map(name -> new Group(stream, consumer.name(), name, consumer.members())));
+        return Stream.concat(own, ofConsumers).filter(group -> group.members().size() > 1);
+    }
+
+    /** A group that has begun to move since the snapshot is larger too, but its server then lists the new peers. */
+    private List<Found> check(ServerState server, String account, List<Group> groups) throws QueryFault {
+        List<Group> suspects =
+                findLarger(server, account, groups).stream().map(Found::group).toList();
+        if (suspects.isEmpty()) {
+            return List.of();
+        }
+        system.pause(SECOND_CHECK_DELAY);
+        ObjectNode options = JsonNodeFactory.instance
+                .objectNode()
+                .put("account", account)
+                .put("accounts", true)
+                .put("streams", true)
+                .put("consumer", true)
+                .put("config", true);
+        Map<String, StreamReport> reports = new HashMap<>();
+        request(server, "JSZ", options)
+                .at("/account_details/0/stream_detail")
+                .forEach(detail -> reports.put(
+                        detail.path("name").asText(), StreamDetailParser.parse(server.name(), account, detail)));
+        return findLarger(
+                server,
+                account,
+                suspects.stream()
+                        .filter(group -> hasSameMembers(group, reports))
+                        .toList());
+    }
+
+    private static boolean hasSameMembers(Group group, Map<String, StreamReport> reports) {
+        StreamReport report = reports.get(group.stream().name());
+        if (report == null) {
+            return false;
+        }
+        List<Member> members = group.consumer().isEmpty()
+                ? report.members()
+                : report.consumers().stream()
+                        .filter(consumer -> consumer.state().name().equals(group.consumer()))
+                        .flatMap(consumer -> consumer.state().members().stream())
+                        .toList();
+        return peersOf(members).equals(peersOf(group.members()));
+    }
+
+    private static Set<String> peersOf(List<Member> members) {
+        return members.stream().map(Member::peer).collect(Collectors.toSet());
+    }
+
+    private List<Found> findLarger(ServerState server, String account, List<Group> groups) throws QueryFault {
+        JsonNode reported = request(
+                        server, "RAFTZ", JsonNodeFactory.instance.objectNode().put("account", account))
+                .path(account);
+        return groups.stream()
+                .map(group -> new Found(
+                        group, reported.path(group.name()).path("size").asInt()))
+                .filter(found -> found.size() > found.group().members().size())
+                .toList();
+    }
+
+    private JsonNode request(ServerState server, String endpoint, ObjectNode options) throws QueryFault {
+        return ServerReplyParser.request(system, server, endpoint, JsonText.toLine(options), timeouts.request())
+                .tree()
+                .path("data");
+    }
+}
