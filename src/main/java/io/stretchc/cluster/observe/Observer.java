@@ -237,6 +237,9 @@ public final class Observer {
             probed = new HealthProbe(system, timeouts).probe(probed);
             probed = new SubscriptionProbe(system, timeouts).probe(probed);
         }
+        if (readsHealth && comparesReplicas) {
+            probed = new RaftGroupProbe(system, timeouts).probe(probed);
+        }
         return comparesReplicas ? new ReplicaProbe(system, timeouts).probe(probed) : probed;
     }
 

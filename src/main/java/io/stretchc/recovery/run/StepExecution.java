@@ -83,7 +83,7 @@ final class StepExecution {
         this.repairs = new RepairRunner(
                 session,
                 step.action().completionEvidence() == Action.CompletionEvidence.INVARIANTS
-                        ? List.of(new RestoreConsumersRule(session, step), incompleteReplicas)
+                        ? FinalRepairRule.allFor(session, step, incompleteReplicas)
                         : new StepRepairs(session, step, conditions, watchdog, calls::hasCalled).rules(),
                 watchdog::restartTimeout);
         this.sinceViolationsChanged = new ElapsedTimer(session.clock());
