@@ -193,7 +193,7 @@ final class RepairPlannerTest {
         Plan plan = VerifiedPlans.of(world).plan(REPAIR);
 
         assertThat(plan.steps()).anyMatch(step -> step.action().awaitsReplication());
-        assertThat(changes(plan)).isEmpty();
+        assertThat(plan.steps()).noneMatch(step -> step.action().is(Trait.CHANGES_REPLICAS));
     }
 
     @Test
