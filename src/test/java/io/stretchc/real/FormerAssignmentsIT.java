@@ -33,13 +33,13 @@ final class FormerAssignmentsIT {
             await().atMost(Duration.ofMinutes(3)).until(() -> replaceAndReturn(cluster));
 
             CommandRun verified = cluster.query("verify");
-            assertThat(verified.out()).contains("IV105", "counts a former peer");
+            assertThat(verified.out()).contains("FAIL    IV105", "3 of 4 votes");
             cluster.plan();
             CommandRun applied = cluster.applyLastPlan();
 
             assertThat(applied.code()).as("%s", applied).isZero();
             assertThat(groupSizes(cluster)).isNotEmpty().containsOnly(3);
-            assertThat(cluster.query("verify").out()).doesNotContain("former peer");
+            assertThat(cluster.query("verify").out()).contains("PASS    IV105");
         }
     }
 
