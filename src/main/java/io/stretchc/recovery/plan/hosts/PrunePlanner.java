@@ -4,7 +4,6 @@ import io.stretchc.cluster.host.KeptStore;
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.cluster.host.StoreInventory;
 import io.stretchc.platform.text.ByteCounts;
-import io.stretchc.recovery.plan.ApprovalLimits;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
@@ -65,7 +64,7 @@ public record PrunePlanner(PlanInput input, List<ServerLocation> servers, StoreI
                 List.of(),
                 steps,
                 empty.accounts(),
-                ApprovalLimits.EXACT);
+                empty.limits());
         return new PlanResult.Planned(plan).withWarning(new DataWarning.KeptStoresDeleted());
     }
 

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan.hosts;
 
+import io.stretchc.recovery.codec.PlanCodec;
 import static io.stretchc.recovery.plan.hosts.Inventories.TOPOLOGY;
 import static io.stretchc.recovery.plan.hosts.Inventories.locationOf;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -61,6 +62,13 @@ class PrunePlannerTest {
         assertThat(((PlanResult.Refused) plan(name)).reasons())
                 .map(Refusal::reason)
                 .containsExactly(reason);
+    }
+
+    @Test
+    void planCanBeSaved() {
+        var planned = (PlanResult.Planned) plan("emea_1");
+
+        assertThat(new PlanCodec().yaml(planned.plan())).contains("prune-1");
     }
 
     @Test
