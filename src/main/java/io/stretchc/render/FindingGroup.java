@@ -1,6 +1,7 @@
 package io.stretchc.render;
 
 import io.stretchc.language.diag.Issue;
+import io.stretchc.platform.text.Grouping;
 import io.stretchc.platform.text.Messages;
 import java.util.List;
 import java.util.function.Function;

@@ -26,7 +26,6 @@ import io.stretchc.nats.CredentialsException;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
-import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.flow.MessageForecast;
 import io.stretchc.recovery.plan.hosts.Generations;
 import io.stretchc.recovery.simulate.PlanVerifier;
@@ -111,9 +110,9 @@ final class ClusterPlanning {
 
     private boolean declaresReplacedServerLost(PlanCreator.Goal goal, List<ServerName> names) {
         ResolvedTopology advanced = Generations.advance(topology.topology(), names);
-        List<ServerName> replaced = Lists.without(
-                advanced.everyName(),
-                advanced.backbone().all().map(ServerModel::name).toList());
+        List<ServerName> replaced = advanced.everyName().stream()
+                .filter(name -> advanced.backbone().all().map(ServerModel::name).noneMatch(name::equals))
+                .toList();
         return goal.findAnswers().stream()
                 .flatMap(answers -> FailureScope.decode(FailureScope.encode(answers.lost())).stream())
                 .anyMatch(lost ->

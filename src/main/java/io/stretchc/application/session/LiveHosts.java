@@ -31,7 +31,6 @@ import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.hosts.Generations;
 import io.stretchc.recovery.plan.hosts.HostDiagnosis;
 import io.stretchc.recovery.plan.hosts.HostWording;
@@ -139,8 +138,10 @@ public final class LiveHosts implements AutoCloseable {
                 .toList();
         // The topology of these hosts may have the lost servers in a site of their own.
         ResolvedTopology declared = TopologyLoader.read(console.withoutMessages(), file, null);
-        ResolvedTopology after =
-                Generations.advance(declared, Lists.concat(plan.topology().laterNames(), names));
+        ResolvedTopology after = Generations.advance(
+                declared,
+                Stream.concat(plan.topology().laterNames().stream(), names.stream())
+                        .toList());
         List<ServerModel> standbys =
                 new DerivedStandbys(after, preparation.get().preparedVersion().orElseThrow()).all();
         SshHosts afterPlan = ssh.inspectFor(after.withStandbys(standbys));

@@ -21,7 +21,6 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.process.ProcessResult;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Plan;
-import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.simulate.Outcome;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ConfigureServer;
@@ -91,7 +90,11 @@ public final class SshDriver implements ServerRuntime {
         List<Step> later =
                 steps.stream().filter(step -> preparesNewNames(step.action())).toList();
         return Stream.concat(
-                        new HostPreflight(hosts, plan).check(Lists.without(steps, later)).stream(),
+                        new HostPreflight(hosts, plan)
+                                        .check(steps.stream()
+                                                .filter(step -> !later.contains(step))
+                                                .toList())
+                                        .stream(),
                         new HostPreflight(hostsAfterPlan, plan).check(later).stream())
                 .distinct()
                 .toList();

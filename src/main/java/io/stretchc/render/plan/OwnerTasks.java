@@ -1,10 +1,10 @@
 package io.stretchc.render.plan;
 
+import io.stretchc.platform.text.Grouping;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.OwnerTask;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanAccount;
-import io.stretchc.render.Grouping;
 import io.stretchc.render.PlanView;
 import io.stretchc.render.Screen;
 import java.util.Comparator;

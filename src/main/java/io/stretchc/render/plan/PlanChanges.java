@@ -1,10 +1,10 @@
 package io.stretchc.render.plan;
 
+import io.stretchc.platform.text.Grouping;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.ObservedConfiguration.ReportedChange;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.render.Grouping;
 import io.stretchc.render.plan.PlanChange.Kind;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -2,8 +2,8 @@ package io.stretchc.render.plan;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.compiler.resolve.Role;
+import io.stretchc.platform.text.Grouping;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.render.Grouping;
 import io.stretchc.render.plan.ServerOutcomes.ServerOutcome;
 import io.stretchc.render.plan.ServerOutcomes.State;
 import java.util.List;

@@ -43,7 +43,7 @@ class FailingSshTest extends FailingCallsContract {
                 .isInstanceOf(Outcome.Acted.class)
                 .asString()
                 .contains("`east-1` is not fenced yet");
-        assertThat(host("west-0").losses).containsOnlyKeys("east-0", "east-1", "east-2");
+        assertThat(host("west-0").losses).containsOnlyKeys("east-0", "east-1", "east-2", "site@east");
         assertThat(fenceEast(Cause.RETURNED)).isInstanceOf(Outcome.Failed.class);
     }
 

@@ -1,6 +1,5 @@
 package io.stretchc.recovery.plan.hosts;
 
-import io.stretchc.recovery.codec.PlanCodec;
 import static io.stretchc.recovery.plan.hosts.Inventories.TOPOLOGY;
 import static io.stretchc.recovery.plan.hosts.Inventories.locationOf;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,6 +9,7 @@ import io.stretchc.cluster.host.KeptStore;
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.cluster.host.StoreInventory;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.recovery.codec.PlanCodec;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;

@@ -1,4 +1,4 @@
-package io.stretchc.render;
+package io.stretchc.platform.text;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
