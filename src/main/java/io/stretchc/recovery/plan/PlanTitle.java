@@ -8,8 +8,6 @@ import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ConsumerAction;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.Trait;
-import io.stretchc.recovery.steps.UpgradeServer;
-import io.stretchc.release.Upgrades;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,9 +49,7 @@ final class PlanTitle {
     }
 
     private static boolean rollsBack(Plan plan) {
-        return plan.steps().stream()
-                .anyMatch(step -> step.action() instanceof UpgradeServer change
-                        && Upgrades.isUpgrade(change.to(), change.from()));
+        return plan.steps().stream().anyMatch(step -> step.action().installsOlderVersion());
     }
 
     /** A scenario stores a single server like a site, so only the steps show which of the two it is. */

@@ -221,6 +221,11 @@ public sealed interface Action permits ClusterAction, HostAction, Action.OnServe
         return List.of();
     }
 
+    /** Returns whether the action rolls a server back. */
+    default boolean installsOlderVersion() {
+        return false;
+    }
+
     /** Returns the nats-server version that the restarted server runs afterwards, if the action changes it. */
     default @Nullable ServerVersion installs() {
         return null;

@@ -36,8 +36,8 @@ public record UpgradeServer(
 
     @Override
     public String title() {
-        return (Upgrades.isUpgrade(to, from) ? "Roll back " : "Upgrade ") + NameLists.describeServer(role, server)
-                + " from " + from + " to " + to + (usesFeatureFlag ? " with `js_raft_delete_range` disabled" : "");
+        return (installsOlderVersion() ? "Roll back " : "Upgrade ") + NameLists.describeServer(role, server) + " from "
+                + from + " to " + to + (usesFeatureFlag ? " with `js_raft_delete_range` disabled" : "");
     }
 
     @Override
@@ -58,6 +58,11 @@ public record UpgradeServer(
     @Override
     public boolean is(Trait trait) {
         return traits().contains(trait);
+    }
+
+    @Override
+    public boolean installsOlderVersion() {
+        return Upgrades.isUpgrade(to, from);
     }
 
     @Override
