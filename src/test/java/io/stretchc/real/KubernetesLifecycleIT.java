@@ -48,6 +48,26 @@ final class KubernetesLifecycleIT extends OnKubernetes {
 
     @Test
     @Tag("long")
+    void aSecondFailoverNeedsNoEditOfTheTopology() throws Exception {
+        boot("2.12.15");
+        deploy();
+        loseEast();
+        failOver(Technique.STAND_INS);
+        restartAllSurvivors();
+        syncEastAndExpectItFenced();
+        operator.planAndApply();
+        writer.awaitWrites();
+
+        loseEast();
+        operator.plan("--lost", "east");
+        operator.apply("--attest-lost", "east", "--reason", "the test killed its servers");
+
+        writer.awaitWrites();
+        writer.assertNoAcknowledgedMessageIsLost();
+    }
+
+    @Test
+    @Tag("long")
     void clusterSurvivesThemWithTlsAndAnArbiter() throws Exception {
         boot("2.10.27");
         operator.useArbitersInsteadOfStandIns();

@@ -1,5 +1,6 @@
 package io.stretchc.real;
 
+import io.stretchc.nats.ConnectionSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -136,6 +137,15 @@ final class SharedCluster implements AutoCloseable {
                 RealCluster.clientOptions(url).userInfo(user, PASSWORD).build());
     }
 
+    ConnectionSettings credentialsOf(String user) {
+        return new ConnectionSettings(List.of(url), user, PASSWORD);
+    }
+
+    /** Changes the topology, and compiles it. */
+    void edit(UnaryOperator<String> edit) throws IOException {
+        CompiledTopologies.compileText("t.yaml", edit.apply(Files.readString(home.resolve("t.yaml"))), home);
+    }
+
     /** Gives stretchc the credentials of {@code SHOP} from now on. */
     void shareCredentials() {
         environment.put("SHOP_PW", PASSWORD);
@@ -212,6 +222,16 @@ final class SharedCluster implements AutoCloseable {
 
     void kill(List<String> names) {
         names.forEach(servers::kill);
+    }
+
+    /** Kills servers that a plan may have started. */
+    void killProcesses(List<String> names) {
+        List<ProcessHandle> processes = TestProcesses.findUnder(out).stream()
+                .filter(process -> names.stream().anyMatch(name -> process.info().commandLine().orElse("").contains("/" + name + ".conf")))
+                .toList();
+        assertThat(processes).hasSameSizeAs(names);
+        processes.forEach(ProcessHandle::destroyForcibly);
+        processes.forEach(process -> process.onExit().join());
     }
 
     void shutDown(List<String> names) {

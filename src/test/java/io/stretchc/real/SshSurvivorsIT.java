@@ -42,6 +42,18 @@ final class SshSurvivorsIT extends OnSystemdHosts {
             operator.planAndApply();
             writer.awaitWrites();
             writer.assertNoAcknowledgedMessageIsLost();
+
+            heldBySurvivor = writer.awaitReplicationTo("madrid_1");
+            hosts.cutPower(PARIS);
+            operator.plan("--lost", "paris");
+            writer.allowLossExceptOf(heldBySurvivor);
+            operator.apply("--attest-lost", "paris", "--reason", "the test cut the power");
+            writer.awaitWrites();
+
+            hosts.boot(PARIS);
+            operator.planAndApply();
+            writer.awaitWrites();
+            writer.assertNoAcknowledgedMessageIsLost();
         }
 
         hosts.cutPower(all);
