@@ -1,26 +1,27 @@
 package io.stretchc.real;
 
-import java.util.ArrayList;
-import io.stretchc.lab.load.CheckedApplications;
-import io.stretchc.lab.nats.CheckedConnections;
-import io.stretchc.lab.load.CheckedStream;
-import io.stretchc.lab.ledger.ContentViolation;
-import java.time.Duration;
-import java.util.HashMap;
-import java.io.IOException;
-import java.time.Instant;
-import io.stretchc.lab.load.LedgerFile;
-import java.util.List;
-import io.stretchc.recovery.plan.context.Lists;
-import java.util.Map;
-import java.nio.file.Path;
-import java.util.Random;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stretchc.lab.ledger.ContentViolation;
+import io.stretchc.lab.load.CheckedApplications;
+import io.stretchc.lab.load.CheckedStream;
+import io.stretchc.lab.load.LedgerFile;
+import io.stretchc.lab.nats.CheckedConnections;
+import io.stretchc.recovery.plan.context.Lists;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * One cluster in three sites goes through drawn operations, while the {@link CheckedApplications} work. After each,
@@ -103,7 +104,8 @@ final class LifetimeIT {
                 }
                 case UPGRADE -> upgradeOrRestart(name);
                 case CHANGE_STREAM -> {
-                    cluster.edit(text -> text.replaceFirst("name: ORDERS,( max_age: \\w+,)?", "name: ORDERS, max_age: " + number + "h,"));
+                    cluster.edit(text -> text.replaceFirst(
+                            "name: ORDERS,( max_age: \\w+,)?", "name: ORDERS, max_age: " + number + "h,"));
                     converge(name);
                 }
             }
@@ -122,7 +124,8 @@ final class LifetimeIT {
 
             cluster.planAndApply();
             int generation = generations.merge(site, 1, Integer::sum);
-            cluster.edit(text -> text.replaceAll("(name: " + site + "_\\d,)( generation: \\d+,)?", "$1 generation: " + generation + ","));
+            cluster.edit(text -> text.replaceAll(
+                    "(name: " + site + "_\\d,)( generation: \\d+,)?", "$1 generation: " + generation + ","));
             check(name);
         }
 
@@ -144,13 +147,17 @@ final class LifetimeIT {
 
         private void check(String name) {
             CommandRun verification = cluster.stretchc("verify");
-            assertThat(verification.code()).as("after %s: %s", name, verification).isZero();
+            assertThat(verification.code())
+                    .as("after %s: %s", name, verification)
+                    .isZero();
             assertNothingLeft(name);
             checkApplications(name);
         }
 
         private void assertNothingLeft(String name, String... options) {
-            assertThat(cluster.stretchc("plan", options).toString()).as("after %s", name).contains("No changes");
+            assertThat(cluster.stretchc("plan", options).toString())
+                    .as("after %s", name)
+                    .contains("No changes");
         }
 
         private void checkApplications(String name) {

@@ -1,6 +1,5 @@
 package io.stretchc.real;
 
-import io.stretchc.nats.ConnectionSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.nats.client.Message;
 import io.stretchc.Topologies;
 import io.stretchc.application.session.ExitCode;
+import io.stretchc.nats.ConnectionSettings;
 import io.stretchc.recovery.codec.PlanCodec;
 import io.stretchc.recovery.plan.Plan;
 import java.io.IOException;
@@ -227,7 +227,9 @@ final class SharedCluster implements AutoCloseable {
     /** Kills servers that a plan may have started. */
     void killProcesses(List<String> names) {
         List<ProcessHandle> processes = TestProcesses.findUnder(out).stream()
-                .filter(process -> names.stream().anyMatch(name -> process.info().commandLine().orElse("").contains("/" + name + ".conf")))
+                .filter(process -> names.stream()
+                        .anyMatch(
+                                name -> process.info().commandLine().orElse("").contains("/" + name + ".conf")))
                 .toList();
         assertThat(processes).hasSameSizeAs(names);
         processes.forEach(ProcessHandle::destroyForcibly);
