@@ -246,7 +246,10 @@ public abstract class AbstractScenarioPlanner {
         boolean isComplete = finalHosts().containsAll(Lists.without(context.absentServers(), serversExpectedToBeDown()))
                 && finalHosts().stream()
                         .noneMatch(host -> context.isRunningStandIn(host) && placements.isOutOfService(host));
-        boolean allStreams = scope == LeaderScope.ALL && isComplete;
+        // A change is refused while a stream has no replica, so spreading alone must not call for one.
+        boolean hasLostStream =
+                context.streams(StreamAssessment::hasNoSurvivor).findAny().isPresent();
+        boolean allStreams = scope == LeaderScope.ALL && isComplete && !hasLostStream;
         quorumSpreader.spread(context.streams(stream ->
                         (allStreams || steps.projected().isInvolved(stream)) && !findings.isLeftToOwner(stream.id()))
                 .toList());
