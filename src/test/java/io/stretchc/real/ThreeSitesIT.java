@@ -52,7 +52,6 @@ final class ThreeSitesIT {
         failOverAndBack(System.getProperty("server.version", "2.12.15"), cluster -> cluster.shutDown(EAST));
     }
 
-    /** Up to 2.14, the failover waits for minutes until the meta leader reports crashed servers as offline. */
     @ParameterizedTest
     @Tag("long")
     @ValueSource(strings = {"2.10.27", "2.12.15", "2.15.4"})
