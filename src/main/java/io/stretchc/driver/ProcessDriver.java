@@ -13,6 +13,7 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.simulate.Outcome;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.RestartServer;
+import io.stretchc.recovery.steps.RetagServer;
 import io.stretchc.recovery.steps.StartServer;
 import io.stretchc.recovery.steps.StopServer;
 import io.stretchc.recovery.steps.UpgradeServer;
@@ -182,19 +183,33 @@ public record ProcessDriver(
         return applyOperation(server, operation);
     }
 
-    /** A process reads the file that it was started with, so that file gets the current configuration. */
+    @Override
+    public Outcome retag(RetagServer action) {
+        return withRunningServer(action.server(), "", server -> {
+            Outcome written = ServerFile.retag(server.configuration(), action.server(), action.tags());
+            if (written instanceof Outcome.Acted) {
+                updateFileOfProcess(server);
+            }
+            return written;
+        });
+    }
+
     @Override
     public Outcome reload(ServerName name) {
         return withRunningServer(name, "", server -> {
-            LocalServer process = processOf(server);
-            if (!process.equals(server)) {
-                Files.createDirectories(
-                        Objects.requireNonNull(process.configuration().getParent()));
-                Files.copy(server.configuration(), process.configuration(), StandardCopyOption.REPLACE_EXISTING);
-            }
-            Processes.reload(process);
+            updateFileOfProcess(server);
+            Processes.reload(processOf(server));
             return new Outcome.Acted("Reloaded the server.");
         });
+    }
+
+    /** A process reloads the file that it was started with, so that file gets the current configuration. */
+    private void updateFileOfProcess(LocalServer server) throws IOException {
+        Path file = processOf(server).configuration();
+        if (!file.equals(server.configuration())) {
+            Files.createDirectories(Objects.requireNonNull(file.getParent()));
+            Files.copy(server.configuration(), file, StandardCopyOption.REPLACE_EXISTING);
+        }
     }
 
     private boolean isRunning(LocalServer server) {
