@@ -75,7 +75,7 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
      *
      * @param configurations whether snapshots have the servers' configurations, which take one more request to each server
      * @param health whether snapshots have the servers' health checks, which take another
-     * @param consumerDeletions whether steps assign consumers anew, which can undo their deletion
+     * @param consumerDeletions whether steps assign consumers again, which can undo their deletion
      */
     private record Needs(
             boolean configurations,

@@ -55,7 +55,7 @@ public final class LiveHosts implements AutoCloseable {
     private final Hosts hosts;
     private final String file;
 
-    /** The same hosts for other generations of their servers. They are closed with these. */
+    /** The same hosts, inspected for other generations of their servers. Closing this instance closes them too. */
     private final Map<List<ServerLocation>, LiveHosts> views = new HashMap<>();
 
     private LiveHosts(Console console, ResolvedTopology topology, Hosts hosts, String file) {
