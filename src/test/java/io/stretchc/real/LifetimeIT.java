@@ -98,7 +98,7 @@ final class LifetimeIT {
             switch (operation) {
                 case LOSE_SITE, LOSE_SITE_AGAIN -> loseAndRebuild(site, name);
                 case DRAIN -> {
-                    cluster.planAndApply("--drain", nameOf(site, 2));
+                    cluster.planOnceAndApply("--drain", nameOf(site, 2));
                     checkApplications(name);
                     converge(name);
                 }
@@ -118,11 +118,11 @@ final class LifetimeIT {
 
         private void loseAndRebuild(String site, String name) throws IOException {
             cluster.killProcesses(List.of(nameOf(site, 1), nameOf(site, 2)));
-            cluster.planAndApply("--lost", site);
+            cluster.planAndApply("--lost", site); // refused until the survivors have elected their leaders
             checkApplications("the failover of " + name);
             assertNothingLeft(name, "--lost", site);
 
-            cluster.planAndApply();
+            cluster.planOnceAndApply();
             int generation = generations.merge(site, 1, Integer::sum);
             cluster.edit(text -> text.replaceAll(
                     "(name: " + site + "_\\d,)( generation: \\d+,)?", "$1 generation: " + generation + ","));
@@ -132,16 +132,16 @@ final class LifetimeIT {
         private void upgradeOrRestart(String name) throws IOException {
             if (upgrades + 1 < VERSIONS.size()) {
                 String version = VERSIONS.get(++upgrades);
-                cluster.planAndApply("--upgrade-to", version);
+                cluster.planOnceAndApply("--upgrade-to", version);
                 cluster.edit(text -> text.replaceFirst("server_version: .*", "server_version: " + version));
             } else {
-                cluster.planAndApply("--restart");
+                cluster.planOnceAndApply("--restart");
             }
             check(name);
         }
 
         void converge(String name) throws IOException {
-            cluster.planAndApply();
+            cluster.planOnceAndApply();
             check(name);
         }
 

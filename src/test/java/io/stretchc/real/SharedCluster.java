@@ -1,5 +1,7 @@
 package io.stretchc.real;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import java.util.function.Predicate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -253,11 +255,21 @@ final class SharedCluster implements AutoCloseable {
 
     /** Creates a plan with these options, applies it, and returns it. */
     Plan planAndApply(String... options) throws IOException {
+        return planAndApply(run -> run.code() != ExitCode.REFUSED.number(), options);
+    }
+
+    /** Does the same, but fails if the first {@code plan} is refused. */
+    void planOnceAndApply(String... options) throws IOException {
+        planAndApply(run -> true, options);
+    }
+
+    @CanIgnoreReturnValue
+    private Plan planAndApply(Predicate<CommandRun> isFinal, String... options) throws IOException {
         Path file = Files.createTempDirectory(home, "plan").resolve("plan.yaml");
         String[] planOptions = Stream.concat(Stream.of(options), Stream.of("-o", file.toString()))
                 .toArray(String[]::new);
         CommandRun planned =
-                await().until(() -> stretchc("plan", planOptions), run -> run.code() != ExitCode.REFUSED.number());
+                await().until(() -> stretchc("plan", planOptions), isFinal);
         assertThat(planned.code()).as("%s", planned).isZero();
         Plan plan;
         try (InputStream in = Files.newInputStream(file)) {

@@ -104,12 +104,14 @@ final class ThreeSitesIT {
                 TestClient shop = cluster.connectAs("shop")) {
             cluster.createStream("crowded", 3, "!dc:witness");
             cluster.removePlacement("crowded");
-            await().untilAsserted(() ->
-                    assertThat(cluster.stretchc("verify").toString()).containsIgnoringWhitespaces("FAIL IV213"));
-            Path topology = home.resolve("t.yaml");
-            String withoutPlacement = "  - { name: FREE, account: APP, subjects: [free], replicas: 3 }\n";
-            Files.writeString(
-                    topology, Files.readString(topology).replace("\nstreams:\n", "\nstreams:\n" + withoutPlacement));
+            await().untilAsserted(() -> assertThat(cluster.stretchc("verify").toString())
+                    .containsIgnoringWhitespaces("PASS IV213", "stream SHOP/crowded, which has its quorum in one site"));
+            String withoutPlacement = """
+                    - { name: FREE, account: APP, subjects: [free], replicas: 3 }
+                    - { name: crowded, account: SHOP, subjects: [crowded], replicas: 3 }
+                    """.indent(2);
+            cluster.edit(text -> text.replace("\nstreams:\n", "\nstreams:\n" + withoutPlacement));
+            assertThat(cluster.stretchc("verify").toString()).containsIgnoringWhitespaces("FAIL IV213");
 
             cluster.planAndApply();
 

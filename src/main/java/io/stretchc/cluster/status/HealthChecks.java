@@ -82,6 +82,7 @@ public final class HealthChecks {
             ReplicaChecks::checkReplicasMatch,
             FlowChecks::checkOrigins,
             FlowChecks::checkWorkQueue,
+            FlowChecks::noteAcknowledgedMessages,
             ConsumerChecks::checkConsumers,
             ConsumerProgressChecks::checkProgress,
             PlacementChecks::checkConfiguration,

@@ -217,19 +217,24 @@ final class PlacementChecks {
         List<Member> crowded = new SiteConfinement(context.membership())
                 .findAvoidableQuorum(
                         stream, context.declaredCluster().uniqueTag().prefix());
-        if (!crowded.isEmpty()) {
-            findings.addStreamProblem(
-                    IV213,
-                    QUORUM_IN_ONE_SITE,
-                    stream,
-                    crowded,
-                    """
-                    The stream rejects writes if the site of %s fails: it has %s of %s replicas, although the placement
-                    matches servers in enough other sites.""",
-                    crowded,
-                    crowded.size(),
-                    stream.members().size());
+        if (crowded.isEmpty()) {
+            return;
         }
+        String risk = text("""
+                The stream rejects writes if the site of %s fails: it has %s of %s replicas, although the placement
+                matches servers in enough other sites.""", crowded, crowded.size(), stream.members().size());
+        if (context.declaredStreams().find(stream).isPresent()
+                || SpreadUrgency.ofUndeclared(context.snapshot(), stream) == SpreadUrgency.DUE) {
+            findings.addStreamProblem(IV213, QUORUM_IN_ONE_SITE, stream, crowded, "%s", risk);
+            return;
+        }
+        findings.addStreamProblem(
+                null, QUORUM_IN_ONE_SITE, stream, crowded, "%s It is new; a plan with `--rebalance` spreads it now.", risk);
+        findings.addNotChecked(
+                IV213,
+                "%s, which has its quorum in one site, until it is %s minutes old",
+                context.subject(stream).text(),
+                SpreadUrgency.GRACE_PERIOD.toMinutes());
     }
 
     /** Warns of a stream with all replicas in one site, unless its own placement asks for that. */

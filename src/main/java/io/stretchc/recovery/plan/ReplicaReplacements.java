@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan;
 
+import java.util.function.Predicate;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
@@ -19,6 +20,11 @@ public record ReplicaReplacements(ResolvedTopology topology, ClusterSnapshot sna
 
     /** Returns the move of a replica, preferably within its site; empty if no server can take it. */
     public Optional<MoveReplica> findMove(StreamState stream, ServerName source) {
+        return findMove(stream, source, server -> true);
+    }
+
+    /** Does the same, but only to a server that {@code isUsable} accepts. */
+    public Optional<MoveReplica> findMove(StreamState stream, ServerName source, Predicate<ServerName> isUsable) {
         List<ServerName> staying = stream.members().stream()
                 .flatMap(peer -> Stream.ofNullable(peer.name()))
                 .filter(peer -> !peer.equals(source))
@@ -27,6 +33,7 @@ public record ReplicaReplacements(ResolvedTopology topology, ClusterSnapshot sna
         return snapshot.ownClusterServers().stream()
                 .filter(server -> server.jetstream() == ServerState.JetStream.ENABLED)
                 .map(ServerState::name)
+                .filter(isUsable)
                 .filter(server -> !stream.hasMember(server) && snapshot.meta().hasMember(server))
                 .filter(server -> matchesPlacement(stream, server, staying) && countSites(staying, server) >= sites)
                 .min(Comparator.comparing((ServerName server) -> !siteOf(server).equals(siteOf(source)))

@@ -139,6 +139,9 @@ public final class ClusterFixture {
 
         public @Nullable ComparedReplicas comparison;
         public List<EnlargedGroup> enlargedGroups = List.of();
+        public @Nullable Instant created;
+        public @Nullable Instant firstMessageTime;
+        public long ackPending = 2;
         public boolean consumerStalled;
         public long ackFloor = 3;
         public long delivered = 5;
@@ -247,6 +250,12 @@ public final class ClusterFixture {
     /** Sets the time since the meta leader last heard from each member. */
     public ClusterFixture lastHeartbeat(Duration ago) {
         lastHeartbeat = ago;
+        return this;
+    }
+
+    /** Makes a server report this time. */
+    public ClusterFixture withClock(String server, Instant now) {
+        server(server).links = new ServerState.Links(now.toString(), List.of(), List.of(), List.of(), null, 0, List.of());
         return this;
     }
 
@@ -409,7 +418,7 @@ public final class ClusterFixture {
                 n == 0 && server.endsWith("3") ? 0 : s.first, // servers report either for an empty stream
                 n,
                 s.renumbered.contains(server),
-                null)));
+                s.firstMessageTime)));
         ServerName leader = s.leader == null ? null : new ServerName(s.leader);
         var consumer = new ConsumerState(
                 "dur",
@@ -428,7 +437,7 @@ public final class ClusterFixture {
                                 s.ackFloor,
                                 s.ackFloor,
                                 s.consumerStalled ? 7 : 0,
-                                2,
+                                s.ackPending,
                                 s.consumerStalled));
         var consumers = new ArrayList<>(s.consumer ? List.of(consumer) : List.of());
         s.unseen.forEach(u -> consumers.add(ConsumerState.listedOnly(u)));
@@ -446,7 +455,7 @@ public final class ClusterFixture {
                                 s.origins,
                                 null,
                                 /* unassigned= */ false,
-                                null,
+                                s.created,
                                 s.flow,
                                 s.comparison)
                         .withEnlargedGroups(s.enlargedGroups));

@@ -1,5 +1,6 @@
 package io.stretchc.cluster.status;
 
+import java.util.function.Supplier;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.observe.QueryFault;
@@ -41,6 +42,22 @@ final class UnknownResultsTest {
         assertThat(cluster.status().state()).isEqualTo(ClusterState.HEALTHY);
         assertThat(finding.verdict()).isEqualTo(Verdict.HOLDS);
         assertThat(finding.notChecked()).singleElement().asString().contains("`APP`");
+    }
+
+    @Test
+    void anInterestStreamThatKeepsAcknowledgedMessagesIsNamed() {
+        Instant now = Instant.parse(LINKS.serverTime());
+        ClusterFixture.Stream stream = cluster.withClock("us_1", now).stream("foo");
+        stream.retention = "interest";
+        stream.firstMessageTime = now.minusSeconds(30);
+        Supplier<String> notChecked = () -> String.join(" ", findingOf(Invariant.IV209, cluster.snapshot()).notChecked());
+        assertThat(notChecked.get()).as("the consumer needs them").doesNotContain("APP/foo");
+
+        stream.ackPending = 0;
+        assertThat(notChecked.get()).contains("acknowledged messages that stream APP/foo still has");
+
+        stream.firstMessageTime = now.minusSeconds(1);
+        assertThat(notChecked.get()).as("it has just arrived").doesNotContain("APP/foo");
     }
 
     @Test

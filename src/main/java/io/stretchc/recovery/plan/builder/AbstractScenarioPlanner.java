@@ -1,5 +1,8 @@
 package io.stretchc.recovery.plan.builder;
 
+import io.stretchc.recovery.plan.context.EnlargedGroups;
+import java.util.function.Predicate;
+import io.stretchc.cluster.status.SpreadUrgency;
 import static io.stretchc.recovery.steps.Trait.CHECKS_REACHABILITY;
 import static io.stretchc.recovery.steps.Trait.CONFIGURES_SERVER;
 import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
@@ -240,7 +243,8 @@ public abstract class AbstractScenarioPlanner {
     /**
      * Moves replicas out of each site that has the quorum of a stream, if its placement allows that. Call it after all
      * other changes of peers, and before leaders move. While declared servers stay away, only the streams that the plan
-     * changes anyway are spread; the others wait for the failback.
+     * changes anyway are spread; the others wait for the failback. A plan with changes also takes along what would
+     * otherwise need a plan right after it: new streams, and Raft groups that count a former peer.
      */
     protected final void spreadQuorums(LeaderScope scope) {
         boolean isComplete = finalHosts().containsAll(Lists.without(context.absentServers(), serversExpectedToBeDown()))
@@ -250,9 +254,58 @@ public abstract class AbstractScenarioPlanner {
         boolean hasLostStream =
                 context.streams(StreamAssessment::hasNoSurvivor).findAny().isPresent();
         boolean allStreams = scope == LeaderScope.ALL && isComplete && !hasLostStream;
-        quorumSpreader.spread(context.streams(stream ->
-                        (allStreams || steps.projected().isInvolved(stream)) && !findings.isLeftToOwner(stream.id()))
+        spreadQuorumsOf(stream -> steps.projected().isInvolved(stream)
+                || (allStreams && spreadUrgencyOf(stream) == SpreadUrgency.DUE));
+        if (allStreams && hasChanges()) {
+            spreadQuorumsOf(stream -> spreadUrgencyOf(stream) == SpreadUrgency.WITH_OTHER_CHANGES);
+        }
+        if (scope == LeaderScope.ALL && hasChanges()) {
+            dropFormerPeersByMoves(EnlargedGroups.findRepairable(context));
+        }
+    }
+
+    private void spreadQuorumsOf(Predicate<StreamAssessment> isSelected) {
+        quorumSpreader.spread(context.streams(isSelected)
+                .filter(stream -> !findings.isLeftToOwner(stream.id()))
                 .toList());
+    }
+
+    private SpreadUrgency spreadUrgencyOf(StreamAssessment stream) {
+        return context.declarationOf(stream).isPresent()
+                ? SpreadUrgency.DUE
+                : SpreadUrgency.ofUndeclared(context.snapshot(), stream.state());
+    }
+
+    /**
+     * Moves a replica of each of these streams with an enlarged Raft group that nothing else repairs. With credentials,
+     * the verification of every plan does, and so does any change of the peers.
+     */
+    protected final void dropFormerPeersByMoves(List<StreamAssessment> streams) {
+        for (StreamAssessment stream : streams) {
+            if (context.hasCredentialsFor(stream.id())
+                    || steps.projected().hasPeerChanges(stream)
+                    || !finalHosts().containsAll(stream.peers())) {
+                continue;
+            }
+            EnlargedGroups.findMove(context, stream, this::keepsItsTags).ifPresent(move -> {
+                moves.moveReplica(
+                        stream,
+                        move,
+                        "A Raft group of the stream counts a former peer. Without the account's credentials, only a"
+                                + " move drops that peer.");
+                steps.projected().recordSitesKept(stream);
+            });
+        }
+    }
+
+    private boolean keepsItsTags(ServerName server) {
+        return finalHosts().contains(server)
+                && Set.copyOf(placements.tagsOf(server))
+                        .equals(Set.copyOf(context.hostTags().getOrDefault(server, List.of())));
+    }
+
+    private boolean hasChanges() {
+        return !steps.sequence().steps().stream().allMatch(this::isAlreadySatisfied);
     }
 
     /** Does what {@link #spreadQuorums} does for a stream that an earlier step creates with these tags. */
@@ -387,7 +440,7 @@ public abstract class AbstractScenarioPlanner {
      */
     protected final PlanResult finishIfNeeded(String strategy, String nothingToDoReason) {
         List<Step> allSteps = steps.sequence().steps();
-        if (allSteps.stream().allMatch(this::isAlreadySatisfied)) {
+        if (!hasChanges()) {
             return new PlanResult.NothingToDo(appendWarnings(
                     nothingToDoReason,
                     quorumSpreader.describeUnspread().stream().toList()));

@@ -1,5 +1,7 @@
 package io.stretchc.recovery.plan.context;
 
+import java.util.function.Predicate;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.ReplicaReplacements;
 import io.stretchc.recovery.steps.MoveReplica;
 import java.util.List;
@@ -22,16 +24,16 @@ public final class EnlargedGroups {
                         && !stream.isMoving()
                         && stream.leader() != null
                         && (context.hasCredentialsFor(stream.id())
-                                || findMove(context, stream).isPresent()))
+                                || findMove(context, stream, server -> true).isPresent()))
                 .toList();
     }
 
     /** Returns the move of a follower to a spare server, if there is one. */
-    public static Optional<MoveReplica> findMove(PlanningContext context, StreamAssessment stream) {
+    public static Optional<MoveReplica> findMove(PlanningContext context, StreamAssessment stream, Predicate<ServerName> isUsable) {
         var replacements = new ReplicaReplacements(context.input().topology(), context.snapshot());
         return stream.peers().stream()
                 .filter(peer -> !peer.equals(stream.leader()))
-                .flatMap(follower -> replacements.findMove(stream.state(), follower).stream())
+                .flatMap(follower -> replacements.findMove(stream.state(), follower, isUsable).stream())
                 .findFirst();
     }
 }

@@ -22,5 +22,6 @@ public enum DecisionRule {
     SERVERS_ABSENT,
     MISPLACED,
     VERSIONS_DIFFER,
+    FORMER_PEERS,
     NO_PLAN
 }

@@ -78,6 +78,8 @@ import java.util.stream.Stream;
  * MISPLACED            the change is possible, and not blocked by  try home
  *                      placement, storage or versions
  * VERSIONS_DIFFER      the change is possible; upgrade pending     try upgrade
+ * FORMER_PEERS         a Raft group counts a former peer, which    try refill
+ *                      every other plan would have dropped
  * NO_PLAN              always                                      the result of the upgrade, else of converge
  * </pre>
  */
@@ -155,7 +157,7 @@ public final class ScenarioSelector {
                         DecisionRule.RECOVERY_UNFINISHED,
                         this::isRecoveryUnfinished,
                         () -> tryFinishingRecovery(diagnosis.removedServers())),
-                new Row(DecisionRule.REPLICA_DAMAGED, this::needsRepair, this::tryRepair),
+                new Row(DecisionRule.REPLICA_DAMAGED, this::hasDamagedReplicas, this::tryRepair),
                 new Row(
                         DecisionRule.LOST_HOSTS_UNREACHABLE,
                         this::mustStayFailedOver,
@@ -182,6 +184,7 @@ public final class ScenarioSelector {
                         this::mayRebalance,
                         () -> tryPlan(TOPOLOGY_DIFFERS, new Scenario.Home())),
                 new Row(DecisionRule.VERSIONS_DIFFER, this::isUpgradeNext, () -> onlyIfPlanned(upgrade())),
+                new Row(DecisionRule.FORMER_PEERS, this::hasEnlargedGroups, this::tryDroppingFormerPeers),
                 new Row(DecisionRule.NO_PLAN, () -> true, () -> Optional.of(resultWithoutPlan())));
     }
 
@@ -219,10 +222,11 @@ public final class ScenarioSelector {
         if (!isComplete) {
             return failover;
         }
-        if (needsRepair() && plan(new Scenario.Refill()) instanceof PlanResult.Planned repair) {
+        PlanResult change = planChangeOrUpgrade(findLostServers(scope));
+        boolean isRepairNext = change instanceof PlanResult.Planned ? hasDamagedReplicas() : needsRepair();
+        if (isRepairNext && plan(new Scenario.Refill()) instanceof PlanResult.Planned repair) {
             return repair;
         }
-        PlanResult change = planChangeOrUpgrade(findLostServers(scope));
         if (failover instanceof PlanResult.NothingToDo complete && change instanceof PlanResult.NothingToDo unchanged) {
             return new PlanResult.NothingToDo(complete.why() + " " + unchanged.why());
         }
@@ -345,7 +349,11 @@ public final class ScenarioSelector {
     }
 
     private boolean needsRepair() {
-        return hasDamagedReplicas() || !EnlargedGroups.findRepairable(context).isEmpty();
+        return hasDamagedReplicas() || hasEnlargedGroups();
+    }
+
+    private boolean hasEnlargedGroups() {
+        return !EnlargedGroups.findRepairable(context).isEmpty();
     }
 
     private boolean hasDamagedReplicas() {
@@ -523,15 +531,16 @@ public final class ScenarioSelector {
         return tryPlan(reason, new Scenario.Recover(scopeOf(removed)));
     }
 
+    private Optional<Recommendation> tryDroppingFormerPeers() {
+        String reason = Messages.format(
+                "Fault tolerance is reduced: Raft groups of %s still count a former peer.",
+                EnlargedGroups.findRepairable(context).stream()
+                        .map(StreamAssessment::id)
+                        .toList());
+        return tryPlan(reason, new Scenario.Refill());
+    }
+
     private Optional<Recommendation> tryRepair() {
-        if (!hasDamagedReplicas()) {
-            String reason = Messages.format(
-                    "Fault tolerance is reduced: Raft groups of %s still count a former peer.",
-                    EnlargedGroups.findRepairable(context).stream()
-                            .map(StreamAssessment::id)
-                            .toList());
-            return tryPlan(reason, new Scenario.Refill());
-        }
         List<ServerName> stopped = diagnosis.serversWithStoppedReplicas();
         List<ServerName> inactive = InactiveStreams.findServersToRestart(context);
         if (stopped.isEmpty() && !inactive.isEmpty()) {

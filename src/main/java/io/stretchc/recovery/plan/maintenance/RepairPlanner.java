@@ -134,7 +134,11 @@ public final class RepairPlanner extends AbstractScenarioPlanner {
         restartServers();
         movedReplicas.forEach(this::moveReplica);
         scaledStreams.forEach(this::scaleDownAndUp);
-        enlargedStreams.forEach(this::dropFormerPeers);
+        dropFormerPeersByMoves(enlargedStreams);
+        awaitStreams(
+                enlargedStreams.stream().filter(stream -> context.hasCredentialsFor(stream.id())),
+                "A Raft group of the stream counts a former peer. The verification resends its configuration, which"
+                        + " drops that peer.");
         context.streams(this::isLeftScaledDown)
                 .forEach(stream -> moves.scale(
                         stream, placements.homeReplicas(stream), "The stream has one replica, but should have more."));
@@ -150,20 +154,6 @@ public final class RepairPlanner extends AbstractScenarioPlanner {
             return finish(new Strategy(null, describeStrategy()));
         }
         return result;
-    }
-
-    private void dropFormerPeers(StreamAssessment stream) {
-        String problem = "A Raft group of the stream counts a former peer. ";
-        if (context.hasCredentialsFor(stream.id())) {
-            awaitStreams(
-                    Stream.of(stream), problem + "The verification resends its configuration, which drops that peer.");
-            return;
-        }
-        moves.moveReplica(
-                stream,
-                EnlargedGroups.findMove(context, stream).orElseThrow(),
-                problem + "Without the account's credentials, only a move drops that peer.");
-        steps.projected().recordSitesKept(stream);
     }
 
     private String describeStrategy() {

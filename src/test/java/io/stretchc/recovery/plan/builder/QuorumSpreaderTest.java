@@ -1,5 +1,7 @@
 package io.stretchc.recovery.plan.builder;
 
+import io.stretchc.cluster.snapshot.EnlargedGroup;
+import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.Topologies;
@@ -166,6 +168,53 @@ final class QuorumSpreaderTest {
 
         assertThat(isReported(topology, world)).isFalse();
         assertThat(planWithoutCredentials(topology, world, CHANGE)).isInstanceOf(PlanResult.NothingToDo.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"59, false, false", "60, true, false", "599, true, false", "600, true, true"})
+    void aNewUndeclaredStreamHasAGracePeriod(int ageSeconds, boolean isTakenAlong, boolean isDue) {
+        ResolvedTopology topology = topology("2 2 1", "");
+        ClusterFixture world = withStreamOfAge(topology, ageSeconds);
+        ResolvedTopology changed = topology("2 2 1", "streams: [{ name: other, account: APP, replicas: 1 }]\n");
+
+        assertThat(isReported(topology, world)).isEqualTo(isDue);
+        assertThat(planWithoutCredentials(topology, world, CHANGE) instanceof PlanResult.Planned)
+                .isEqualTo(isDue);
+        assertThat(movesTheStream(plan(changed, world, CHANGE))).isEqualTo(isTakenAlong);
+        assertThat(movesTheStream(plan(topology, world, new Scenario.Rebalance()))).isTrue();
+    }
+
+    @Test
+    void aDeclaredStreamHasNoGracePeriod() {
+        ResolvedTopology topology = topology("2 2 1", DECLARED.formatted(3));
+        ClusterFixture world = withStreamOfAge(topology, 1);
+        world.stream("s").placement = List.of("p:any");
+
+        assertThat(isReported(topology, world)).isTrue();
+        assertThat(movesTheStream(plan(topology, world, CHANGE))).isTrue();
+    }
+
+    @Test
+    void aChangeAlsoDropsTheFormerPeerOfAStreamWithoutCredentials() {
+        ClusterFixture world = withStream(topology("3 2 1", ""), List.of("a1", "b1", "c1"));
+        ResolvedTopology withoutA3 = topology("2 2 1", "");
+        assertThat(movesTheStream(LostSite.planned(planWithoutCredentials(withoutA3, world, CHANGE)))).isFalse();
+
+        world.stream("s").enlargedGroups = List.of(new EnlargedGroup("", 4));
+
+        assertThat(movesTheStream(LostSite.planned(planWithoutCredentials(withoutA3, world, CHANGE)))).isTrue();
+    }
+
+    private static ClusterFixture withStreamOfAge(ResolvedTopology topology, int seconds) {
+        Instant now = Instant.parse("2026-01-01T12:00:00Z");
+        ClusterFixture world = withStream(topology, List.of("a1", "a2", "b1")).withClock("a1", now);
+        world.stream("s").created = now.minusSeconds(seconds);
+        return world;
+    }
+
+    private static boolean movesTheStream(Plan plan) {
+        return plan.steps().stream()
+                .anyMatch(step -> step.action() instanceof MoveReplica move && move.stream().equals(STREAM));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan.diagnosis;
 
+import io.stretchc.cluster.snapshot.EnlargedGroup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -122,6 +123,7 @@ class DecisionTableTest {
                         decide(reporting(withoutUs(), ROUTES_TO_NOBODY), refusal(Reason.UNFINISHED), "restore"),
                         "restore --site us",
                         Kind.NEW_SERVERS);
+            case FORMER_PEERS -> example(decide(withEnlargedGroup(), "refill"), "refill");
             case NO_PLAN -> example(decide(ClusterFixture.healthy()), "nothing");
         };
     }
@@ -137,6 +139,17 @@ class DecisionTableTest {
 
         assertThat(decision.rule()).isEqualTo(DecisionRule.PEERS_UNREACHABLE);
         assertThat(decision.attempts()).extracting(Decision.Attempt::scenario).startsWith("fallback", "replace us_2");
+    }
+
+    @Test
+    void aFormerPeerDoesNotDisplaceAChange() {
+        assertThat(answerOf(decide(withEnlargedGroup(), anyPlan(), "refill"))).isEqualTo("converge");
+    }
+
+    private static ClusterFixture withEnlargedGroup() {
+        ClusterFixture world = ClusterFixture.healthy();
+        world.stream("foo").enlargedGroups = List.of(new EnlargedGroup("", 4));
+        return world;
     }
 
     @Test
