@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan.builder;
 
+import io.stretchc.compiler.resolve.Role;
 import static io.stretchc.recovery.steps.Trait.CHANGES_REPLICAS;
 import static io.stretchc.recovery.steps.Trait.DISTURBS_LEADERS;
 import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
@@ -263,7 +264,12 @@ final class PlanAssembler {
         List<ServerName> holders =
                 stream.live().replicas().stream().map(Replica::server).toList();
         List<ServerName> preferred = Lists.without(placements.inPreferredSite(stream, holders), removedServers);
-        if (!preferred.isEmpty() && preferred.size() < holders.size()) {
+        boolean getsStandIn = sequence.steps().stream()
+                .map(Step::action)
+                .filter(action -> action.role() == Role.STAND_IN)
+                .flatMap(action -> Stream.ofNullable(action.startedServer()))
+                .anyMatch(stream::hasMember);
+        if (!preferred.isEmpty() && (preferred.size() < holders.size() || getsStandIn)) {
             streamSteps
                     .moveLeader(StreamId.of(stream), preferred)
                     .addWithReason("The topology sets this site as the preferred one for the stream's leader.");

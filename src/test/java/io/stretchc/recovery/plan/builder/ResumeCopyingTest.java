@@ -50,6 +50,20 @@ class ResumeCopyingTest {
     }
 
     @Test
+    void aCopyingStreamDoesNotKeepAStandInAsItsLeader() {
+        String topology = LostSite.TEXT.replace(
+                "placements:\n", "placements:\n  - { name: ha2, tags: [\"ha:2\"], preferred_site: emea }\n");
+
+        Plan plan = LostSite.planned(LostSite.result(
+                LostSite.copied("2.12.15"),
+                Topologies.resolve(topology),
+                new Scenario.Recover(new SiteName("us")),
+                null));
+
+        assertThat(LostSite.ids(plan)).containsSubsequence("resume-APP-foo", "lead-APP-em2");
+    }
+
+    @Test
     void mirrorsStepDownButSingleReplicaStreamsDoNot() {
         ClusterFixture world = LostSite.of("2.12.15");
         world.stream("em2").more = ",\"mirror\":{\"name\":\"foo\"}";
