@@ -334,7 +334,7 @@ public record CommandDriver(
     private String placeholderValue(String name, ServerModel model, ServerVersion targetVersion) {
         return switch (name) {
             case "server" -> model.name().text();
-            case "site" -> String.valueOf(model.site());
+            case "site" -> String.valueOf(model.declaredSite());
             case "host" -> model.host();
             case "store" -> model.storeDir();
             case "run" -> runName;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.InstanceOfAssertFactories.type;
 
 import io.stretchc.Topologies;
 import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.Lifecycle;
@@ -93,6 +94,19 @@ class CommandDriverTest {
                         home + "/a store/us_1",
                         home.resolve("out/STRETCH/servers/us_1.conf").toString(),
                         "us_1us_1");
+    }
+
+    @Test
+    void theSiteOfAServerIsTheDeclaredOneEvenIfItFailedAlone() throws IOException {
+        cluster = FailureScope.regroup(Topologies.resolve(Topologies.STRETCH), new SiteName("us_1"))
+                .backbone();
+
+        assertThat(driver(startAndStop(recordingStart("{site}"), NONE)).start(START))
+                .isInstanceOf(Outcome.Acted.class);
+
+        assertThat(recordedArguments("start")).containsExactly("us");
+        assertThat(cluster.server(SERVER).orElseThrow().expandPlaceholders("{site}.crt"))
+                .isEqualTo("us.crt");
     }
 
     /** No shell parses the arguments, and a substituted value is not expanded again. */

@@ -1,9 +1,5 @@
 package io.stretchc.cluster.status;
 
-import java.time.Duration;
-import java.time.Instant;
-import io.stretchc.language.topology.ServerName;
-import static io.stretchc.cluster.status.Invariant.IV209;
 import static io.stretchc.cluster.status.Invariant.IV211;
 import static io.stretchc.cluster.status.ProblemKind.AHEAD_OF_ORIGIN;
 import static io.stretchc.cluster.status.ProblemKind.COPYING_STALLED;
@@ -20,9 +16,6 @@ import java.util.function.Consumer;
 
 /** Checks that messages get into mirrors and sourcing streams, and out of work queues. */
 final class FlowChecks {
-
-    /** A younger message may have arrived after the positions of the consumers were read. */
-    private static final Duration USUAL_REMOVAL_TIME = Duration.ofSeconds(10);
     private FlowChecks() {}
 
     /** A snapshot without the {@link MessageFlow} can show that a link is broken, but not that it works. */
@@ -145,39 +138,5 @@ final class FlowChecks {
             findings.addStreamProblem(null, ProblemKind.NO_CONSUMER, stream, List.of(), """
                     No consumer will receive at least %s [message|messages] of the work queue until one is created.""", stranded);
         }
-    }
-
-    /**
-     * Names an interest stream that keeps messages although its consumers have finished. If two consumers acknowledge a
-     * message at once, each leader can leave its removal to the other, until the server's next cleanup (2.12.15).
-     */
-    static void noteAcknowledgedMessages(CheckContext context, StreamState stream, FindingCollector findings) {
-        boolean areConsumersDone = stream.consumers().stream()
-                .map(ConsumerState::live)
-                .allMatch(position -> position != null && position.pending() == 0 && position.ackPending() == 0);
-        if (!stream.config().hasInterestRetention() || !areConsumersDone) {
-            return;
-        }
-        List<ServerName> servers = stream.live().replicas().stream()
-                .filter(replica -> hasLingeringMessage(context, replica))
-                .map(Replica::server)
-                .toList();
-        if (!servers.isEmpty()) {
-            findings.addNotChecked(
-                    IV209,
-                    "whether the cleanup of nats-server removes the acknowledged messages that %s still has on %s",
-                    context.subject(stream).text(),
-                    servers);
-        }
-    }
-
-    private static boolean hasLingeringMessage(CheckContext context, Replica replica) {
-        Instant stored = replica.firstTime();
-        return replica.messages() > 0
-                && stored != null
-                && context.snapshot()
-                        .latestServerTime()
-                        .filter(stored.plus(USUAL_REMOVAL_TIME)::isBefore)
-                        .isPresent();
     }
 }

@@ -147,9 +147,9 @@ public record ServerModel(
         return differsByAllTags || differsByOtherTags;
     }
 
-    /** Replaces {@code {server}} and {@code {site}} with the name and the site of this server. */
+    /** Replaces {@code {server}} and {@code {site}} with the name and the declared site of this server. */
     public String expandPlaceholders(String text) {
-        return expandPlaceholders(text, name.text(), site);
+        return expandPlaceholders(text, name.text(), declaredSite);
     }
 
     /** Replaces the placeholders with the given values. */
