@@ -5,6 +5,7 @@ import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.driver.process.LocalServer;
 import io.stretchc.driver.process.LocalServerException;
+import io.stretchc.driver.process.ProcessEnvironment;
 import io.stretchc.driver.process.Processes;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
@@ -22,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -65,8 +67,14 @@ public record ProcessDriver(
                         action.server(), server.store()));
             }
             prepareLog(server);
-            startProcess(server);
-            return new Outcome.Acted("Started server " + Messages.quote(action.server()) + ". Log: " + server.log());
+            boolean isStandby = server.role().votesOnly();
+            Optional<Map<String, String>> inherited = isStandby ? findSurvivorVariables() : Optional.empty();
+            String remark = isStandby && inherited.isEmpty()
+                    ? " It has the variables of this command, because those of no running server can be read."
+                    : "";
+            startProcess(server, inherited.orElse(Map.of()));
+            return new Outcome.Acted(
+                    "Started server " + Messages.quote(action.server()) + "." + remark + " Log: " + server.log());
         });
     }
 
@@ -80,7 +88,24 @@ public record ProcessDriver(
     }
 
     private void startProcess(LocalServer server) throws LocalServerException {
-        Processes.startAndWatch(server, Path.of("").toAbsolutePath(), LinkVariables.select(cluster, environment));
+        startProcess(server, Map.of());
+    }
+
+    private void startProcess(LocalServer server, Map<String, String> inherited) throws LocalServerException {
+        var variables = new HashMap<>(LinkVariables.select(cluster, environment));
+        variables.putAll(inherited);
+        Processes.startAndWatch(server, Path.of("").toAbsolutePath(), variables);
+    }
+
+    /** A standby server must accept the passwords that the running servers do, whichever this command has. */
+    private Optional<Map<String, String>> findSurvivorVariables() {
+        List<LocalServer> regular = cluster.all()
+                .filter(model -> !model.role().votesOnly())
+                .flatMap(model -> possibleProcesses(toLocalServer(model)).stream())
+                .toList();
+        return Processes.findRunning(regular).values().stream()
+                .flatMap(process -> ProcessEnvironment.of(process).stream())
+                .findFirst();
     }
 
     @Override
