@@ -13,6 +13,7 @@ import io.nats.client.Options;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.real.Binaries;
 import io.stretchc.real.TestProcesses;
+import io.stretchc.release.Technique;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,6 +28,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +38,6 @@ import org.jspecify.annotations.Nullable;
  * two replicas in site us and one in site emea. All leaders are in site us, which is the site to be lost.
  */
 final class FailoverCluster implements AutoCloseable {
-    private static final String VERSION = System.getProperty("bench.version", "2.10.27");
     private static final String PASSWORD = "benchmark";
     private static final int MESSAGES = 5;
     private static final int SETUP_THREADS = 32;
@@ -45,7 +46,7 @@ final class FailoverCluster implements AutoCloseable {
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(2);
     private static final List<String> SURVIVORS = List.of("emea_1", "emea_2", "emea_3");
     private static final List<String> LOST = List.of("us_1", "us_2", "us_3");
-    private static final int SERVERS_WITH_ARBITER = 7;
+    private static final int MAX_SERVERS = 9;
 
     private static final String TOPOLOGY = """
             format: 1
@@ -56,18 +57,17 @@ final class FailoverCluster implements AutoCloseable {
               - name: emea
                 dc: 2
                 servers:
-                  - { name: emea_1, tags: ["ha:1"], ports: %s }
-                  - { name: emea_2, tags: ["ha:2"], ports: %s }
-                  - { name: emea_3, tags: ["ha:2"], ports: %s }
-                arbiters:
-                  - { name: emea_4, dc: nope, ports: %s }
+                  - { name: emea_1, tags: ["ha:1"], ports: PORTS }
+                  - { name: emea_2, tags: ["ha:2"], ports: PORTS }
+                  - { name: emea_3, tags: ["ha:2"], ports: PORTS }
+                %s
               - name: us
                 dc: 1
                 preferred_leader: true
                 servers:
-                  - { name: us_1, tags: ["ha:1"], ports: %s }
-                  - { name: us_2, tags: ["ha:1"], ports: %s }
-                  - { name: us_3, tags: ["ha:2"], ports: %s }
+                  - { name: us_1, tags: ["ha:1"], ports: PORTS }
+                  - { name: us_2, tags: ["ha:1"], ports: PORTS }
+                  - { name: us_3, tags: ["ha:2"], ports: PORTS }
             placements:
               - { name: ha1, tags: ["ha:1"], preferred_site: us, fallbacks: [us, emea] }
               - { name: emea, tags: ["dc:2"], preferred_site: emea }
@@ -83,12 +83,28 @@ final class FailoverCluster implements AutoCloseable {
     private final Path directory;
     private final Path launcher;
     private final int firstPort;
+    private final Technique technique;
+    private final String version;
     private final List<String> streams;
     private final List<Process> survivors = new ArrayList<>();
     private final List<Process> lostSite = new ArrayList<>();
     private final List<Connection> connections = new ArrayList<>();
 
     FailoverCluster(Path directory, Path launcher, int firstPort, int streamCount) {
+        this(
+                directory,
+                launcher,
+                firstPort,
+                streamCount,
+                Technique.ARBITER,
+                System.getProperty("bench.version", "2.10.27"));
+    }
+
+    /** Creates a cluster with the standby servers that a technique needs. */
+    FailoverCluster(
+            Path directory, Path launcher, int firstPort, int streamCount, Technique technique, String version) {
+        this.technique = technique;
+        this.version = version;
         this.directory = directory;
         this.launcher = launcher;
         this.firstPort = firstPort;
@@ -191,7 +207,7 @@ final class FailoverCluster implements AutoCloseable {
                 .redirectOutput(directory.resolve(name + ".log").toFile());
         Map<String, String> environment = builder.environment();
         environment.keySet().removeIf(variable -> variable.startsWith("NATS_"));
-        environment.put("PATH", Binaries.of(VERSION).getParent() + File.pathSeparator + environment.get("PATH"));
+        environment.put("PATH", Binaries.of(version).getParent() + File.pathSeparator + environment.get("PATH"));
         environment.put("STRETCHC_STATE", directory.resolve("state").toString());
         environment.put("STRETCHC", launcher.toString());
         environment.put("SURVIVOR", survivorUrl());
@@ -207,19 +223,34 @@ final class FailoverCluster implements AutoCloseable {
     }
 
     private void compile() throws IOException, InterruptedException {
-        var values = new ArrayList<String>(List.of(VERSION));
-        for (int port = firstPort; port < firstPort + SERVERS_WITH_ARBITER; port++) {
-            values.add("{ client: " + port + ", cluster: " + (port + ROUTE_PORT_OFFSET) + " }");
+        String topology = TOPOLOGY.formatted(version, declareStandbys());
+        for (int port = firstPort; port < firstPort + MAX_SERVERS; port++) {
+            topology = topology.replaceFirst(
+                    "PORTS", "{ client: " + port + ", cluster: " + (port + ROUTE_PORT_OFFSET) + " }");
         }
-        Files.writeString(directory.resolve("topology.yaml"), TOPOLOGY.formatted(values.toArray()));
+        Files.writeString(directory.resolve("topology.yaml"), topology);
         if (run("compile", launcher.toString(), "compile", "topology.yaml").waitFor() != 0) {
             throw new IOException("The topology does not compile. See " + directory.resolve("compile.log"));
         }
     }
 
+    private String declareStandbys() {
+        String arbiter = "{ name: emea_%d, dc: nope, ports: PORTS }";
+        return switch (technique) {
+            case ARBITER, RESCUE -> "arbiters: [" + arbiter.formatted(4) + "]";
+            case NEW_SERVERS ->
+                "arbiters: " + Stream.of(4, 5, 6).map(arbiter::formatted).toList();
+            case STAND_INS ->
+                "stand_ins: "
+                        + LOST.stream()
+                                .map("{ for: %s, ports: PORTS }"::formatted)
+                                .toList();
+        };
+    }
+
     private Process startServer(String name) throws IOException {
         Path configuration = directory.resolve("out/BENCH/servers/" + name + ".conf");
-        return run(name, Binaries.of(VERSION).toString(), "-c", configuration.toString());
+        return run(name, Binaries.of(version).toString(), "-c", configuration.toString());
     }
 
     /** Returns whether a server of site us leads a complete meta group. Asks any other leader to step down. */
