@@ -1,12 +1,11 @@
 package io.stretchc.real;
 
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import java.util.function.Predicate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.nats.client.Message;
 import io.stretchc.Topologies;
 import io.stretchc.application.session.ExitCode;
@@ -23,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -268,8 +268,7 @@ final class SharedCluster implements AutoCloseable {
         Path file = Files.createTempDirectory(home, "plan").resolve("plan.yaml");
         String[] planOptions = Stream.concat(Stream.of(options), Stream.of("-o", file.toString()))
                 .toArray(String[]::new);
-        CommandRun planned =
-                await().until(() -> stretchc("plan", planOptions), isFinal);
+        CommandRun planned = await().until(() -> stretchc("plan", planOptions), isFinal);
         assertThat(planned.code()).as("%s", planned).isZero();
         Plan plan;
         try (InputStream in = Files.newInputStream(file)) {

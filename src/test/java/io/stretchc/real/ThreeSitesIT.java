@@ -13,7 +13,6 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.context.Lists;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,7 +104,8 @@ final class ThreeSitesIT {
             cluster.createStream("crowded", 3, "!dc:witness");
             cluster.removePlacement("crowded");
             await().untilAsserted(() -> assertThat(cluster.stretchc("verify").toString())
-                    .containsIgnoringWhitespaces("PASS IV213", "stream SHOP/crowded, which has its quorum in one site"));
+                    .containsIgnoringWhitespaces(
+                            "PASS IV213", "stream SHOP/crowded, which has its quorum in one site"));
             String withoutPlacement = """
                     - { name: FREE, account: APP, subjects: [free], replicas: 3 }
                     - { name: crowded, account: SHOP, subjects: [crowded], replicas: 3 }

@@ -82,7 +82,7 @@ public final class HealthChecks {
             ReplicaChecks::checkReplicasMatch,
             FlowChecks::checkOrigins,
             FlowChecks::checkWorkQueue,
-            FlowChecks::noteAcknowledgedMessages,
+            InterestCleanup::noteFinishedStream,
             ConsumerChecks::checkConsumers,
             ConsumerProgressChecks::checkProgress,
             PlacementChecks::checkConfiguration,

@@ -229,7 +229,12 @@ final class PlacementChecks {
             return;
         }
         findings.addStreamProblem(
-                null, QUORUM_IN_ONE_SITE, stream, crowded, "%s It is new; a plan with `--rebalance` spreads it now.", risk);
+                null,
+                QUORUM_IN_ONE_SITE,
+                stream,
+                crowded,
+                "%s It is new; a plan with `--rebalance` spreads it now.",
+                risk);
         findings.addNotChecked(
                 IV213,
                 "%s, which has its quorum in one site, until it is %s minutes old",

@@ -44,7 +44,7 @@ final class ReplicaChecks {
         } else if (stream.live().leader() != null) {
             compare(context, stream)
                     .ifPresentOrElse(
-                            comparison -> reportDifferences(stream, comparison, findings),
+                            comparison -> reportDifferences(context, stream, comparison, findings),
                             () -> findings.addUnconfirmed(
                                     IV209, context.subject(stream), """
                             The replicas differ (%s). Further readings did not show whether activity explains that.""", stream.describeReplicas()));
@@ -59,7 +59,8 @@ final class ReplicaChecks {
                         : Optional.empty());
     }
 
-    private static void reportDifferences(StreamState stream, ComparedReplicas comparison, FindingCollector findings) {
+    private static void reportDifferences(
+            CheckContext context, StreamState stream, ComparedReplicas comparison, FindingCollector findings) {
         List<ServerName> incomplete = comparison.incompleteServers();
         List<ServerName> withAcknowledged = comparison.serversWithAcknowledgedMessages();
         if (!incomplete.isEmpty()) {
@@ -70,6 +71,8 @@ final class ReplicaChecks {
                     text(
                             "%s [lacks|lack] messages that another replica has: %s.",
                             incomplete, stream.describeReplicas()));
+        } else if (!withAcknowledged.isEmpty() && InterestCleanup.isPending(context, stream, withAcknowledged)) {
+            InterestCleanup.note(context, stream, withAcknowledged, findings);
         } else if (!withAcknowledged.isEmpty()) {
             report(
                     stream,

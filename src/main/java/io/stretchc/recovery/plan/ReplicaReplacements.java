@@ -1,6 +1,5 @@
 package io.stretchc.recovery.plan;
 
-import java.util.function.Predicate;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
@@ -13,6 +12,7 @@ import io.stretchc.recovery.steps.StreamId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds the server that can take over a replica, without changing the stream's placement or reducing its sites. */

@@ -255,7 +255,8 @@ public final class ClusterFixture {
 
     /** Makes a server report this time. */
     public ClusterFixture withClock(String server, Instant now) {
-        server(server).links = new ServerState.Links(now.toString(), List.of(), List.of(), List.of(), null, 0, List.of());
+        server(server).links =
+                new ServerState.Links(now.toString(), List.of(), List.of(), List.of(), null, 0, List.of());
         return this;
     }
 

@@ -1,11 +1,11 @@
 package io.stretchc.cluster.status;
 
-import java.util.function.Supplier;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.observe.UnsettledGroups;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ComparedReplicas;
 import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.snapshot.ObservedCertificate;
 import io.stretchc.cluster.snapshot.ServerState;
@@ -14,6 +14,7 @@ import io.stretchc.recovery.steps.ServerCondition.Reconfigured;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** What was not observed neither passes nor raises an alarm. {@code WithheldRepliesIT} does this for every reply. */
@@ -50,7 +51,8 @@ final class UnknownResultsTest {
         ClusterFixture.Stream stream = cluster.withClock("us_1", now).stream("foo");
         stream.retention = "interest";
         stream.firstMessageTime = now.minusSeconds(30);
-        Supplier<String> notChecked = () -> String.join(" ", findingOf(Invariant.IV209, cluster.snapshot()).notChecked());
+        Supplier<String> notChecked = () ->
+                String.join(" ", findingOf(Invariant.IV209, cluster.snapshot()).notChecked());
         assertThat(notChecked.get()).as("the consumer needs them").doesNotContain("APP/foo");
 
         stream.ackPending = 0;
@@ -58,6 +60,23 @@ final class UnknownResultsTest {
 
         stream.firstMessageTime = now.minusSeconds(1);
         assertThat(notChecked.get()).as("it has just arrived").doesNotContain("APP/foo");
+    }
+
+    @Test
+    void acknowledgedMessagesOfAnInterestStreamFailOnlyIfTheyHaveOutlastedACleanup() {
+        Instant now = Instant.parse(LINKS.serverTime());
+        ClusterFixture.Stream stream = cluster.withClock("us_1", now).stream("foo");
+        stream.retention = "interest";
+        stream.comparison = new ComparedReplicas(List.of(new ComparedReplicas.Difference(
+                new ServerName("us_1"), new ServerName("us_2"), /* acknowledged= */ true)));
+
+        stream.firstMessageTime = now.minusSeconds(179);
+        Finding pending = findingOf(Invariant.IV209, cluster.snapshot());
+        assertThat(pending.verdict()).isEqualTo(Verdict.HOLDS);
+        assertThat(pending.notChecked()).anyMatch(text -> text.endsWith("stream APP/foo still has on `us_2`"));
+
+        stream.firstMessageTime = now.minusSeconds(180);
+        assertThat(findingOf(Invariant.IV209, cluster.snapshot()).verdict()).isEqualTo(Verdict.BROKEN);
     }
 
     @Test

@@ -1,13 +1,11 @@
 package io.stretchc.recovery.plan.builder;
 
-import io.stretchc.recovery.plan.context.EnlargedGroups;
-import java.util.function.Predicate;
-import io.stretchc.cluster.status.SpreadUrgency;
 import static io.stretchc.recovery.steps.Trait.CHECKS_REACHABILITY;
 import static io.stretchc.recovery.steps.Trait.CONFIGURES_SERVER;
 import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
 import static io.stretchc.recovery.steps.Trait.WAITS;
 
+import io.stretchc.cluster.status.SpreadUrgency;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
@@ -19,6 +17,7 @@ import io.stretchc.recovery.plan.Strategy;
 import io.stretchc.recovery.plan.builder.ServerSteps.Readiness;
 import io.stretchc.recovery.plan.builder.ServerSteps.Store;
 import io.stretchc.recovery.plan.context.AccountLimits;
+import io.stretchc.recovery.plan.context.EnlargedGroups;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.PlacementSearch;
 import io.stretchc.recovery.plan.context.PlanningContext;
@@ -42,6 +41,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -254,8 +254,8 @@ public abstract class AbstractScenarioPlanner {
         boolean hasLostStream =
                 context.streams(StreamAssessment::hasNoSurvivor).findAny().isPresent();
         boolean allStreams = scope == LeaderScope.ALL && isComplete && !hasLostStream;
-        spreadQuorumsOf(stream -> steps.projected().isInvolved(stream)
-                || (allStreams && spreadUrgencyOf(stream) == SpreadUrgency.DUE));
+        spreadQuorumsOf(stream ->
+                steps.projected().isInvolved(stream) || (allStreams && spreadUrgencyOf(stream) == SpreadUrgency.DUE));
         if (allStreams && hasChanges()) {
             spreadQuorumsOf(stream -> spreadUrgencyOf(stream) == SpreadUrgency.WITH_OTHER_CHANGES);
         }

@@ -1,6 +1,5 @@
 package io.stretchc.recovery.plan.builder;
 
-import io.stretchc.compiler.resolve.Role;
 import static io.stretchc.recovery.steps.Trait.CHANGES_REPLICAS;
 import static io.stretchc.recovery.steps.Trait.DISTURBS_LEADERS;
 import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
@@ -9,6 +8,7 @@ import static io.stretchc.recovery.steps.Trait.WAITS;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.snapshot.StreamState.Replica;
 import io.stretchc.compiler.compile.StreamRequest;
+import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ConsumerSpec;
 import io.stretchc.language.topology.ServerName;

@@ -1,11 +1,11 @@
 package io.stretchc.recovery.plan.context;
 
-import java.util.function.Predicate;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.ReplicaReplacements;
 import io.stretchc.recovery.steps.MoveReplica;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Decides how streams with an {@linkplain EnlargedGroup enlarged Raft group} are repaired. Any new assignment resets the
@@ -29,7 +29,8 @@ public final class EnlargedGroups {
     }
 
     /** Returns the move of a follower to a spare server, if there is one. */
-    public static Optional<MoveReplica> findMove(PlanningContext context, StreamAssessment stream, Predicate<ServerName> isUsable) {
+    public static Optional<MoveReplica> findMove(
+            PlanningContext context, StreamAssessment stream, Predicate<ServerName> isUsable) {
         var replacements = new ReplicaReplacements(context.input().topology(), context.snapshot());
         return stream.peers().stream()
                 .filter(peer -> !peer.equals(stream.leader()))

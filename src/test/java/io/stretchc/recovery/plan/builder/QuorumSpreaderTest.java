@@ -1,11 +1,10 @@
 package io.stretchc.recovery.plan.builder;
 
-import io.stretchc.cluster.snapshot.EnlargedGroup;
-import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.Topologies;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.EnlargedGroup;
 import io.stretchc.cluster.status.CheckContext;
 import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.cluster.status.ClusterStatus;
@@ -34,6 +33,7 @@ import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.steps.MoveReplica;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -181,7 +181,8 @@ final class QuorumSpreaderTest {
         assertThat(planWithoutCredentials(topology, world, CHANGE) instanceof PlanResult.Planned)
                 .isEqualTo(isDue);
         assertThat(movesTheStream(plan(changed, world, CHANGE))).isEqualTo(isTakenAlong);
-        assertThat(movesTheStream(plan(topology, world, new Scenario.Rebalance()))).isTrue();
+        assertThat(movesTheStream(plan(topology, world, new Scenario.Rebalance())))
+                .isTrue();
     }
 
     @Test
@@ -198,11 +199,13 @@ final class QuorumSpreaderTest {
     void aChangeAlsoDropsTheFormerPeerOfAStreamWithoutCredentials() {
         ClusterFixture world = withStream(topology("3 2 1", ""), List.of("a1", "b1", "c1"));
         ResolvedTopology withoutA3 = topology("2 2 1", "");
-        assertThat(movesTheStream(LostSite.planned(planWithoutCredentials(withoutA3, world, CHANGE)))).isFalse();
+        assertThat(movesTheStream(LostSite.planned(planWithoutCredentials(withoutA3, world, CHANGE))))
+                .isFalse();
 
         world.stream("s").enlargedGroups = List.of(new EnlargedGroup("", 4));
 
-        assertThat(movesTheStream(LostSite.planned(planWithoutCredentials(withoutA3, world, CHANGE)))).isTrue();
+        assertThat(movesTheStream(LostSite.planned(planWithoutCredentials(withoutA3, world, CHANGE))))
+                .isTrue();
     }
 
     private static ClusterFixture withStreamOfAge(ResolvedTopology topology, int seconds) {
@@ -214,7 +217,8 @@ final class QuorumSpreaderTest {
 
     private static boolean movesTheStream(Plan plan) {
         return plan.steps().stream()
-                .anyMatch(step -> step.action() instanceof MoveReplica move && move.stream().equals(STREAM));
+                .anyMatch(step -> step.action() instanceof MoveReplica move
+                        && move.stream().equals(STREAM));
     }
 
     @Test
