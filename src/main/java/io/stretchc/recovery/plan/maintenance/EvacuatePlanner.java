@@ -39,7 +39,7 @@ import java.util.TreeMap;
  *   <li>Start arbiters if the meta group would otherwise lack its quorum. They can join only while it still has one.
  *   <li>Cordon the drained servers, so that the following moves do not choose them.
  *   <li>Take the streams off them that would lose their quorum: to other servers of the same placement if possible,
- *       otherwise to a fallback.
+ *       otherwise to a fallback. Without one, only as many replicas move as the quorum needs.
  *   <li>Move replicas out of each site that has the quorum of a stream, if three sites stay in service.
  *   <li>Move only the leaders of their other streams, which copies no data, and finally the meta leader.
  *   <li>Verify the cluster.
@@ -55,7 +55,7 @@ public final class EvacuatePlanner extends AbstractScenarioPlanner {
     /** The streams that keep their placement, with the drained servers that they leave. */
     private final Map<StreamAssessment, List<ServerName>> leavingReplicas = new LinkedHashMap<>();
 
-    /** The streams that keep their replicas, with the candidates for their leader. */
+    /** The streams that keep a replica on a drained server, with the candidates for their leader. */
     private final Map<StreamAssessment, List<ServerName>> leaderMoves = new LinkedHashMap<>();
 
     public EvacuatePlanner(PlanningContext context, Scenario.Evacuate scenario) {
@@ -128,7 +128,7 @@ public final class EvacuatePlanner extends AbstractScenarioPlanner {
         Optional<List<String>> fallbackTags = placements.findFallbackTags(stream);
         if (fallbackTags.isPresent()) {
             fallbacks.put(stream, fallbackTags.get());
-        } else {
+        } else if (!tryMovingQuorumWithinPlacement(stream, stayingHolders)) {
             findings.refuse(Reason.TOO_FEW_SERVERS, """
                 Stream `%s` cannot move off %s. No placement has %s other [server|servers].
 
@@ -136,11 +136,25 @@ public final class EvacuatePlanner extends AbstractScenarioPlanner {
         }
     }
 
-    /** The system account can move replicas only within a placement, so no more of them move than the quorum needs. */
-    private void decideWithoutCredentials(StreamAssessment stream, List<ServerName> stayingHolders) {
+    /** Moves no more replicas than the quorum needs. Returns false if too few other servers match the placement. */
+    private boolean tryMovingQuorumWithinPlacement(StreamAssessment stream, List<ServerName> stayingHolders) {
         int needed = Quorum.of(stream.replicas()) - stayingHolders.size();
-        if (placements.candidates(stream.tags(), stayingHolders).size() >= needed) {
-            leavingReplicas.put(stream, drainedHolders(stream).subList(0, needed));
+        List<ServerName> candidates = placements.candidates(stream.tags(), stayingHolders);
+        if (candidates.size() < needed) {
+            return false;
+        }
+        List<ServerName> drainedHolders = drainedHolders(stream);
+        leavingReplicas.put(stream, drainedHolders.subList(0, needed));
+        if (needed < drainedHolders.size() && context.hasCredentialsFor(stream.id())) {
+            leaderMoves.put(
+                    stream, Lists.concat(stayingHolders, placements.possibleNewPeers(stream.tags(), stayingHolders)));
+        }
+        return true;
+    }
+
+    /** The system account can move replicas only within a placement. */
+    private void decideWithoutCredentials(StreamAssessment stream, List<ServerName> stayingHolders) {
+        if (tryMovingQuorumWithinPlacement(stream, stayingHolders)) {
             return;
         }
         findings.leaveToOwner(

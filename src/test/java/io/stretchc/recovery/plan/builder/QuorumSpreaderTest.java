@@ -33,6 +33,7 @@ import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.steps.MoveReplica;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.recovery.steps.Trait;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -146,6 +147,19 @@ final class QuorumSpreaderTest {
         Plan plan = plan(topology, withStream(topology, peers), new Scenario.Evacuate(List.of(new ServerName("a2"))));
 
         assertThat(possibleResults(topology, peers, plan)).containsExactly(List.of("a1", "b1", "c1"));
+    }
+
+    @Test
+    void aSiteCanBeDrainedIfOnlyTheOtherSitesTogetherCanHoldAStream() {
+        ResolvedTopology topology = topologyWithoutPlacements("2 2 1");
+        List<String> peers = List.of("a1", "a2", "b1");
+        var drain = new Scenario.Evacuate(List.of(new ServerName("a1"), new ServerName("a2")));
+
+        Plan plan = plan(topology, withStream(topology, peers), drain);
+
+        assertThat(plan.steps())
+                .anyMatch(step ->
+                        STREAM.equals(step.action().stream()) && step.action().is(Trait.CHANGES_REPLICAS));
     }
 
     @Test
@@ -327,6 +341,14 @@ final class QuorumSpreaderTest {
 
     /** Returns a topology with so many servers in the sites a, b, c and so on. */
     private static ResolvedTopology topology(String sizes, String streams) {
+        return Topologies.resolve(topologyText(sizes, streams));
+    }
+
+    private static ResolvedTopology topologyWithoutPlacements(String sizes) {
+        return Topologies.resolve(topologyText(sizes, "").replaceFirst("placements: .*\n", ""));
+    }
+
+    private static String topologyText(String sizes, String streams) {
         var text = new StringBuilder("""
                 format: 1
                 cluster: { name: STRETCH, domain: hub, server_version: 2.12.15 }
@@ -346,7 +368,7 @@ final class QuorumSpreaderTest {
             }
             site++;
         }
-        return Topologies.resolve(text + streams);
+        return text + streams;
     }
 
     private static List<String> names(ResolvedTopology topology) {
