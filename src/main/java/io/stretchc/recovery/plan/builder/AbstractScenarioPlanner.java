@@ -313,10 +313,9 @@ public abstract class AbstractScenarioPlanner {
         quorumSpreader.spreadNew(created, tags);
     }
 
-    /** Moves the leader of a stream that the plan creates to its preferred site. Any peer may lead a new stream. */
-    protected final void moveLeaderToPreferredSite(StreamSpec created) {
-        List<ServerName> possiblePeers =
-                placements.candidates(context.topology().placementTags(created));
+    /** Moves the leader of a stream that the plan creates with these tags to its preferred site. Any peer may lead it. */
+    protected final void moveLeaderToPreferredSite(StreamSpec created, List<String> tags) {
+        List<ServerName> possiblePeers = placements.candidates(tags);
         moveLeaderIfPossible(
                 StreamId.of(created),
                 placements.inPreferredSite(created, possiblePeers),

@@ -33,6 +33,10 @@ import org.jspecify.annotations.Nullable;
  * placement that it has when nothing has failed.
  */
 public final class PlacementSearch {
+
+    /** The tags of a stream without a placement. */
+    public static final List<String> ANY_SERVER = List.of();
+
     private final PlanningContext context;
     private final SortedMap<ServerName, List<String>> hostTags;
     private final List<Placement> declaredPlacements;

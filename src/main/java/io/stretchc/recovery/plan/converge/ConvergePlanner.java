@@ -361,10 +361,8 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         LeaderScope leaders = change.partial() ? LeaderScope.INVOLVED_STREAMS : LeaderScope.ALL;
         missingStreams.forEach(spec -> spreadQuorum(spec, targets.findTags(spec).orElseThrow()));
         spreadQuorums(leaders);
-        missingStreams.stream()
-                .filter(spec -> targets.findTags(spec)
-                        .equals(Optional.of(context.topology().placementTags(spec))))
-                .forEach(this::moveLeaderToPreferredSite);
+        missingStreams.forEach(
+                spec -> moveLeaderToPreferredSite(spec, targets.findTags(spec).orElseThrow()));
         addWarnings();
         String subject = change.partial() ? "The selected part of the cluster" : "The cluster";
         List<PlanWarning> deferred = describeDeferredChanges();

@@ -13,7 +13,7 @@ import java.util.Optional;
 /**
  * The placement and the number of replicas that a change gives each stream. These are the declared ones, unless the
  * cluster is failed over and the stream's placement includes a lost server. Such a stream stays where it is, or uses a
- * fallback, until the failback.
+ * fallback or spare servers, until the failback.
  */
 final class StreamTargets {
     private final PlanningContext context;
@@ -54,7 +54,13 @@ final class StreamTargets {
     /** Returns the tags with which a stream is created; empty if too few servers are left until the failback. */
     Optional<List<String>> findTags(StreamSpec created) {
         List<String> declared = context.topology().placementTags(created);
-        return includesLostServer(declared) ? placements.findAvailableTags(created) : Optional.of(declared);
+        if (!includesLostServer(declared)) {
+            return Optional.of(declared);
+        }
+        return placements
+                .findAvailableTags(created)
+                .or(() -> Optional.of(PlacementSearch.ANY_SERVER)
+                        .filter(tags -> placements.canHold(tags, created.replicas())));
     }
 
     /** Returns whether a declared stream gets its placement or its number of replicas only in the failback. */

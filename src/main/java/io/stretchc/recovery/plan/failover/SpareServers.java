@@ -1,5 +1,7 @@
 package io.stretchc.recovery.plan.failover;
 
+import static io.stretchc.recovery.plan.context.PlacementSearch.ANY_SERVER;
+
 import io.stretchc.compiler.compile.OriginalPlacement;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.StreamSpec;
@@ -25,7 +27,6 @@ import java.util.stream.Collectors;
  * server's configuration in that time would have to keep them.
  */
 final class SpareServers {
-    private static final List<String> ANY_SERVER = List.of();
 
     private final PlanningContext context;
     private final PlacementSearch placements;

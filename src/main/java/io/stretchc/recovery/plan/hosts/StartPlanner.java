@@ -120,7 +120,8 @@ public final class StartPlanner extends AbstractScenarioPlanner {
                     .addWithReason("The topology declares this stream.");
         }
         originsFirst.forEach(spec -> spreadQuorum(spec, context.topology().placementTags(spec)));
-        originsFirst.forEach(this::moveLeaderToPreferredSite);
+        originsFirst.forEach(
+                spec -> moveLeaderToPreferredSite(spec, context.topology().placementTags(spec)));
         List<ServerName> preferred = context.preferredLeaders(finalHosts());
         if (preferred.size() < finalHosts().size() && !context.sharesMetaGroup()) {
             steps.cluster()

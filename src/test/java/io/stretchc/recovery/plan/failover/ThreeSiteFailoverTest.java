@@ -21,6 +21,8 @@ import io.stretchc.recovery.plan.SmallClusters.Stream;
 import io.stretchc.recovery.simulate.Simulator;
 import io.stretchc.recovery.simulate.World;
 import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StreamAction.CreateStream;
+import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.Trait;
 import java.util.List;
 import java.util.TreeSet;
@@ -94,6 +96,22 @@ class ThreeSiteFailoverTest {
             }
         }
         assertThat(recover(AfterRecovery.observe(world))).isInstanceOf(PlanResult.NothingToDo.class);
+    }
+
+    @Test
+    void aNewStreamIsCreatedOnSpareServersWhileFailedOver() {
+        ClusterSnapshot crashed = crash("2.12.15", WRITABLE);
+        ClusterSnapshot failedOver =
+                AfterRecovery.observe(AfterRecovery.after(World.of(crashed, TOPOLOGY), plan(crashed)));
+        Scenario change = LostSite.change(List.of(), List.of())
+                .withLostServers(List.of(new ServerName("a_1"), new ServerName("a_2")));
+
+        PlanResult result =
+                Planner.plan(new PlanInput(TOPOLOGY, LostSite.SOURCE, failedOver, "sha256:s", null), change);
+
+        assertThat(LostSite.planned(result).steps())
+                .extracting(Step::action)
+                .contains(new CreateStream(new StreamId("APP", "blocked"), 3, List.of()));
     }
 
     private static ClusterSnapshot crash(String version, Stream... streams) {
