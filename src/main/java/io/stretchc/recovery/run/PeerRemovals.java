@@ -110,7 +110,7 @@ final class PeerRemovals {
         if (!move.isCopied() || (move.leaving().isEmpty() && !move.hasExtraPeers() && !isScaledUp(move))) {
             return Optional.empty();
         }
-        if (!move.isLedByStayingPeer()) {
+        if (!move.isLedByStayingPeer() && !isLeaderChosenByServer(move)) {
             return Optional.of(calls.leaderCalls().transferStreamLeader(move.state(), move.stayingServers()));
         }
         // Scaling down keeps the leader, and otherwise prefers the old peers.
@@ -121,6 +121,14 @@ final class PeerRemovals {
             return Optional.of(prepareOrRemove(move, consumers, calls));
         }
         return awaitedReplicas() > FEWEST_REPLICAS ? scaleDown(move, calls) : prepareOrScaleUp(move, consumers, calls);
+    }
+
+    /**
+     * A removal reorders the peers, after which nats-server can take the remaining old peer for a new one. It then hands
+     * the leadership back to that peer within a second of every transfer (2.14.11), so the peer is removed as the leader.
+     */
+    private static boolean isLeaderChosenByServer(MovingStream move) {
+        return move.hasExtraPeers() && !needsScaling(move);
     }
 
     /**

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.JsonText;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +39,9 @@ final class BlockedMove {
     private final Blocker blocker;
     /** Whether the stream leader leaves the old peer out of its list, until it gets its configuration again. */
     boolean isOldPeerUnlisted;
+
+    /** Whether the old peer leads from the first repair until its removal, whatever is requested. */
+    boolean doesOldPeerRetakeLead;
 
     private boolean isBlocked = true;
     private final Map<String, Integer> replicasByOlderConsumer = new TreeMap<>();
@@ -109,7 +113,17 @@ final class BlockedMove {
                             ? consumer("new", "durable_name", List.of(oldPeer, peers.get(0), peers.get(1)))
                             : consumer("new", "name", List.of(oldPeer)));
         }
-        return stream.with(peers, consumers, stream.live());
+        boolean isLedByOldPeer = doesOldPeerRetakeLead && isBlocked && !requests.isEmpty();
+        return stream.with(peers, consumers, isLedByOldPeer ? ledByOldPeer(stream) : stream.live());
+    }
+
+    private static StreamState.Live ledByOldPeer(StreamState stream) {
+        var leader = new ServerName(OLD_PEER);
+        var replicas = new ArrayList<>(stream.live().replicas());
+        StreamState.Replica other = replicas.get(0);
+        replicas.add(new StreamState.Replica(
+                leader, other.messages(), other.bytes(), other.firstSequence(), other.lastSequence()));
+        return new StreamState.Live(leader, replicas);
     }
 
     private static ConsumerState consumer(String name, String nameKey, List<Member> peers) {

@@ -54,6 +54,17 @@ class BlockedMoveRuleTest {
     }
 
     @Test
+    void anOldPeerThatKeepsGettingTheLeadershipBackIsRemovedAsTheLeader() throws Exception {
+        var move = new BlockedMove(Blocker.DURABLE);
+        move.doesOldPeerRetakeLead = true;
+
+        move.run.runToEnd();
+
+        assertThat(move.requests).containsExactly(SCALE_BILLING, REMOVE_PEER, SCALE_BILLING);
+        assertThat(move.hasEndedUnharmed()).isTrue();
+    }
+
+    @Test
     void scalingManyConsumersBackDoesNotUseUpTheTimeout() throws Exception {
         var move = new BlockedMove(Blocker.DURABLE);
         IntStream.range(0, 30).forEach(number -> move.addOlderConsumer("older" + number));
