@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.Topologies;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
@@ -95,6 +96,22 @@ class FailedOverClusterTest {
         assertThat(violations(EDITED, failback, AfterRecovery.after(failedOver, failback)))
                 .isEmpty();
         assertThat(violations(EDITED, failback, failedOver)).isNotEmpty();
+    }
+
+    @Test
+    void aChangeDoesNotRelyOnAReplicaThatAnEarlierMoveDrops() {
+        var moving = new ClusterFixture.Stream("emea_3", "emea_2", "emea_1", "us_1", "us_2");
+        moving.replicas = 3;
+        moving.messages.merge("emea_3", 1L, Long::sum);
+        ClusterSnapshot snapshot = ClusterFixture.healthy().with("foo", moving).snapshot();
+        ResolvedTopology inEmea = Topologies.resolve(
+                Topologies.STRETCH.replace("{ name: ha1, tags: [\"ha:1\"]", "{ name: ha1, tags: [\"dc:2\"]"));
+
+        PlanResult result = prove(
+                new PlanInput(inEmea, LostSite.SOURCE, snapshot, "sha256:s", null),
+                LostSite.change(List.of(), List.of()));
+
+        assertThat(LostSite.ids(LostSite.planned(result))).containsSubsequence("await-APP-foo", "move-APP-foo");
     }
 
     @ForEachTechnique

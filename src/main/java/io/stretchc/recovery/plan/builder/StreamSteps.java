@@ -502,7 +502,8 @@ public final class StreamSteps {
         if (projected.finishesEarlierMove(stream)) {
             return List.of(currentExcept(stream, 1));
         }
-        for (ServerName holder : stream.holders()) {
+        List<ServerName> outgoing = Lists.without(stream.peers(), stream.peersAfterMove(context));
+        for (ServerName holder : Lists.without(stream.holders(), outgoing)) {
             if (!holder.equals(leavingPeer) && !projected.hasLeft(holder, stream)) {
                 return List.of(new ReplicaHasSequence(stream.id(), holder, stream.lastSequence()));
             }
