@@ -14,6 +14,8 @@ import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.context.Lists;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -83,6 +85,8 @@ final class ThreeSitesIT {
             cluster.runOwnerTasks(failover);
             assertThat(cluster.peers("free")).hasSize(3).doesNotContainAnyElementsOf(EAST);
 
+            await("plans spread an undeclared stream once it is a minute old")
+                    .until(() -> free.age().toSeconds() > 60);
             cluster.runOwnerTasks(cluster.planAndApply());
             writeAndReadAll(clients, "after the failback");
             for (StreamClient client : clients) {
@@ -245,6 +249,13 @@ final class ThreeSitesIT {
                         () -> management().getMessage(stream, write.sequence()).getData());
                 assertThat(stored).as("%s %s", stream, write).asString(UTF_8).isEqualTo(write.text());
             }
+        }
+
+        Duration age() {
+            return Duration.between(
+                    repeatUntilAnswered(() -> management().getStreamInfo(stream).getCreateTime())
+                            .toInstant(),
+                    Instant.now());
         }
 
         List<String> sitesOfCurrentReplicas() {
