@@ -21,7 +21,7 @@ import java.util.concurrent.ExecutionException;
  */
 public final class FailoverBench {
     private static final Duration TIMEOUT = Duration.ofSeconds(Integer.getInteger("bench.timeout", 90));
-    private static final int SETUP_ATTEMPTS = 3;
+    static final int SETUP_ATTEMPTS = 3;
     private static final int FIRST_PORT = Integer.getInteger("bench.port", 20_800);
     private static final Path LAUNCHER =
             Path.of(System.getProperty("bench.launcher", "stretchc")).toAbsolutePath();
@@ -182,7 +182,7 @@ public final class FailoverBench {
     }
 
     @SuppressWarnings("SystemOut") // a report for the person who runs it
-    private static void printLine(String format, Object... values) {
+    static void printLine(String format, Object... values) {
         System.out.printf(Locale.ROOT, format + "%n", values);
     }
 }

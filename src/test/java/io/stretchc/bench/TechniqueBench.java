@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.function.ToDoubleFunction;
 
@@ -69,19 +70,31 @@ public final class TechniqueBench {
         print(technique + " on " + versionFor(technique) + ", medians of " + RUNS + " runs", runs);
     }
 
+    /** A cluster that does not form has nothing to measure; see {@link FailoverCluster#start}. */
     private static Run measure(Technique technique) throws IOException, InterruptedException, ExecutionException {
-        Path directory = Files.createTempDirectory("stretchc-technique-bench").toRealPath();
-        Run run;
+        for (int attempt = 1; attempt <= FailoverBench.SETUP_ATTEMPTS; attempt++) {
+            Path directory =
+                    Files.createTempDirectory("stretchc-technique-bench").toRealPath();
+            Optional<Run> run = measureIn(directory, technique);
+            if (run.isPresent()) {
+                Directories.deleteRecursively(directory);
+                return run.get();
+            }
+            FailoverBench.printLine("A cluster did not form (see %s). Starting another one.", directory);
+        }
+        throw new IOException("No cluster formed in " + FailoverBench.SETUP_ATTEMPTS + " attempts.");
+    }
+
+    private static Optional<Run> measureIn(Path directory, Technique technique)
+            throws IOException, InterruptedException, ExecutionException {
         try (var cluster =
                 new FailoverCluster(directory, LAUNCHER, FIRST_PORT, STREAMS, technique, versionFor(technique))) {
             if (!cluster.start()) {
-                throw new IOException("The cluster did not form. See " + directory);
+                return Optional.empty();
             }
             cluster.createStreams();
-            run = failOver(cluster, technique, directory);
+            return Optional.of(failOver(cluster, technique, directory));
         }
-        Directories.deleteRecursively(directory);
-        return run;
     }
 
     private static Run failOver(FailoverCluster cluster, Technique technique, Path directory)
@@ -115,10 +128,9 @@ public final class TechniqueBench {
         return Duration.ofNanos(System.nanoTime() - nanoTime).toMillis() / 1000.0;
     }
 
-    @SuppressWarnings("SystemOut") // a report for the person who runs it
     private static void print(String title, List<Run> runs) {
-        System.out.printf(
-                "%s: pause of writes %s, until the first step %s, of which plan %s%n",
+        FailoverBench.printLine(
+                "%s: pause of writes %s, until the first step %s, of which plan %s",
                 title, describe(runs, Run::writable), describe(runs, Run::firstStep), describe(runs, Run::planned));
     }
 
