@@ -55,7 +55,7 @@ public final class LiveHosts implements AutoCloseable {
     private final Hosts hosts;
     private final String file;
 
-    /** The same hosts, inspected for other generations of their servers. Closing this instance closes them too. */
+    /** Inspections of these hosts for other generations of their servers. {@link #close} also closes each one. */
     private final Map<List<ServerLocation>, LiveHosts> views = new HashMap<>();
 
     private LiveHosts(Console console, ResolvedTopology topology, Hosts hosts, String file) {

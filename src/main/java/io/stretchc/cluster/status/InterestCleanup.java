@@ -24,7 +24,7 @@ final class InterestCleanup {
 
     private InterestCleanup() {}
 
-    /** Returns whether no cleanup is certain to have run since these servers stored their first messages. */
+    /** Returns whether the first message on each of these servers is too young to have outlasted a cleanup. */
     static boolean isPending(CheckContext context, StreamState stream, List<ServerName> servers) {
         return stream.config().hasInterestRetention()
                 && servers.stream()
