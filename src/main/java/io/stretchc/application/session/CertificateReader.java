@@ -54,8 +54,7 @@ record CertificateReader(
         for (ServerState server : snapshot.servers()) {
             Optional<ServerModel> model = membership
                     .declarationOf(server)
-                    .filter(declared ->
-                            declared.isDeclared() && server.cluster().equals(snapshot.cluster()));
+                    .filter(declared -> declared.isDeclared() && snapshot.covers(server.cluster()));
             tasks.add(() -> model.map(declared -> addTo(server, declared)).orElse(server));
         }
         List<ServerState> servers = Threads.runAll(

@@ -50,12 +50,10 @@ final class GatewayProbe {
     private SortedMap<String, String> findKnownAddresses(ClusterModel cluster) {
         var known = new TreeMap<String, String>();
         snapshot.voters().forEach(server -> known.putAll(server.remoteGateways()));
-        if (cluster.gateway() != null) {
-            for (GatewaySpec.Remote remote : cluster.gateway().remotesExcept(cluster.name())) {
-                remote.hosts().forEach(address -> known.put(address, remote.name()));
-            }
+        for (GatewaySpec.Remote remote : cluster.externalGateways()) {
+            remote.hosts().forEach(address -> known.put(address, remote.name()));
         }
-        known.values().removeIf(cluster.name()::equals);
+        known.values().removeIf(cluster.clusterNames()::contains);
         return known;
     }
 

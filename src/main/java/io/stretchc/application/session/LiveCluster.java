@@ -12,19 +12,13 @@ import io.stretchc.cluster.snapshot.ClientLimits;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.snapshot.StreamEnds;
-import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.topology.ServerName;
-import io.stretchc.language.topology.SiteName;
-import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.nats.ClusterConnectionSettings;
 import io.stretchc.nats.Greetings;
 import io.stretchc.nats.JnatsQuery;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.Clock;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -150,22 +144,7 @@ public final class LiveCluster implements AutoCloseable {
 
     /** Returns the cluster name and the servers that an observation should find; without a topology, anything. */
     public static ExpectedCluster expected(@Nullable ResolvedTopology topology) {
-        if (topology == null) {
-            return ExpectedCluster.NONE;
-        }
-        ClusterModel cluster = topology.backbone();
-        var sites = new TreeMap<ServerName, SiteName>();
-        for (ServerModel server : cluster.servers()) {
-            sites.put(server.name(), server.site() == null ? new SiteName(cluster.name()) : server.site());
-        }
-        var subjects = new TreeMap<String, List<String>>();
-        if (cluster.gateway() != null) {
-            for (StreamSpec stream : topology.source().streams()) {
-                subjects.computeIfAbsent(stream.account().text(), account -> new ArrayList<>())
-                        .addAll(stream.storedSubjects());
-            }
-        }
-        return new ExpectedCluster(cluster.isStandalone() ? null : cluster.name(), sites, subjects);
+        return topology == null ? ExpectedCluster.NONE : ExpectedCluster.of(topology);
     }
 
     @Override

@@ -74,7 +74,8 @@ public final class LostServerCheck {
         var hanging = new ArrayList<String>();
         for (Greeting greeting : collectGreetings()) {
             greeting.server()
-                    .filter(server -> server.cluster().equals(cluster))
+                    .filter(server -> server.cluster().equals(cluster)
+                            || topology.topology().backbone().clusterNames().contains(server.cluster()))
                     .filter(server -> lost.stream()
                             .anyMatch(target -> target.server().text().equals(server.name())))
                     .filter(server -> !isObserved(server.id(), snapshot))

@@ -143,7 +143,7 @@ final class PartitionSearch {
                 || declared.stream().flatMap(g -> g.server().stream()).anyMatch(s -> observed.contains(s.id()));
         return Stream.concat(awaitGreetings(given).stream(), sameInstallation ? declared.stream() : Stream.empty())
                 .filter(g -> g.server()
-                        .map(s -> s.cluster().equals(topology.backbone().name()))
+                        .map(s -> topology.backbone().clusterNames().contains(s.cluster()))
                         .orElseGet(() -> mayHideServer(g, observed)))
                 .toList();
     }

@@ -52,7 +52,9 @@ public final class SimulatedLoss {
                 .toList();
         var meta = new MetaGroup(voters.size(), currentMembers(voters), ledBy(voters.isEmpty() ? null : voters.get(0)));
         return ofObservedCluster(
-                new ClusterSnapshot(cluster.name(), cluster.domain(), servers, meta, streams, List.of()), lost);
+                new ClusterSnapshot(cluster.name(), cluster.domain(), servers, meta, streams, List.of())
+                        .withMemberClusters(topology.source().namesClusters() ? cluster.clusterNames() : List.of()),
+                lost);
     }
 
     /** Returns an observed cluster after a loss. */
@@ -169,7 +171,7 @@ public final class SimulatedLoss {
         var live = new ServerState.Live(name.text(), "2026-01-01T00:00:00Z", null, view, 0, 0);
         var state = server.votes() ? ServerState.JetStream.ENABLED : ServerState.JetStream.DISABLED;
         return new ServerState(
-                name, name.peerId(), version, cluster.name(), cluster.domain(), server.site(), tags, state, live);
+                name, name.peerId(), version, server.cluster(), cluster.domain(), server.site(), tags, state, live);
     }
 
     private static StreamState healthyStream(

@@ -126,11 +126,7 @@ public record SurvivalTable(
     }
 
     private static List<String> connectedClusters(ClusterModel cluster) {
-        return cluster.gateway() == null
-                ? List.of()
-                : cluster.gateway().remotesExcept(cluster.name()).stream()
-                        .map(GatewaySpec.Remote::name)
-                        .toList();
+        return cluster.externalGateways().stream().map(GatewaySpec.Remote::name).toList();
     }
 
     private static int count(List<RaftGroup> groups, RaftGroup.Kind kind) {

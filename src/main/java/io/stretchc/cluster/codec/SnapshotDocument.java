@@ -34,6 +34,9 @@ public record SnapshotDocument(
         @JsonProperty("connected_streams") @Stored(isVolatile = true, optional = true)
         List<ConnectedStream> connectedStreams,
 
+        @JsonProperty("member_clusters") @Stored(isVolatile = true, optional = true)
+        List<String> memberClusters,
+
         @JsonProperty("checksum") @Nullable String checksum) {
 
     /** Prepares a snapshot for writing, with its secrets redacted. */
@@ -49,10 +52,12 @@ public record SnapshotDocument(
                 snapshot.gaps(),
                 snapshot.accounts(),
                 snapshot.connectedStreams(),
+                snapshot.memberClusters(),
                 null);
     }
 
     ClusterSnapshot toSnapshot() {
-        return new ClusterSnapshot(cluster, domain, servers, meta, streams, gaps, accounts, connectedStreams);
+        return new ClusterSnapshot(
+                cluster, domain, servers, meta, streams, gaps, accounts, connectedStreams, memberClusters);
     }
 }

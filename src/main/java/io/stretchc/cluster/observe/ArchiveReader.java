@@ -119,10 +119,10 @@ public final class ArchiveReader {
         String connectedServer = zip.getEntry(METADATA) == null
                 ? ""
                 : readTree(METADATA).path("connected_server_name").asText("");
-        String cluster =
-                expected.selectCluster(servers.values(), s -> s.name().text().equals(connectedServer));
+        ObservedClusters clusters =
+                expected.selectClusters(servers.values(), s -> s.name().text().equals(connectedServer));
         Set<ServerName> members = servers.values().stream()
-                .filter(s -> s.cluster().equals(cluster))
+                .filter(clusters::contains)
                 .map(ServerState::name)
                 .collect(Collectors.toSet());
         var jszByServerId = new TreeMap<String, JsonNode>();
@@ -139,7 +139,7 @@ public final class ArchiveReader {
         var reports = new ArrayList<ServerReport>();
         servers.forEach((id, server) -> {
             JsonNode jsz = jszByServerId.getOrDefault(id, MissingNode.getInstance());
-            if (jsz.isMissingNode() && server.cluster().equals(cluster)) {
+            if (jsz.isMissingNode() && clusters.contains(server)) {
                 gaps.add(Gap.ofServer(server.name(), "the archive has no JetStream data for it"));
             }
             JsonNode varz = Objects.requireNonNull(varzByServerId.get(id));
@@ -150,15 +150,16 @@ public final class ArchiveReader {
             gaps.add(Gap.ofAccount(account, "archives do not include the meta leader's list of streams"));
         }
         gaps.addAll(streams.gaps());
-        String domain = Observer.findDomain(servers.values(), cluster);
+        String domain = Observer.findDomain(servers.values(), clusters);
         List<ServerState> states = reports.stream().map(ServerReport::state).toList();
         return new ClusterSnapshot(
-                cluster,
-                domain,
-                states,
-                RaftGroupParser.assembleMetaGroup(reports, domain),
-                streams.toStates(StreamListing.EMPTY),
-                gaps);
+                        clusters.name(),
+                        domain,
+                        states,
+                        RaftGroupParser.assembleMetaGroup(reports, domain),
+                        streams.toStates(StreamListing.EMPTY),
+                        gaps)
+                .withMemberClusters(clusters.members());
     }
 
     private void readJsz(Artifact artifact, Set<ServerName> members, SortedMap<String, JsonNode> jszByServerId)

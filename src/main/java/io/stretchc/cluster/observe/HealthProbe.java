@@ -34,7 +34,7 @@ record HealthProbe(ClusterQuery system, Timeouts timeouts) {
         boolean isAnyPeerDown = snapshot.voters().size() < snapshot.meta().size();
         var tasks = new ArrayList<Callable<ServerState>>();
         for (ServerState server : snapshot.servers()) {
-            boolean isChecked = server.cluster().equals(snapshot.cluster())
+            boolean isChecked = snapshot.covers(server.cluster())
                     && server.jetstream() == ServerState.JetStream.ENABLED
                     && ServerFact.HEALTH_CHECK_CHANGES_NOTHING.isTrueFor(server.version());
             if (!isChecked) {

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * Requests JSZ and the other monitoring endpoints from each server, a few servers at a time.
  *
  * @param readsConfigurations whether VARZ, ACCOUNTZ, LEAFZ and ROUTEZ are requested too
- * @param cluster the cluster whose streams are read
+ * @param clusters the clusters whose streams are read
  * @param domain the JetStream domain whose meta group is read
  * @param requestLock parallel JSZ requests share the read lock; one that broke the connection is retried alone, under
  *     the write lock
@@ -45,7 +45,7 @@ record JetStreamReader(
         Timeouts timeouts,
         InstantSource clock,
         boolean readsConfigurations,
-        String cluster,
+        ObservedClusters clusters,
         @Nullable String domain,
         Collection<Gap> gaps,
         ReadWriteLock requestLock) {
@@ -93,7 +93,7 @@ record JetStreamReader(
         var streams = new StreamCollector();
         var tasks = new ArrayList<Callable<ServerReport>>();
         for (ServerState server : servers) {
-            if (!server.cluster().equals(cluster) && Objects.equals(server.domain(), domain)) {
+            if (!clusters.contains(server) && Objects.equals(server.domain(), domain)) {
                 tasks.add(() -> readServer(server, Detail.REPLICAS, streams, List.of()));
             }
         }
@@ -116,7 +116,7 @@ record JetStreamReader(
         var tasks = new ArrayList<Callable<ServerReport>>();
         List<ServerName> responding = servers.stream().map(ServerState::name).toList();
         for (ServerState server : servers) {
-            if (server.cluster().equals(cluster)) {
+            if (clusters.contains(server)) {
                 tasks.add(() -> readServer(server, detail, streams, responding));
             } else if (Objects.equals(server.domain(), domain)) {
                 tasks.add(() -> readServer(server, Detail.META_GROUP, streams, responding));

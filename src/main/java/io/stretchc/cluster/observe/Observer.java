@@ -164,15 +164,16 @@ public final class Observer {
         responding.addAll(queryDirectly(findUnanswered(greetings, responding), expected, gaps));
         expected.findMissing(responding).forEach(name -> gaps.add(Gap.ofServer(name, "unreachable")));
         String connectedId = system.serverId();
-        String cluster = expected.selectCluster(responding, s -> s.live().id().equals(connectedId));
-        String domain = findDomain(responding, cluster);
+        ObservedClusters clusters =
+                expected.selectClusters(responding, s -> s.live().id().equals(connectedId));
+        String domain = findDomain(responding, clusters);
 
         var reader = new JetStreamReader(
                 system,
                 timeouts,
                 clock,
                 readsConfigurations,
-                cluster,
+                clusters,
                 domain,
                 gaps,
                 new ReentrantReadWriteLock(/* fair= */ true));
@@ -191,7 +192,7 @@ public final class Observer {
         List<ServerState> accountServers = reports.stream()
                 .filter(r -> readsAccounts && r.isInOperatorMode())
                 .map(ServerReport::state)
-                .filter(s -> s.cluster().equals(cluster) && s.jetstream() == ServerState.JetStream.ENABLED)
+                .filter(s -> clusters.contains(s) && s.jetstream() == ServerState.JetStream.ENABLED)
                 .toList();
         var lister = new AccountLister(accounts, timeouts, meta, responding.size());
         AccountLister.Result result;
@@ -224,14 +225,15 @@ public final class Observer {
         connected.addReported(connectedReplicas, responding);
         expected.subjects().forEach((account, subjects) -> connected.addOverlaps(account, subjects, gaps));
         var snapshot = new ClusterSnapshot(
-                cluster,
+                clusters.name(),
                 domain,
                 servers,
                 RaftGroupParser.assembleMetaGroup(reports, domain),
                 streams,
                 List.copyOf(gaps),
                 withUsage(accountStates, streams),
-                connected.streams());
+                connected.streams(),
+                clusters.members());
         ClusterSnapshot probed = RestartedPeers.markUnconfirmed(new CatchUpProbe(system, timeouts).probe(snapshot));
         if (readsHealth) {
             probed = new HealthProbe(system, timeouts).probe(probed);
@@ -319,9 +321,9 @@ public final class Observer {
     }
 
     /** Returns the JetStream domain of a cluster, or null. */
-    static @Nullable String findDomain(Collection<ServerState> servers, String cluster) {
+    static @Nullable String findDomain(Collection<ServerState> servers, ObservedClusters clusters) {
         return servers.stream()
-                .filter(s -> s.cluster().equals(cluster))
+                .filter(clusters::contains)
                 .flatMap(s -> Stream.ofNullable(s.domain()))
                 .min(Comparator.naturalOrder())
                 .orElse(null);

@@ -11,7 +11,6 @@ import io.stretchc.release.ServerFact;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,7 +57,7 @@ public record Census(
      *
      * @param servers the regular servers, which must run
      * @param standbys arbiters, stand-ins and replacements, which may run
-     * @param gateways the clusters to which it declares gateways
+     * @param gateways the clusters of other topologies to which it declares gateways
      */
     public record ExpectedServers(
             String cluster, List<ServerName> servers, List<ServerName> standbys, List<String> gateways) {
@@ -76,8 +75,7 @@ public record Census(
                             backbone.name(),
                             ServerModel.names(backbone.servers()),
                             ServerModel.names(backbone.standbys()),
-                            Stream.ofNullable(backbone.gateway())
-                                    .flatMap(gateway -> gateway.remotesExcept(backbone.name()).stream())
+                            backbone.externalGateways().stream()
                                     .map(GatewaySpec.Remote::name)
                                     .toList());
         }
@@ -98,7 +96,10 @@ public record Census(
         var partitioned = new TreeSet<ServerName>();
         var versions = new TreeSet<ServerVersion>();
         for (ServerState server : snapshot.servers()) {
-            if (!server.cluster().equals(cluster)) {
+            boolean isOwn = cluster.equals(snapshot.cluster())
+                    ? snapshot.covers(server.cluster())
+                    : cluster.equals(server.cluster());
+            if (!isOwn) {
                 if (server.isGreetingOnly()) {
                     foreign.add(server.cluster());
                 } else {

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Servers are sorted by name and streams by account and name, so that equal clusters give equal snapshots.
  *
- * @param cluster the cluster name that its servers report
+ * @param cluster the cluster name that its servers report, or the name of a super-cluster with {@code memberClusters}
  * @param servers the servers that responded; an unreachable server appears only as a member of Raft groups
  * @param streams the streams of all accounts that could be observed
  * @param gaps what could not be observed, and why
@@ -39,6 +39,8 @@ import org.jspecify.annotations.Nullable;
  *     owners renew and change them at any time, so fingerprints leave them out
  * @param connectedStreams in a super-cluster, the streams that run in other clusters, and the streams without a
  *     reachable replica whose subjects the topology needs
+ * @param memberClusters if the topology names the clusters of a super-cluster, those that the snapshot covers as one;
+ *     otherwise empty
  */
 public record ClusterSnapshot(
         @JsonProperty("cluster") String cluster,
@@ -52,7 +54,10 @@ public record ClusterSnapshot(
         List<AccountState> accounts,
 
         @JsonProperty("connected_streams") @Stored(isVolatile = true, optional = true)
-        List<ConnectedStream> connectedStreams) {
+        List<ConnectedStream> connectedStreams,
+
+        @JsonProperty("member_clusters") @Stored(isVolatile = true, optional = true)
+        List<String> memberClusters) {
     /** As many characters of an account's id as tell accounts with the same name apart. */
     private static final int SHORT_ID_LENGTH = 8;
 
@@ -71,6 +76,20 @@ public record ClusterSnapshot(
         accounts =
                 accounts.stream().sorted(Comparator.comparing(AccountState::id)).toList();
         connectedStreams = connectedStreams.stream().sorted(BY_ACCOUNT_AND_NAME).toList();
+        memberClusters = memberClusters.stream().sorted().distinct().toList();
+    }
+
+    /** Creates a snapshot of one cluster. */
+    public ClusterSnapshot(
+            String cluster,
+            @Nullable String domain,
+            List<ServerState> servers,
+            MetaGroup meta,
+            List<StreamState> streams,
+            List<Gap> gaps,
+            List<AccountState> accounts,
+            List<ConnectedStream> connectedStreams) {
+        this(cluster, domain, servers, meta, streams, gaps, accounts, connectedStreams, List.of());
     }
 
     /** Creates a snapshot without streams of connected clusters. */
@@ -126,17 +145,19 @@ public record ClusterSnapshot(
 
     /** Returns a copy with the given accounts. */
     public ClusterSnapshot withAccounts(List<AccountState> newAccounts) {
-        return new ClusterSnapshot(cluster, domain, servers, meta, streams, gaps, newAccounts, connectedStreams);
+        return new ClusterSnapshot(
+                cluster, domain, servers, meta, streams, gaps, newAccounts, connectedStreams, memberClusters);
     }
 
     /** Returns a copy with the given gaps. */
     public ClusterSnapshot withGaps(List<Gap> newGaps) {
-        return new ClusterSnapshot(cluster, domain, servers, meta, streams, newGaps, accounts, connectedStreams);
+        return new ClusterSnapshot(
+                cluster, domain, servers, meta, streams, newGaps, accounts, connectedStreams, memberClusters);
     }
 
     /** Returns a copy with the given streams of connected clusters. */
     public ClusterSnapshot withConnectedStreams(List<ConnectedStream> others) {
-        return new ClusterSnapshot(cluster, domain, servers, meta, streams, gaps, accounts, others);
+        return new ClusterSnapshot(cluster, domain, servers, meta, streams, gaps, accounts, others, memberClusters);
     }
 
     /** Finds one of the {@link #connectedStreams}. */
@@ -184,7 +205,8 @@ public record ClusterSnapshot(
 
     /** Returns a copy with the given servers, meta group and streams. */
     public ClusterSnapshot with(List<ServerState> newServers, MetaGroup newMeta, List<StreamState> newStreams) {
-        return new ClusterSnapshot(cluster, domain, newServers, newMeta, newStreams, gaps, accounts, connectedStreams);
+        return new ClusterSnapshot(
+                cluster, domain, newServers, newMeta, newStreams, gaps, accounts, connectedStreams, memberClusters);
     }
 
     private static StreamState mapMembers(StreamState stream, BiFunction<Group, Member, Member> mapper) {
@@ -399,7 +421,32 @@ public record ClusterSnapshot(
 
     /** Returns the servers of this cluster, without those that responded through gateways or leaf nodes. */
     public List<ServerState> ownClusterServers() {
-        return servers.stream().filter(s -> s.cluster().equals(cluster)).toList();
+        return servers.stream().filter(s -> covers(s.cluster())).toList();
+    }
+
+    /** Returns whether the servers that report this cluster name belong to the observed cluster or super-cluster. */
+    public boolean covers(String clusterName) {
+        return memberClusters.isEmpty() ? cluster.equals(clusterName) : memberClusters.contains(clusterName);
+    }
+
+    /** Returns a copy that covers these clusters of a super-cluster. */
+    public ClusterSnapshot withMemberClusters(List<String> clusters) {
+        return new ClusterSnapshot(cluster, domain, servers, meta, streams, gaps, accounts, connectedStreams, clusters);
+    }
+
+    /**
+     * Returns the cluster in which a stream has its replicas, or to which they are moving. Empty if it has no reachable
+     * replica.
+     */
+    public Optional<String> clusterOf(StreamState stream) {
+        return Optional.ofNullable(stream.config().placementCluster())
+                .filter(named -> !named.isEmpty())
+                .or(() -> Stream.concat(
+                                Stream.ofNullable(stream.live().leader()),
+                                stream.live().replicas().stream().map(StreamState.Replica::server))
+                        .flatMap(holder -> server(holder).stream())
+                        .map(ServerState::cluster)
+                        .findFirst());
     }
 
     /**
@@ -408,7 +455,7 @@ public record ClusterSnapshot(
      */
     public List<ServerState> connectedClusterVoters() {
         return servers.stream()
-                .filter(s -> !s.cluster().equals(cluster) && Objects.equals(s.domain(), domain) && !s.isGreetingOnly())
+                .filter(s -> !covers(s.cluster()) && Objects.equals(s.domain(), domain) && !s.isGreetingOnly())
                 .filter(this::votesInMetaGroup)
                 .toList();
     }

@@ -102,8 +102,7 @@ final class LinkChecks {
                         .server(name)
                         .filter(ServerState::hasGatewayListener)
                         .isEmpty());
-        for (GatewaySpec.Remote remote :
-                gateway.remotesExcept(context.declaredCluster().name())) {
+        for (GatewaySpec.Remote remote : context.declaredCluster().externalGateways()) {
             List<ServerName> disconnected = linksByServer.entrySet().stream()
                     .filter(entry -> !entry.getValue().gateways().contains(remote.name()))
                     .map(Map.Entry::getKey)

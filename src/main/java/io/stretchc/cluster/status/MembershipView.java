@@ -28,6 +28,7 @@ import java.util.function.Predicate;
 public final class MembershipView {
     private final ClusterModel cluster;
     private final MetaGroup meta;
+    private final boolean coversSuperCluster;
     private final SortedMap<String, ServerState> respondingByPeer = new TreeMap<>();
     private final SortedMap<String, ServerState> partners = new TreeMap<>();
     private final List<ServerName> partiallyObserved;
@@ -37,9 +38,12 @@ public final class MembershipView {
     public MembershipView(ClusterModel cluster, ClusterSnapshot snapshot) {
         this.cluster = cluster;
         this.meta = snapshot.meta();
-        String name = cluster.isStandalone() ? snapshot.cluster() : cluster.name();
+        boolean isObserved = cluster.isStandalone() || cluster.name().equals(snapshot.cluster());
+        coversSuperCluster = isObserved && !snapshot.memberClusters().isEmpty();
         snapshot.servers().stream()
-                .filter(s -> s.cluster().equals(name) && !s.isGreetingOnly())
+                .filter(s ->
+                        isObserved ? snapshot.covers(s.cluster()) : s.cluster().equals(cluster.name()))
+                .filter(s -> !s.isGreetingOnly())
                 .forEach(s -> respondingByPeer.putIfAbsent(s.peer(), s));
         snapshot.connectedClusterVoters().forEach(s -> partners.putIfAbsent(s.peer(), s));
         partiallyObserved = snapshot.partiallyObservedServers();
@@ -65,8 +69,11 @@ public final class MembershipView {
         return List.copyOf(partners.values());
     }
 
-    /** Returns whether servers of other clusters may vote in the meta group. Its leader then has no preferred site. */
+    /** Returns whether servers of other topologies may vote in the meta group. Its leader then has no preferred site. */
     public boolean sharesMetaGroup() {
+        if (coversSuperCluster) {
+            return !partners.isEmpty() || !cluster.externalGateways().isEmpty();
+        }
         return !partners.isEmpty()
                 || cluster.gateway() != null
                 || respondingByPeer.values().stream().anyMatch(ServerState::hasGatewayListener);

@@ -99,9 +99,7 @@ final class QuorumRules implements Rule {
      */
     private static void checkSuperCluster(ClusterModel backbone, Diagnostics diagnostics) {
         int voters = backbone.voters().size();
-        int others = backbone.gateway() == null
-                ? 0
-                : backbone.gateway().remotesExcept(backbone.name()).size();
+        int others = backbone.externalGateways().size();
         if (others > 0 && voters > 0) {
             diagnostics.add(Code.QM107, Path.ROOT.child("gateway"), """
                     The quorum checks are incomplete: the meta group spans cluster `%s` and %s other

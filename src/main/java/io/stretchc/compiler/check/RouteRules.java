@@ -5,7 +5,6 @@ import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Path;
 import io.stretchc.language.syntax.Diagnostics;
-import io.stretchc.language.topology.GatewaySpec;
 import io.stretchc.release.Quorum;
 import io.stretchc.release.ServerFact;
 
@@ -97,11 +96,8 @@ final class RouteRules implements Rule {
     }
 
     private static int countGatewayAddresses(ClusterModel cluster) {
-        GatewaySpec gateway = cluster.gateway();
-        return gateway == null
-                ? 0
-                : gateway.remotesExcept(cluster.name()).stream()
-                        .mapToInt(c -> c.hosts().size())
-                        .sum();
+        return cluster.externalGateways().stream()
+                .mapToInt(c -> c.hosts().size())
+                .sum();
     }
 }

@@ -51,7 +51,7 @@ final class StreamRules implements Rule {
             }
             checks.checkExtra(SettingTable.STREAM, source.cluster().version());
             checkRanges(stream, checks);
-            checkPlacementCluster(source.cluster().name(), checks);
+            checkPlacementCluster(topology.backbone().clusterNames(), checks);
             checkDuplicateWindow(checks);
             checks.asWarnings().checkTextSizes();
             checkTransforms(version, checks.asWarnings());
@@ -82,12 +82,12 @@ final class StreamRules implements Rule {
         }
     }
 
-    private static void checkPlacementCluster(String cluster, ApiSettingChecks checks) {
+    private static void checkPlacementCluster(List<String> clusters, ApiSettingChecks checks) {
         String named = checks.settings().text(StreamRequest.PLACEMENT_CLUSTER);
-        if (!named.isEmpty() && !named.equals(cluster)) {
+        if (!named.isEmpty() && !clusters.contains(named)) {
             checks.reject(
                     StreamRequest.PLACEMENT_CLUSTER,
-                    Messages.format("it belongs in cluster `%s`, but this topology describes `%s`", named, cluster),
+                    Messages.format("it belongs in cluster `%s`, but this topology describes %s", named, clusters),
                     "Declare it in the topology of that cluster.");
         }
     }

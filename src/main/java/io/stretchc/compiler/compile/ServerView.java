@@ -15,6 +15,7 @@ import io.stretchc.language.topology.Setting;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.TlsBlock;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +36,9 @@ final class ServerView {
 
     private final ClusterModel cluster;
     private final Map<SiteName, String> accountsBySite;
-    private final String routes;
+
+    /** The routes of each cluster, which are the same for all its servers. */
+    private final Map<String, String> routeLines = new HashMap<>();
 
     /**
      * Creates the view for the servers of one cluster.
@@ -45,9 +48,6 @@ final class ServerView {
     ServerView(ClusterModel cluster, Map<SiteName, String> accounts) {
         this.cluster = cluster;
         this.accountsBySite = accounts;
-        this.routes = cluster.routes().stream()
-                .map(r -> "    " + ConfText.quoted("nats://" + r) + "\n")
-                .collect(Collectors.joining());
     }
 
     Map<String, Object> of(ServerModel server) {
@@ -72,11 +72,12 @@ final class ServerView {
         putLimits(values, server);
         put(values, "tls", tlsValues(cluster.tls().forKind("client"), server, ClientVerification.AS_DECLARED));
         values.put("clustered", cluster.hasRoutePort());
-        putQuoted(values, "cluster", cluster.name());
-        values.put("routes", routes);
+        putQuoted(values, "cluster", server.cluster());
+        List<HostPort> routes = cluster.routesOf(server);
+        values.put("routes", routeLines.computeIfAbsent(server.cluster(), name -> formatRoutes(routes)));
         String variable = RouteAuthorization.routesVariable(server);
         put(values, "route_variable", variable);
-        put(values, "route_form", variable == null ? null : RouteAuthorization.urlListTemplate(cluster.routes()));
+        put(values, "route_form", variable == null ? null : RouteAuthorization.urlListTemplate(routes));
         values.put("jetstream", server.votes());
         putQuoted(values, "store_dir", server.storeDir());
         putQuoted(values, "domain", cluster.domain());
@@ -86,7 +87,7 @@ final class ServerView {
         values.put("remotes", leafRemotes(server));
         GatewaySpec gateway = cluster.gateway();
         values.put("reject_unknown_cluster", gateway != null && gateway.rejectUnknownCluster());
-        List<GatewaySpec.Remote> others = gateway == null ? List.of() : gateway.clusters();
+        List<GatewaySpec.Remote> others = cluster.gatewaysOf(server);
         values.put(
                 "gateways", others.stream().map(o -> remoteGateway(o, server)).toList());
         var extra = ExtraWriter.forServer(SecondsWithUnit.in(server.extra(), cluster.version()), server);
@@ -107,6 +108,12 @@ final class ServerView {
         });
         values.put("extra_jetstream", extra.insideBlock("jetstream"));
         return values;
+    }
+
+    private static String formatRoutes(List<HostPort> routes) {
+        return routes.stream()
+                .map(route -> "    " + ConfText.quoted("nats://" + route) + "\n")
+                .collect(Collectors.joining());
     }
 
     private void putLimits(Map<String, Object> values, ServerModel server) {

@@ -234,8 +234,8 @@ public final class MirroredTopology {
                 defaultsOf(site),
                 List.of(source.site(site).orElseThrow()),
                 source.placements().stream()
-                        .map(placement ->
-                                new Placement(placement.name(), placement.tags(), null, placement.fallbacks()))
+                        .map(placement -> new Placement(
+                                placement.name(), placement.cluster(), placement.tags(), null, placement.fallbacks()))
                         .toList(),
                 new SiteAccess(source, mirroring, site).derive(view),
                 null,

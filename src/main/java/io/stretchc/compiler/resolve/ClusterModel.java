@@ -22,12 +22,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One cluster with all defaults applied: the backbone (the stretched cluster) or a leaf cluster.
+ * One cluster with all defaults applied: the backbone (the stretched cluster) or a leaf cluster. The clusters of a
+ * super-cluster share one meta group and their accounts, so together they are the backbone.
  *
  * @param directory the directory of its files, below the output directory
  * @param servers the servers that normally run
  * @param standbys the standby servers: arbiters, stand-ins and replacements
- * @param routes the addresses that every configuration lists as routes; empty if the only server needs no routes
+ * @param memberClusters the clusters of its servers, in the order of the topology: one, unless it is a super-cluster
  * @param leafAccount the account that leaf nodes without credentials join
  * @param remotes the connections of a leaf cluster to the backbone
  * @param path the position of the cluster in the topology
@@ -41,7 +42,7 @@ public record ClusterModel(
         String directory,
         List<ServerModel> servers,
         List<ServerModel> standbys,
-        List<HostPort> routes,
+        List<MemberCluster> memberClusters,
         Access access,
         @Nullable AccountName leafAccount,
         @Nullable GatewaySpec gateway,
@@ -58,7 +59,7 @@ public record ClusterModel(
             String directory,
             List<ServerModel> servers,
             List<ServerModel> standbys,
-            List<HostPort> routes,
+            List<MemberCluster> memberClusters,
             Access access,
             @Nullable AccountName leafAccount,
             @Nullable GatewaySpec gateway,
@@ -73,7 +74,7 @@ public record ClusterModel(
                 directory,
                 servers,
                 standbys,
-                routes,
+                memberClusters,
                 access,
                 leafAccount,
                 gateway,
@@ -91,6 +92,65 @@ public record ClusterModel(
     /** Returns the servers and the standbys: everything that gets a configuration. */
     public Stream<ServerModel> all() {
         return Stream.concat(servers.stream(), standbys.stream());
+    }
+
+    /** Returns whether its servers belong to several clusters, which gateways connect. */
+    public boolean isSuperCluster() {
+        return memberClusters.size() > 1;
+    }
+
+    /** Returns the cluster names that its servers report, in the order of the topology. */
+    public List<String> clusterNames() {
+        return memberClusters.stream().map(MemberCluster::name).toList();
+    }
+
+    /** Returns the servers of one of its {@linkplain #clusterNames clusters}, without standbys. */
+    public List<ServerModel> serversOfCluster(String clusterName) {
+        return servers.stream().filter(s -> s.cluster().equals(clusterName)).toList();
+    }
+
+    /** Returns the addresses that any of its servers lists as routes. */
+    public List<HostPort> routes() {
+        return memberClusters.stream()
+                .flatMap(member -> member.routes().stream())
+                .toList();
+    }
+
+    /** Returns the addresses that a server lists as routes: those of its own cluster. */
+    public List<HostPort> routesOf(ServerModel server) {
+        return memberClusters.stream()
+                .filter(member -> !isSuperCluster() || member.name().equals(server.cluster()))
+                .flatMap(member -> member.routes().stream())
+                .toList();
+    }
+
+    /**
+     * Returns the gateways that a server lists: the declared ones, then those derived for the other clusters. A declared
+     * one may be its own cluster, which nats-server ignores (2.9 to 2.15).
+     */
+    public List<GatewaySpec.Remote> gatewaysOf(ServerModel server) {
+        var remotes = new ArrayList<>(declaredGateways());
+        for (MemberCluster member : memberClusters) {
+            boolean isListed = remotes.stream().anyMatch(remote -> remote.name().equals(member.name()));
+            if (isSuperCluster() && !isListed && !member.name().equals(server.cluster())) {
+                remotes.add(new GatewaySpec.Remote(
+                        member.name(),
+                        member.gateways().stream().map(HostPort::toString).toList(),
+                        null));
+            }
+        }
+        return remotes;
+    }
+
+    /** Returns the gateways to the clusters that other topologies manage. */
+    public List<GatewaySpec.Remote> externalGateways() {
+        return declaredGateways().stream()
+                .filter(remote -> !clusterNames().contains(remote.name()))
+                .toList();
+    }
+
+    private List<GatewaySpec.Remote> declaredGateways() {
+        return gateway == null ? List.of() : gateway.clusters();
     }
 
     /** Finds a server by name; standbys are not searched. */
@@ -167,7 +227,7 @@ public record ClusterModel(
         return servers.size() == 1
                 && standbys.isEmpty()
                 && gateway == null
-                && (routes.isEmpty() || servers.get(0).votes());
+                && (routes().isEmpty() || servers.get(0).votes());
     }
 
     public boolean hasMetaGroup() {
@@ -175,7 +235,7 @@ public record ClusterModel(
     }
 
     public boolean hasRoutePort() {
-        return !isStandalone() && !routes.isEmpty();
+        return !isStandalone() && !routes().isEmpty();
     }
 
     public List<ServerModel> standbys(Role role) {
@@ -248,7 +308,7 @@ public record ClusterModel(
                 otherDirectory,
                 servers,
                 standbys,
-                routes,
+                memberClusters,
                 access,
                 leafAccount,
                 gateway,
@@ -267,7 +327,7 @@ public record ClusterModel(
                 directory,
                 servers,
                 standbys,
-                routes,
+                memberClusters,
                 otherAccess,
                 leafAccount,
                 gateway,
@@ -286,7 +346,7 @@ public record ClusterModel(
                 directory,
                 otherServers,
                 otherStandbys,
-                routes,
+                memberClusters,
                 access,
                 leafAccount,
                 gateway,

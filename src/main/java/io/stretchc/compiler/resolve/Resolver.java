@@ -1,6 +1,7 @@
 package io.stretchc.compiler.resolve;
 
 import io.stretchc.language.diag.Path;
+import io.stretchc.language.topology.GatewaySpec;
 import io.stretchc.language.topology.KubernetesSettings;
 import io.stretchc.language.topology.LeafCluster;
 import io.stretchc.language.topology.Lifecycle;
@@ -15,11 +16,13 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.Topology;
 import io.stretchc.language.topology.UniqueTag;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -69,8 +72,7 @@ public record Resolver(Topology topology, Doubts doubts) {
         var servers = new ArrayList<ServerModel>();
         var standbys = new ArrayList<ServerModel>();
         UniqueTag uniqueTag = topology.cluster().uniqueTag();
-        ServerSettings clusterDefaults =
-                RouteAuthorization.addTo(topology.defaults(), topology.cluster().routeCredentials());
+        ServerSettings clusterDefaults = backboneDefaults();
         Path.ROOT.child("sites").forEachItem(topology.sites(), (site, sitePath) -> {
             ServerSettings defaults = site.defaults().inheritFrom(clusterDefaults);
             sitePath.child("servers").forEachItem(site.servers(), (spec, path) -> {
@@ -91,8 +93,9 @@ public record Resolver(Topology topology, Doubts doubts) {
                 standbys.add(resolveServer(spec, spec.currentName(), Role.ARBITER, site, defaults, uniqueTag, path));
             });
             sitePath.child("stand_ins").forEachItem(site.standIns(), (spec, path) -> {
+                ServerSettings inOriginalCluster = defaults.withCluster(clusterOf(spec.name()));
                 standbys.add(resolveServer(
-                        spec, currentNameOf(spec.name()), Role.STAND_IN, site, defaults, uniqueTag, path));
+                        spec, currentNameOf(spec.name()), Role.STAND_IN, site, inOriginalCluster, uniqueTag, path));
             });
         });
         Stream<ServerSettings> settings = topology.sites().stream()
@@ -107,13 +110,45 @@ public record Resolver(Topology topology, Doubts doubts) {
                 cluster.name(),
                 servers,
                 standbys,
-                needsNoRoutePort(servers, standbys, settings) ? List.of() : selectRoutes(servers, cluster.routes()),
+                needsNoRoutePort(servers, standbys, settings)
+                        ? withoutRoutes(servers.get(0))
+                        : selectSeeds(cluster.name(), servers, cluster.routes()),
                 topology.access(),
                 topology.leafAccount(),
-                topology.gateway(),
+                topology.gateway() == null && hasSeveralClusters() ? GatewaySpec.DEFAULT : topology.gateway(),
                 topology.tls(),
                 List.of(),
                 Path.ROOT.child("cluster"));
+    }
+
+    private ServerSettings backboneDefaults() {
+        GatewaySpec gateway = topology.gateway();
+        ServerSettings defaults =
+                topology.defaults().withCluster(topology.cluster().name());
+        defaults =
+                RouteAuthorization.addTo(defaults, "cluster", topology.cluster().routeCredentials());
+        defaults = RouteAuthorization.addTo(defaults, "gateway", gateway == null ? null : gateway.credentials());
+        return hasSeveralClusters() ? defaults.withDefaultPorts(Ports.DEFAULT_GATEWAY) : defaults;
+    }
+
+    private boolean hasSeveralClusters() {
+        return declaredClusters(server -> true).distinct().count() > 1;
+    }
+
+    /** A stand-in joins the cluster of the server that it is declared for. */
+    private String clusterOf(ServerName declared) {
+        return declaredClusters(server -> server.name().equals(declared))
+                .findFirst()
+                .orElse(topology.cluster().name());
+    }
+
+    private Stream<String> declaredClusters(Predicate<ServerSpec> filter) {
+        return topology.sites().stream()
+                .flatMap(site -> site.servers().stream()
+                        .filter(filter)
+                        .map(server -> server.settings().inheritFrom(site.defaults())))
+                .map(settings -> Objects.requireNonNullElse(
+                        settings.cluster(), topology.cluster().name()));
     }
 
     /**
@@ -140,7 +175,8 @@ public record Resolver(Topology topology, Doubts doubts) {
 
     private ClusterModel resolveLeafCluster(LeafCluster leaf, ClusterModel backbone, Path leafPath) {
         var servers = new ArrayList<ServerModel>();
-        ServerSettings defaults = RouteAuthorization.addTo(leaf.defaults(), leaf.routeCredentials());
+        ServerSettings defaults = RouteAuthorization.addTo(leaf.defaults(), "cluster", leaf.routeCredentials())
+                .withCluster(leaf.name());
         leafPath.child("servers").forEachItem(leaf.servers(), (spec, path) -> {
             servers.add(resolveServer(spec, spec.currentName(), Role.SERVER, null, defaults, leaf.uniqueTag(), path));
         });
@@ -154,7 +190,9 @@ public record Resolver(Topology topology, Doubts doubts) {
                 backbone.directory() + "/leafs/" + leaf.name(),
                 servers,
                 List.of(),
-                needsNoRoutePort(servers, List.of(), settings) ? List.of() : selectRoutes(servers, leaf.routes()),
+                needsNoRoutePort(servers, List.of(), settings)
+                        ? withoutRoutes(servers.get(0))
+                        : selectSeeds(leaf.name(), servers, leaf.routes()),
                 leaf.access(),
                 null,
                 null,
@@ -172,17 +210,33 @@ public record Resolver(Topology topology, Doubts doubts) {
                 remote.account(), addresses, remote.nkeyFile(), remote.credsFile(), remote.tls());
     }
 
+    private static List<MemberCluster> withoutRoutes(ServerModel onlyServer) {
+        return List.of(MemberCluster.ofSeeds(onlyServer.cluster(), List.of()));
+    }
+
     /**
-     * Selects the routes from the regular servers. Standbys are never listed: an empty nats-server expects a meta group
-     * as large as the number of its routes, so a listed arbiter would raise the quorum.
+     * Selects the routes and gateways of each cluster from its regular servers. Standbys are never listed: an empty
+     * nats-server expects a meta group as large as the number of these addresses, so a listed arbiter would raise the
+     * quorum.
+     *
+     * @param defaultName the cluster of a topology that has no servers
      */
-    private static List<HostPort> selectRoutes(List<ServerModel> servers, RouteSeeds seeds) {
-        Integer perSite = seeds.perSite();
-        var countBySite = new LinkedHashMap<@Nullable SiteName, Integer>();
-        return servers.stream()
-                .filter(s ->
-                        countBySite.merge(s.site(), 1, Integer::sum) <= (perSite == null ? servers.size() : perSite))
-                .map(ServerModel::routeAddress)
+    private static List<MemberCluster> selectSeeds(String defaultName, List<ServerModel> servers, RouteSeeds seeds) {
+        record Group(String cluster, @Nullable SiteName site) {}
+        int limit = Objects.requireNonNullElse(seeds.perSite(), servers.size());
+        var counts = new HashMap<Group, Integer>();
+        var seedsByCluster = new LinkedHashMap<String, List<ServerModel>>();
+        for (ServerModel server : servers) {
+            List<ServerModel> selected = seedsByCluster.computeIfAbsent(server.cluster(), name -> new ArrayList<>());
+            if (counts.merge(new Group(server.cluster(), server.site()), 1, Integer::sum) <= limit) {
+                selected.add(server);
+            }
+        }
+        if (servers.isEmpty()) {
+            seedsByCluster.put(defaultName, List.of());
+        }
+        return seedsByCluster.entrySet().stream()
+                .map(entry -> MemberCluster.ofSeeds(entry.getKey(), entry.getValue()))
                 .toList();
     }
 
@@ -223,6 +277,7 @@ public record Resolver(Topology topology, Doubts doubts) {
         return new ServerModel(
                 name,
                 role,
+                Objects.requireNonNull(settings.cluster(), "the outermost defaults name a cluster"),
                 siteName,
                 siteName,
                 Objects.requireNonNullElse(settings.host(), platform.host()),

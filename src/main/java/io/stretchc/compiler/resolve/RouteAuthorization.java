@@ -21,8 +21,12 @@ import org.jspecify.annotations.Nullable;
 public final class RouteAuthorization {
     private RouteAuthorization() {}
 
-    /** Adds the declared route credentials, if there are any, to the default settings of a cluster's servers. */
-    static ServerSettings addTo(ServerSettings defaults, @Nullable RouteCredentials credentials) {
+    /**
+     * Adds declared credentials, if there are any, to the default settings of a cluster's servers.
+     *
+     * @param block the listener that requires them: {@code cluster} or {@code gateway}
+     */
+    static ServerSettings addTo(ServerSettings defaults, String block, @Nullable RouteCredentials credentials) {
         if (credentials == null) {
             return defaults;
         }
@@ -36,7 +40,7 @@ public final class RouteAuthorization {
             entries.add(new Setting.Entry(
                     "timeout", new Setting.Literal(credentials.timeoutSeconds().toString())));
         }
-        var authorization = Setting.Block.of("cluster", Setting.Block.of("authorization", new Setting.Block(entries)));
+        var authorization = Setting.Block.of(block, Setting.Block.of("authorization", new Setting.Block(entries)));
         return defaults.withExtra(authorization.mergeOver(defaults.extra()));
     }
 

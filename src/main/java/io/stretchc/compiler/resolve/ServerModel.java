@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A server with all defaults applied.
  *
+ * @param cluster the name of its cluster; empty if the topology does not declare the server
  * @param site the site that it counts to, which a {@link FailureScope} may replace; null in leaf clusters
  * @param declaredSite the site that declares it, even while {@code site} is a failure scope
  * @param advertise whether it advertises its host instead of its listen address
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 public record ServerModel(
         ServerName name,
         Role role,
+        String cluster,
         @Nullable SiteName site,
         @Nullable SiteName declaredSite,
         String host,
@@ -55,6 +57,7 @@ public record ServerModel(
         return new ServerModel(
                 name,
                 role,
+                "",
                 site,
                 site,
                 host,
@@ -111,6 +114,7 @@ public record ServerModel(
         return new ServerModel(
                 name,
                 newRole,
+                cluster,
                 newSite,
                 declaredSite,
                 host,

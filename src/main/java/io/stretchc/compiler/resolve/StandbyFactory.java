@@ -157,6 +157,7 @@ public final class StandbyFactory {
         return new ServerModel(
                 name,
                 role,
+                clusterOf(name, role, template),
                 site.name(),
                 site.name(),
                 host,
@@ -172,6 +173,14 @@ public final class StandbyFactory {
                 isPod ? template.extra().mergeOver(Workload.of(name, role).defaultExtra()) : template.extra(),
                 Path.ROOT,
                 /* hasSchemaErrors= */ false);
+    }
+
+    /** A stand-in takes the place of a server, so it joins the cluster of that server. */
+    private String clusterOf(ServerName name, Role role, ServerModel template) {
+        return cluster.server(name)
+                .filter(original -> role == Role.STAND_IN && original.isDeclared())
+                .orElse(template)
+                .cluster();
     }
 
     private String sharedHost(ServerModel template) {

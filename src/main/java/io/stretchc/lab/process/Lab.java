@@ -444,7 +444,7 @@ public final class Lab implements Closeable {
         if (gateway == null) {
             return List.of();
         }
-        return gateway.remotesExcept(cluster.name()).stream()
+        return cluster.externalGateways().stream()
                 .filter(remote -> remote.hosts().stream().anyMatch(Lab::isListening))
                 .map(GatewaySpec.Remote::name)
                 .toList();

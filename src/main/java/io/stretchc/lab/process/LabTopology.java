@@ -3,6 +3,7 @@ package io.stretchc.lab.process;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.HostPort;
 import io.stretchc.compiler.resolve.LinkCredentials;
+import io.stretchc.compiler.resolve.MemberCluster;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.RouteAuthorization;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -209,12 +210,9 @@ record LabTopology(
                 .toList();
         boolean keepsGateway =
                 operator == null && servers.stream().allMatch(s -> s.host().equals(Layout.LOOPBACK));
-        boolean allRoutesMapped = cluster.routes().stream().allMatch(addresses::containsKey);
-        List<HostPort> routes = allRoutesMapped
-                ? cluster.routes().stream()
-                        .map(r -> Objects.requireNonNull(addresses.get(r)))
-                        .toList()
-                : servers.stream().map(ServerModel::routeAddress).toList();
+        List<MemberCluster> members = cluster.memberClusters().stream()
+                .map(member -> adaptMember(member, servers, addresses))
+                .toList();
         List<ClusterModel.LeafRemote> remotes = cluster.remotes().stream()
                 .map(remote ->
                         adaptRemote(remote, addresses, topology.backbone().leafAccount()))
@@ -227,13 +225,27 @@ record LabTopology(
                 cluster.directory(),
                 servers,
                 standbys,
-                routes,
+                members,
                 ownOperator == null ? adaptAccess(cluster, topology) : ownOperator.access(),
                 ownOperator == null ? cluster.leafAccount() : null,
                 keepsGateway ? localGateway(cluster) : null,
                 LabTls.retained(cluster.tls(), servers, ServerModel::host),
                 remotes,
                 cluster.path());
+    }
+
+    private static MemberCluster adaptMember(
+            MemberCluster member, List<ServerModel> servers, Map<HostPort, HostPort> addresses) {
+        MemberCluster fullMesh = MemberCluster.ofSeeds(
+                member.name(),
+                servers.stream().filter(s -> s.cluster().equals(member.name())).toList());
+        if (!member.routes().stream().allMatch(addresses::containsKey)) {
+            return fullMesh;
+        }
+        List<HostPort> routes = member.routes().stream()
+                .map(route -> Objects.requireNonNull(addresses.get(route)))
+                .toList();
+        return new MemberCluster(member.name(), routes, fullMesh.gateways());
     }
 
     /** Returns the gateways of a cluster if all lead to this machine without TLS; otherwise null. */
@@ -276,6 +288,7 @@ record LabTopology(
         return new ServerModel(
                 server.name(),
                 server.role(),
+                server.cluster(),
                 server.site(),
                 server.declaredSite(),
                 endpoint.host(),

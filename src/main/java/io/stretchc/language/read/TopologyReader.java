@@ -52,7 +52,7 @@ public final class TopologyReader {
         var fields = new Fields(root);
         return new Topology(
                 readCluster(fields.child("cluster"), versionOverride),
-                readServerSettings(fields.child("defaults")),
+                readServerSettings(fields.child("defaults"), null),
                 fields.getObjects("sites", TopologyReader::readSite),
                 fields.getObjects("placements", TopologyReader::readPlacement),
                 AccessReader.read(fields),
@@ -134,7 +134,7 @@ public final class TopologyReader {
                 fields.getString("dc"),
                 fields.getString("region"),
                 fields.isTrue("preferred_leader"),
-                readServerSettings(fields.child("defaults")),
+                readServerSettings(fields.child("defaults"), fields.getString("cluster")),
                 fields.getObjects("servers", TopologyReader::readServer),
                 fields.getObjects("arbiters", TopologyReader::readServer),
                 fields.getObjects("stand_ins", TopologyReader::readServer),
@@ -149,11 +149,12 @@ public final class TopologyReader {
                 fields.getString("dc"),
                 fields.getString("region"),
                 fields.getString("unique"),
-                readServerSettings(fields));
+                readServerSettings(fields, fields.getString("cluster")));
     }
 
-    private static ServerSettings readServerSettings(Fields fields) {
+    private static ServerSettings readServerSettings(Fields fields, @Nullable String cluster) {
         return new ServerSettings(
+                cluster,
                 fields.getString("host"),
                 fields.getString("listen"),
                 fields.getBoolean("advertise"),
@@ -190,6 +191,7 @@ public final class TopologyReader {
     private static Placement readPlacement(Fields fields) {
         return new Placement(
                 new PlacementName(fields.getRequiredString("name")),
+                fields.getString("cluster"),
                 fields.getStrings("tags"),
                 fields.getName("preferred_site", SiteName::new),
                 fields.getNames("fallbacks", PlacementName::new));
@@ -202,7 +204,7 @@ public final class TopologyReader {
                 readUniqueTag(fields),
                 readRouteSeeds(fields.child("routes")),
                 fields.child("routes").getObject("authorization", TopologyReader::readRouteCredentials),
-                readServerSettings(fields.child("defaults")),
+                readServerSettings(fields.child("defaults"), null),
                 fields.getObjects("servers", TopologyReader::readServer),
                 AccessReader.read(fields),
                 readTls(fields.child("tls")),
@@ -221,6 +223,7 @@ public final class TopologyReader {
     private static GatewaySpec readGateway(Fields fields) {
         return new GatewaySpec(
                 fields.isTrue("reject_unknown_cluster"),
+                fields.getObject("authorization", TopologyReader::readRouteCredentials),
                 fields.getObjects("clusters", TopologyReader::readGatewayRemote));
     }
 

@@ -3,13 +3,15 @@ package io.stretchc.language.topology;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Gateways to the other clusters of a super-cluster. */
-public record GatewaySpec(boolean rejectUnknownCluster, List<Remote> clusters) {
-
-    /** Returns the remotes except the given cluster. nats-server ignores its own entry in the list (2.9 to 2.15). */
-    public List<Remote> remotesExcept(String clusterName) {
-        return clusters.stream().filter(c -> !c.name().equals(clusterName)).toList();
-    }
+/**
+ * The gateways of a super-cluster, as far as they are declared.
+ *
+ * @param clusters the clusters of other topologies, and those of this one whose addresses are not derived
+ */
+public record GatewaySpec(
+        boolean rejectUnknownCluster, @Nullable RouteCredentials credentials, List<Remote> clusters) {
+    /** The gateways of a super-cluster whose topology has no {@code gateway}. */
+    public static final GatewaySpec DEFAULT = new GatewaySpec(/* rejectUnknownCluster= */ false, null, List.of());
 
     /**
      * A remote cluster.

@@ -19,6 +19,9 @@ public record Ports(Map<String, Integer> byPurpose) {
     /** The ports that every server has, and their defaults. */
     public static final Ports DEFAULT = new Ports(Map.of("client", 4222, "cluster", 6222));
 
+    /** The default port for the gateways that are derived between the clusters of one topology. */
+    public static final Ports DEFAULT_GATEWAY = new Ports(Map.of("gateway", 7222));
+
     public Ports {
         var ordered = new LinkedHashMap<String, Integer>();
         for (String purpose : PURPOSES) {

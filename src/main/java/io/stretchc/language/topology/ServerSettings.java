@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Settings that can be declared for the topology, a site or a server. The innermost level wins, and tags add up. */
 public record ServerSettings(
+        @Nullable String cluster,
         @Nullable String host,
         @Nullable String listen,
         @Nullable Boolean advertise,
@@ -22,6 +23,7 @@ public record ServerSettings(
         var allTags = new ArrayList<>(base.tags);
         tags.stream().filter(t -> !allTags.contains(t)).forEach(allTags::add);
         return new ServerSettings(
+                ownOrInherited(cluster, base.cluster),
                 ownOrInherited(host, base.host),
                 ownOrInherited(listen, base.listen),
                 ownOrInherited(advertise, base.advertise),
@@ -38,6 +40,7 @@ public record ServerSettings(
     /** Returns a copy that also has those of these ports that it does not set itself. */
     public ServerSettings withDefaultPorts(Ports defaults) {
         return new ServerSettings(
+                cluster,
                 host,
                 listen,
                 advertise,
@@ -54,6 +57,7 @@ public record ServerSettings(
     /** Returns a copy that has these extra settings where it has none of its own. */
     public ServerSettings withDefaultExtra(Setting.Block defaults) {
         return new ServerSettings(
+                cluster,
                 host,
                 listen,
                 advertise,
@@ -67,9 +71,36 @@ public record ServerSettings(
                 extra.mergeOver(defaults));
     }
 
+    public ServerSettings withCluster(String newCluster) {
+        return new ServerSettings(
+                newCluster,
+                host,
+                listen,
+                advertise,
+                ports,
+                storeDir,
+                monitoring,
+                limits,
+                jetstream,
+                syncInterval,
+                tags,
+                extra);
+    }
+
     public ServerSettings withExtra(Setting.Block newExtra) {
         return new ServerSettings(
-                host, listen, advertise, ports, storeDir, monitoring, limits, jetstream, syncInterval, tags, newExtra);
+                cluster,
+                host,
+                listen,
+                advertise,
+                ports,
+                storeDir,
+                monitoring,
+                limits,
+                jetstream,
+                syncInterval,
+                tags,
+                newExtra);
     }
 
     static <T> @Nullable T ownOrInherited(@Nullable T own, @Nullable T inherited) {

@@ -89,6 +89,11 @@ public record StreamSpec(
         return subjects.isEmpty() && config.origins().isEmpty() ? List.of(name.text()) : subjects;
     }
 
+    /** Returns the value of its setting {@code placement_cluster}; see {@link Topology#placementCluster}. */
+    Optional<String> ownPlacementCluster() {
+        return Optional.of(config.settings().text("placement_cluster")).filter(cluster -> !cluster.isEmpty());
+    }
+
     /** Returns the consumers that must exist. */
     public List<ConsumerSpec> presentConsumers() {
         return consumers.stream()

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,6 +76,22 @@ public record Topology(
     /** Returns the tags that a server needs to hold a replica of the stream. */
     public List<String> placementTags(StreamSpec stream) {
         return placement(stream.placement()).map(Placement::tags).orElse(List.of());
+    }
+
+    /** Returns the cluster that must hold the replicas of a stream; empty if any one cluster may. */
+    public Optional<String> placementCluster(StreamSpec stream) {
+        return placement(stream.placement()).map(Placement::cluster).or(stream::ownPlacementCluster);
+    }
+
+    /**
+     * Returns whether a site or a server names its cluster. The topology then describes a whole super-cluster, apart from
+     * the clusters under {@code gateway}, even while it has only one cluster.
+     */
+    public boolean namesClusters() {
+        return sites.stream()
+                .flatMap(site -> Stream.concat(
+                        Stream.of(site.defaults()), site.servers().stream().map(ServerSpec::settings)))
+                .anyMatch(settings -> settings.cluster() != null);
     }
 
     /** Returns the site that a server's {@code dc} or {@code region} tag identifies. */

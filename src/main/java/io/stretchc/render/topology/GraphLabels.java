@@ -121,10 +121,7 @@ final class GraphLabels {
 
     /** Returns the other clusters that gateways connect to. */
     static List<GatewaySpec.Remote> gatewayRemotes(ResolvedTopology topology) {
-        GatewaySpec gateway = topology.backbone().gateway();
-        return gateway == null
-                ? List.of()
-                : gateway.remotesExcept(topology.backbone().name());
+        return topology.backbone().externalGateways();
     }
 
     static String leafClusterLabel(ClusterModel leaf) {

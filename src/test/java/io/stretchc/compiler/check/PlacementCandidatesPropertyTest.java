@@ -51,7 +51,7 @@ class PlacementCandidatesPropertyTest {
                 for (List<String> three : SERVER_TAGS) {
                     List<ServerModel> servers = List.of(server("s1", one), server("s2", two), server("s3", three));
                     for (List<String> placementTags : PLACEMENT_TAGS) {
-                        var placement = new Placement(new PlacementName("p"), placementTags, null, List.of());
+                        var placement = new Placement(new PlacementName("p"), null, placementTags, null, List.of());
                         var candidates = PlacementCandidates.of(cluster(servers), placement);
 
                         assertThat(candidates.maxReplicas())
@@ -135,6 +135,7 @@ class PlacementCandidatesPropertyTest {
         return new ServerModel(
                 new ServerName(name),
                 Role.SERVER,
+                BASE.name(),
                 new SiteName("s"),
                 new SiteName("s"),
                 "127.0.0.1",

@@ -75,7 +75,9 @@ final class SnapshotPreconditions {
         String declaredName = context.cluster().name();
         String observedName = context.snapshot().cluster();
         boolean standalone = context.cluster().isStandalone() && observedName.isEmpty();
-        if (!census.hasForeignClusters() && (standalone || observedName.equals(declaredName))) {
+        boolean coversAll = observedName.equals(declaredName)
+                && context.cluster().clusterNames().stream().allMatch(context.snapshot()::covers);
+        if (!census.hasForeignClusters() && (standalone || coversAll)) {
             return List.of();
         }
         if (census.isClusterDown()) {
