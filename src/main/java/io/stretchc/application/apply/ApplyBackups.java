@@ -129,7 +129,7 @@ public final class ApplyBackups {
     public static Call.Reply restore(
             StoredBackup.Verified verifiedBackup, RestoreStream action, Transfer transfer, Cluster.Sending sending) {
         try {
-            verifiedBackup.restore(transfer, action.tags(), action.replicas(), notifyOnce(sending));
+            verifiedBackup.restore(transfer, action.tags(), action.cluster(), action.replicas(), notifyOnce(sending));
             return Call.Reply.success(
                     "restored from " + Messages.quote(action.backup().path()));
         } catch (TransferException e) {

@@ -14,6 +14,7 @@ import io.stretchc.cluster.snapshot.StreamSource;
 import io.stretchc.platform.json.JsonText;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The file {@code backup.json} of the {@code nats} CLI: the configuration and the state that the server reported when
@@ -105,10 +106,14 @@ public record BackupFile(ObjectNode config, JsonNode state) {
      * Builds the body of {@code STREAM.RESTORE}.
      *
      * @param tags the placement tags to use; empty to keep the saved ones
+     * @param cluster the cluster to use in a super-cluster; null to keep the saved one
      * @param replicas the number of replicas; 0 to keep the saved one
      */
-    public String restoreRequest(List<String> tags, int replicas) {
+    public String restoreRequest(List<String> tags, @Nullable String cluster, int replicas) {
         ObjectNode restoredConfig = config.deepCopy();
+        if (cluster != null) {
+            restoredConfig.withObjectProperty("placement").put("cluster", cluster);
+        }
         if (!tags.isEmpty()) {
             ArrayNode tagArray = restoredConfig.withObjectProperty("placement").putArray("tags");
             tags.forEach(tagArray::add);

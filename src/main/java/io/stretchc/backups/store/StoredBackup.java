@@ -30,6 +30,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -84,12 +85,19 @@ public record StoredBackup(Path directory) {
          */
         public void restore(Transfer transfer, List<String> tags, int replicas, LongConsumer progress)
                 throws TransferException, IOException {
+            restore(transfer, tags, null, replicas, progress);
+        }
+
+        /** Restores the stream in one cluster of a super-cluster; with null, in the cluster that the backup names. */
+        public void restore(
+                Transfer transfer, List<String> tags, @Nullable String cluster, int replicas, LongConsumer progress)
+                throws TransferException, IOException {
             Duration unpackTimeout =
                     UNPACK_TIMEOUT.plusSeconds(Math.max(0, file.counts().bytes()) / SLOWEST_BYTES_PER_SECOND);
             LOG.debug("Restoring stream {} from {}", file.stream(), archive);
             try (InputStream in = new BufferedInputStream(Files.newInputStream(archive), BUFFER_BYTES)) {
                 String answer = transfer.restore(
-                        file.stream(), file.restoreRequest(tags, replicas), unpackTimeout, maxBytes -> {
+                        file.stream(), file.restoreRequest(tags, cluster, replicas), unpackTimeout, maxBytes -> {
                             byte[] chunk = in.readNBytes(maxBytes);
                             progress.accept(chunk.length);
                             return chunk;

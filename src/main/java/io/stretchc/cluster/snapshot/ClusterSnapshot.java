@@ -434,6 +434,12 @@ public record ClusterSnapshot(
         return new ClusterSnapshot(cluster, domain, servers, meta, streams, gaps, accounts, connectedStreams, clusters);
     }
 
+    /** Returns whether a server is in the {@linkplain #clusterOf cluster of a stream}; true if only one is observed. */
+    public boolean isInClusterOf(StreamState stream, ServerState server) {
+        return memberClusters.isEmpty()
+                || clusterOf(stream).map(server.cluster()::equals).orElse(true);
+    }
+
     /**
      * Returns the cluster in which a stream has its replicas, or to which they are moving. Empty if it has no reachable
      * replica.

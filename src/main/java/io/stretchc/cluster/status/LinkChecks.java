@@ -6,6 +6,7 @@ import static io.stretchc.cluster.status.Invariant.IV404;
 import static io.stretchc.cluster.status.ProblemKind.LINK_LOST;
 import static io.stretchc.cluster.status.ProblemKind.ROUTE_MISSING;
 
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.ServerState.Links;
 import io.stretchc.compiler.resolve.ClusterModel;
@@ -16,6 +17,7 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,7 +57,7 @@ final class LinkChecks {
         var servers = new TreeSet<ServerName>();
         for (ServerName server : running) {
             for (ServerName other : running.tailSet(server, /* inclusive= */ false)) {
-                if (isRouteMissing(routes, server, other)) {
+                if (areInOneCluster(context.snapshot(), server, other) && isRouteMissing(routes, server, other)) {
                     missingRoutes.add(server + " - " + other);
                     servers.addAll(List.of(server, other));
                 }
@@ -75,6 +77,14 @@ final class LinkChecks {
                     sites.size() == 1 ? "site" : "sites",
                     sites);
         }
+    }
+
+    /** In a super-cluster, nothing is known about a server that has not said which cluster it is in. */
+    private static boolean areInOneCluster(ClusterSnapshot snapshot, ServerName first, ServerName second) {
+        return snapshot.memberClusters().isEmpty()
+                || snapshot.server(first)
+                        .map(ServerState::cluster)
+                        .equals(snapshot.server(second).map(ServerState::cluster));
     }
 
     /** Returns whether at least one of two servers reports its routes, and neither lists the other. */
@@ -102,12 +112,19 @@ final class LinkChecks {
                         .server(name)
                         .filter(ServerState::hasGatewayListener)
                         .isEmpty());
-        for (GatewaySpec.Remote remote : context.declaredCluster().externalGateways()) {
+        // A declared cluster of which no server responds is reported with its servers.
+        var clusters = new LinkedHashSet<String>();
+        context.membership().responding().forEach(server -> clusters.add(server.cluster()));
+        context.declaredCluster().externalGateways().forEach(remote -> clusters.add(remote.name()));
+        for (String cluster : clusters) {
+            List<ServerName> members =
+                    context.membership().respondingNames(s -> s.cluster().equals(cluster));
             List<ServerName> disconnected = linksByServer.entrySet().stream()
-                    .filter(entry -> !entry.getValue().gateways().contains(remote.name()))
+                    .filter(entry -> !members.contains(entry.getKey()))
+                    .filter(entry -> !entry.getValue().gateways().contains(cluster))
                     .map(Map.Entry::getKey)
                     .toList();
-            String text = "The gateway to cluster " + Messages.quote(remote.name()) + " is disconnected on";
+            String text = "The gateway to cluster " + Messages.quote(cluster) + " is disconnected on";
             findings.addProblemOfServers(IV404, LINK_LOST, disconnected, text);
         }
     }

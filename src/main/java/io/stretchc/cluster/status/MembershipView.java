@@ -27,6 +27,7 @@ import java.util.function.Predicate;
  */
 public final class MembershipView {
     private final ClusterModel cluster;
+    private final ClusterSnapshot snapshot;
     private final MetaGroup meta;
     private final boolean coversSuperCluster;
     private final SortedMap<String, ServerState> respondingByPeer = new TreeMap<>();
@@ -37,6 +38,7 @@ public final class MembershipView {
 
     public MembershipView(ClusterModel cluster, ClusterSnapshot snapshot) {
         this.cluster = cluster;
+        this.snapshot = snapshot;
         this.meta = snapshot.meta();
         boolean isObserved = cluster.isStandalone() || cluster.name().equals(snapshot.cluster());
         coversSuperCluster = isObserved && !snapshot.memberClusters().isEmpty();
@@ -202,12 +204,16 @@ public final class MembershipView {
                 .toList();
     }
 
+    boolean isInClusterOf(StreamState stream, ServerState server) {
+        return snapshot.isInClusterOf(stream, server);
+    }
+
     /** Counts the reachable servers that match a stream's placement and are not members of it yet. */
     long countSpareServers(StreamState stream) {
         return responding().stream()
                 .filter(s -> s.jetstream() == ServerState.JetStream.ENABLED)
                 .filter(s -> isDeclaredAs(s, m -> m.role() == Role.SERVER || m.role() == Role.REPLACEMENT))
-                .filter(s -> !stream.hasMember(s.name()))
+                .filter(s -> !stream.hasMember(s.name()) && isInClusterOf(stream, s))
                 .filter(s -> Tag.matches(s.tags(), stream.config().placementTags()))
                 .count();
     }

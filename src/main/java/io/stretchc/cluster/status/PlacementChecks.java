@@ -68,6 +68,13 @@ final class PlacementChecks {
         } else {
             addIfDifferent(differences, "placement", tags, wanted);
         }
+        Optional<String> cluster = context.snapshot().clusterOf(stream);
+        context.topology()
+                .source()
+                .placementCluster(spec)
+                .filter(declared -> cluster.isPresent())
+                .ifPresent(declared ->
+                        addIfDifferent(differences, "cluster", cluster.stream().toList(), List.of(declared)));
         differences.addAll(describeOtherDifferences(spec, actual));
         if (!differences.isEmpty()) {
             findings.addStreamProblem(IV205, CONFIG_DIFFERS, stream, List.of(), "%s", String.join(" ", differences));
@@ -265,7 +272,7 @@ final class PlacementChecks {
                     summary);
         } else if (isUndeclared
                 && mayHaveUnrecordedPlacement(context)
-                && !confinement.serversOutside(site, List.of()).isEmpty()) {
+                && !confinement.serversOutside(site, stream, List.of()).isEmpty()) {
             findings.addStreamProblem(
                     null,
                     ONE_SITE,

@@ -24,8 +24,8 @@ public record SiteConfinement(MembershipView membership) {
      */
     public Optional<SiteName> confinedTo(StreamState stream) {
         return onlySiteOf(stream)
-                .filter(site ->
-                        !serversOutside(site, stream.config().placementTags()).isEmpty());
+                .filter(site -> !serversOutside(site, stream, stream.config().placementTags())
+                        .isEmpty());
     }
 
     /** Returns the site of a replicated stream whose replicas all run in it, whatever its placement asks for. */
@@ -42,8 +42,8 @@ public record SiteConfinement(MembershipView membership) {
     }
 
     /** Returns the running servers of other sites that can take a replica of a stream with these placement tags. */
-    public List<ServerName> serversOutside(SiteName site, List<String> placementTags) {
-        return membership.respondingNames(server -> canHoldReplicas(server)
+    public List<ServerName> serversOutside(SiteName site, StreamState stream, List<String> placementTags) {
+        return membership.respondingNames(server -> canHoldReplicas(server, stream)
                 && Tag.matches(server.tags(), placementTags)
                 && siteOf(server).filter(other -> !other.equals(site)).isPresent());
     }
@@ -62,7 +62,7 @@ public record SiteConfinement(MembershipView membership) {
                 || peers.size() != stream.members().size()) {
             return List.of();
         }
-        SiteQuorums quorums = amongRunningServers(uniquePrefix);
+        SiteQuorums quorums = amongRunningServers(stream, uniquePrefix);
         return quorums.findMoves(peers, stream.config().placementTags(), server -> true).stream()
                 .findFirst()
                 .map(move -> quorums.inSite(peers, quorums.siteOf().apply(move.source())))
@@ -72,10 +72,10 @@ public record SiteConfinement(MembershipView membership) {
                 .orElse(List.of());
     }
 
-    private SiteQuorums amongRunningServers(String uniquePrefix) {
+    private SiteQuorums amongRunningServers(StreamState stream, String uniquePrefix) {
         var tags = new TreeMap<ServerName, List<String>>();
         membership.responding().stream()
-                .filter(this::canHoldReplicas)
+                .filter(server -> canHoldReplicas(server, stream))
                 .forEach(server -> tags.put(server.name(), server.tags()));
         return new SiteQuorums(
                 tags,
@@ -87,8 +87,9 @@ public record SiteConfinement(MembershipView membership) {
                 uniquePrefix);
     }
 
-    private boolean canHoldReplicas(ServerState server) {
-        return server.jetstream() == ServerState.JetStream.ENABLED
+    private boolean canHoldReplicas(ServerState server, StreamState stream) {
+        return membership.isInClusterOf(stream, server)
+                && server.jetstream() == ServerState.JetStream.ENABLED
                 && membership.isDeclaredAs(server, m -> m.role() == Role.SERVER || m.role() == Role.REPLACEMENT);
     }
 

@@ -8,6 +8,7 @@ import io.stretchc.language.jetstream.SettingTable;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.json.JsonText;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Builds the bodies of {@code STREAM.CREATE} and {@code STREAM.UPDATE} requests. A setting that the topology omits is
@@ -32,8 +33,16 @@ public final class StreamRequest {
      * @param tags the placement tags; empty for any server
      */
     public static String of(StreamSpec stream, List<String> tags) {
+        return of(stream, tags, null);
+    }
+
+    /** Returns the request that creates a stream in one cluster of a super-cluster; in any if that is null. */
+    public static String of(StreamSpec stream, List<String> tags, @Nullable String cluster) {
         ObjectNode request = configuration(stream, tags);
         request.remove(SEALED);
+        if (cluster != null) {
+            request.withObjectProperty("placement").put("cluster", cluster);
+        }
         return JsonText.toLine(request);
     }
 
@@ -84,6 +93,18 @@ public final class StreamRequest {
         if (recordOriginal) {
             recordOriginal(config, currentConfig, tags, config.path(REPLICAS).asInt());
         }
+        return JsonText.toLine(config);
+    }
+
+    /** Returns a stream's configuration whose placement names this cluster; unchanged for null. */
+    public static String withCluster(String currentConfig, @Nullable String cluster) {
+        if (cluster == null) {
+            return currentConfig;
+        }
+        ObjectNode config = parse(currentConfig);
+        ObjectNode placement =
+                config.path("placement") instanceof ObjectNode existing ? existing : config.putObject("placement");
+        placement.put("cluster", cluster);
         return JsonText.toLine(config);
     }
 

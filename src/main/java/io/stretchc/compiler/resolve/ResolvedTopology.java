@@ -6,10 +6,12 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerSpec;
 import io.stretchc.language.topology.Site;
 import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.language.topology.Tag;
 import io.stretchc.language.topology.Topology;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -71,6 +73,34 @@ public record ResolvedTopology(Topology source, ClusterModel backbone, List<Clus
             }
         }
         return List.copyOf(names);
+    }
+
+    /**
+     * Returns the cluster of the backbone in which a stream is created: that of its placement, or else the first that can
+     * hold it.
+     */
+    public String findClusterFor(StreamSpec stream) {
+        List<String> clusters = backbone.clusterNames();
+        return source.placementCluster(stream)
+                .or(() -> clusters.stream()
+                        .filter(cluster -> canHold(cluster, stream))
+                        .findFirst())
+                .orElse(clusters.get(0));
+    }
+
+    /** Returns whether one cluster of the backbone has servers for all replicas of a stream that match its tags. */
+    public boolean canHold(String cluster, StreamSpec stream) {
+        var tags = new TreeMap<ServerName, List<String>>();
+        backbone.serversOfCluster(cluster).stream()
+                .filter(ServerModel::votes)
+                .forEach(server -> tags.put(server.name(), server.tags()));
+        List<ServerName> candidates = Tag.findCandidates(
+                tags.keySet(),
+                List.of(),
+                source.placementTags(stream),
+                backbone.uniqueTag().prefix(),
+                server -> tags.getOrDefault(server, List.of()));
+        return candidates.size() >= stream.replicas();
     }
 
     /** Returns the backbone, followed by the leaf clusters. */

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Formats the {@code nats} CLI commands with which an operator performs steps manually. */
 public final class CliCommands {
@@ -144,6 +145,11 @@ public final class CliCommands {
     private String request(String account, String subject, String payload) {
         return "nats " + requestCommand(subject, payload) + " "
                 + ShellWord.joinQuoted(contextOption(account), subject, Messages.escapeControlsInJson(payload));
+    }
+
+    /** Returns the option that names the cluster of a placement; none for null. */
+    public static List<String> clusterOptions(@Nullable String cluster) {
+        return cluster == null ? List.of() : List.of("--cluster=" + cluster);
     }
 
     public static List<String> tagOptions(List<String> tags) {

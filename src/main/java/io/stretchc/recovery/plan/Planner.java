@@ -185,14 +185,14 @@ public final class Planner implements Scenario.Visitor<PlanResult> {
     @Override
     public PlanResult converge(Scenario.Converge scenario) {
         PlanInput current = input.withRunningReplacements().withCredentialsForDeclaredStreams();
-        var observed = new PlanningContext(current, null);
+        PlanningContext observed = PlanningContext.ofChange(current, scenario::changes);
         List<StreamAssessment> deleted = ConvergePlanner.findStreamsToDelete(observed, scenario);
         PlanningContext context = deleted.isEmpty()
                 ? observed
-                : new PlanningContext(
+                : PlanningContext.ofChange(
                         current.withoutStreams(
                                 deleted.stream().map(StreamAssessment::id).toList()),
-                        null);
+                        scenario::changes);
         Purpose purpose = scenario.restart().isEmpty() && scenario.reboot().isEmpty()
                 ? Purpose.CONVERGE
                 : Purpose.CONVERGE_WITH_RESTARTS;

@@ -43,9 +43,12 @@ public record ReplicaReplacements(ResolvedTopology topology, ClusterSnapshot sna
 
     private boolean matchesPlacement(StreamState stream, ServerName server, List<ServerName> staying) {
         String uniquePrefix = topology.backbone().uniqueTag().prefix();
-        return !Tag.findCandidates(
-                        List.of(server), staying, stream.config().placementTags(), uniquePrefix, this::tagsOf)
-                .isEmpty();
+        return snapshot.server(server)
+                        .filter(state -> snapshot.isInClusterOf(stream, state))
+                        .isPresent()
+                && !Tag.findCandidates(
+                                List.of(server), staying, stream.config().placementTags(), uniquePrefix, this::tagsOf)
+                        .isEmpty();
     }
 
     /** A stand-in has the name of a server in the lost site, but adds no site. */

@@ -412,8 +412,13 @@ record ActionCalls(
         return updater()
                 .update(
                         stream,
-                        "placement " + Messages.quoteAll(action.tags()),
-                        config -> StreamRequest.withPlacement(config, action.tags(), recordsFormerPlacement(stream)),
+                        "placement " + Messages.quoteAll(action.tags())
+                                + action.destinationCluster()
+                                        .map(name -> " in cluster " + Messages.quote(name))
+                                        .orElse(""),
+                        config -> StreamRequest.withCluster(
+                                StreamRequest.withPlacement(config, action.tags(), recordsFormerPlacement(stream)),
+                                action.cluster()),
                         response -> recordMoveResponse(stream, response));
     }
 
@@ -461,7 +466,7 @@ record ActionCalls(
     public Optional<Call> recreateStream(RecreateStream action) {
         String create = "$JS.API.STREAM.CREATE." + action.stream().name();
         return findDeclared(action.stream())
-                .map(spec -> StreamRequest.of(spec, action.tags()))
+                .map(spec -> StreamRequest.of(spec, action.tags(), action.cluster()))
                 .map(wanted ->
                         afterDeletion(action.stream(), create, () -> sendCreate(action.stream(), create, wanted)));
     }
@@ -483,7 +488,8 @@ record ActionCalls(
                 .map(spec -> new Call(
                         create,
                         META_CHANGE_RETRY_INTERVAL,
-                        () -> sendCreate(action.stream(), create, StreamRequest.of(spec, action.tags()))));
+                        () -> sendCreate(
+                                action.stream(), create, StreamRequest.of(spec, action.tags(), action.cluster()))));
     }
 
     @Override

@@ -325,6 +325,13 @@ public final class ApprovalCheck {
                 .filter(tags -> !Tag.areEquivalent(tags, approvedTags))
                 .ifPresent(tags -> excesses.add(Messages.format(
                         "stream `%s` would move to %s, which the plan does not show", stream.path(), tags)));
+        Optional<String> approvedCluster =
+                finalCluster(approvedActions).or(() -> stream.in(snapshot).flatMap(snapshot::clusterOf));
+        finalCluster(actions)
+                .filter(cluster -> !approvedCluster.equals(Optional.of(cluster)))
+                .ifPresent(cluster -> excesses.add(Messages.format(
+                        "stream `%s` would move to cluster `%s`, which the plan does not show",
+                        stream.path(), cluster)));
         int approvedReplicas = finalReplicas(approvedActions).orElse(config.replicas());
         finalReplicas(actions)
                 .filter(replicas -> replicas != approvedReplicas)
@@ -337,6 +344,12 @@ public final class ApprovalCheck {
     private static Optional<List<String>> finalTags(List<Action> actions) {
         return actions.stream()
                 .flatMap(action -> action.destinationTags().stream())
+                .reduce((earlier, later) -> later);
+    }
+
+    private static Optional<String> finalCluster(List<Action> actions) {
+        return actions.stream()
+                .flatMap(action -> action.destinationCluster().stream())
                 .reduce((earlier, later) -> later);
     }
 

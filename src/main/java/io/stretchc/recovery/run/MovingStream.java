@@ -41,12 +41,13 @@ record MovingStream(StreamState state, List<Member> leaving, List<Member> stayin
     /** Nothing is known about an unreachable server, so it leaves only if a step names it. */
     private static boolean matchesPlacement(Member peer, StreamState state, ClusterSnapshot snapshot) {
         return findServer(peer, snapshot)
-                .map(server -> matchesPlacement(server, state))
+                .map(server -> matchesPlacement(server, state, snapshot))
                 .orElse(true);
     }
 
-    private static boolean matchesPlacement(ServerState server, StreamState state) {
-        return Tag.matches(server.tags(), state.config().placementTags())
+    private static boolean matchesPlacement(ServerState server, StreamState state, ClusterSnapshot snapshot) {
+        return snapshot.isInClusterOf(state, server)
+                && Tag.matches(server.tags(), state.config().placementTags())
                 && !server.tags().contains(Tag.NO_STREAMS);
     }
 
@@ -108,7 +109,7 @@ record MovingStream(StreamState state, List<Member> leaving, List<Member> stayin
         return snapshot.ownClusterServers().stream()
                 .anyMatch(server -> server.jetstream() != ServerState.JetStream.DISABLED
                         && !state.hasMember(server.name())
-                        && matchesPlacement(server, state));
+                        && matchesPlacement(server, state, snapshot));
     }
 
     private boolean isLeader(Member peer) {

@@ -238,7 +238,7 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
 
     @Override
     public Outcome moveStream(MoveStream action) {
-        return effectsOn(action).move(action.tags());
+        return effectsOn(action).move(action.tags(), action.cluster());
     }
 
     @Override
@@ -250,7 +250,7 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
     public Outcome createStream(CreateStream action) {
         return world.streams().containsKey(action.stream())
                 ? new AlreadyDone(world)
-                : effectsOn(action).restore(action.tags(), action.replicas(), 0);
+                : effectsOn(action).inCluster(action.cluster()).restore(action.tags(), action.replicas(), 0);
     }
 
     /** A world models no settings of a stream other than placement and replicas. */
@@ -266,13 +266,14 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
 
     @Override
     public Outcome recreateStream(RecreateStream action) {
-        return effectsOn(action).recreate(action.tags(), 0);
+        return effectsOn(action).inCluster(action.cluster()).recreate(action.tags(), 0);
     }
 
     /** {@code STREAM.RESTORE} after a deletion. It is refused if it would replace messages of a running server. */
     @Override
     public Outcome restoreStream(RestoreStream action) {
         return effectsOn(action)
+                .inCluster(action.cluster())
                 .restore(action.tags(), action.replicas(), action.backup().lastSequence());
     }
 
@@ -508,7 +509,7 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
             Set<ServerName> members = s.peers().keySet();
             boolean lacksReplica = s.leader() != null && members.size() < s.replicas() && !members.contains(joined);
             return lacksReplica
-                            && world.choosePeers(members, s.tags(), members.size() + 1)
+                            && world.choosePeers(s, members, s.tags(), members.size() + 1)
                                             .size()
                                     > members.size()
                     ? s.withAddedPeers(List.of(joined), StreamGroup.PeerChange.FILLING)

@@ -1,8 +1,11 @@
 package io.stretchc.recovery.simulate;
 
+import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Topology;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,8 +14,32 @@ import org.jspecify.annotations.Nullable;
  * @param uniquePrefix the prefix of the tag that must differ between the replicas of a stream; empty if there is none
  * @param servers the servers that should run
  * @param topology the source of declared streams and placements; null for a world without any
+ * @param clusters in a super-cluster, the cluster of each server and standby; otherwise empty
  */
 public record Declaration(
         String uniquePrefix,
         SortedSet<ServerName> servers,
-        @Nullable Topology topology) {}
+        @Nullable Topology topology,
+        SortedMap<ServerName, String> clusters) {
+
+    /** Creates the declaration of a single cluster. */
+    public Declaration(String uniquePrefix, SortedSet<ServerName> servers, @Nullable Topology topology) {
+        this(uniquePrefix, servers, topology, new TreeMap<>());
+    }
+
+    /** Returns the declared cluster of each server and standby if the topology names its clusters; otherwise none. */
+    static SortedMap<ServerName, String> clustersOf(ResolvedTopology topology) {
+        var clusters = new TreeMap<ServerName, String>();
+        topology.backbone()
+                .all()
+                .filter(server -> topology.source().namesClusters() && server.isDeclared())
+                .forEach(server -> clusters.put(server.name(), server.cluster()));
+        return clusters;
+    }
+
+    /** Returns whether a server is in the cluster of a stream. */
+    boolean isInClusterOf(StreamGroup stream, ServerName server) {
+        String cluster = stream.cluster();
+        return cluster == null || cluster.equals(clusters.get(server));
+    }
+}

@@ -207,9 +207,19 @@ final class EndStateCheck extends SafetyCheck {
                     stream.id() + " should have " + goal.replicas() + " replicas with the tags " + goal.tags()
                             + ", but has " + stream.replicas() + " with " + stream.tags());
         }
+        if (goal != null
+                && goal.cluster() != null
+                && stream.cluster() != null
+                && !stream.cluster().equals(goal.cluster())) {
+            report(
+                    ViolationCause.STREAM_GOAL_MISSED,
+                    stream.id(),
+                    stream.id() + " should be in cluster " + goal.cluster() + ", but is in " + stream.cluster());
+        }
         boolean hasPeerThatMayStayDown = stream.peers().keySet().stream()
                 .anyMatch(s -> !reachable.contains(s) && expected.servers().get(s) == ServerGoal.STAYS);
         long availableServers = reachable.stream()
+                .filter(s -> end.declared().isInClusterOf(stream, s))
                 .filter(s -> end.meta().peers().contains(s) && roleOf(s) != Role.ARBITER)
                 .count();
         if (hasPeerThatMayStayDown
@@ -244,7 +254,9 @@ final class EndStateCheck extends SafetyCheck {
     /** Returns whether too few servers match the placement, in a scenario that does not promise to fix that. */
     private boolean hasUnsatisfiablePlacement(StreamGroup stream) {
         return expected.fullyReplicated() == ExpectedEndState.FullyReplicated.PLACEABLE
-                && end.choosePeers(List.of(), stream.tags(), stream.replicas()).size() < stream.replicas();
+                && end.choosePeers(stream, List.of(), stream.tags(), stream.replicas())
+                                .size()
+                        < stream.replicas();
     }
 
     /** A lagging replica catches up by itself if the stream had a leader and the same running peers from the start. */

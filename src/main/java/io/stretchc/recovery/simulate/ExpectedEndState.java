@@ -43,8 +43,17 @@ public record ExpectedEndState(
         GONE
     }
 
-    /** The placement tags and the number of replicas that a stream must end with. */
-    public record StreamGoal(List<String> tags, int replicas) {}
+    /**
+     * The placement and the number of replicas that a stream must end with.
+     *
+     * @param cluster null for any
+     */
+    public record StreamGoal(
+            List<String> tags, int replicas, @Nullable String cluster) {
+        public StreamGoal(List<String> tags, int replicas) {
+            this(tags, replicas, null);
+        }
+    }
 
     /** Which streams must have all of their replicas. */
     public enum FullyReplicated {

@@ -196,7 +196,11 @@ public final class ExpectedEndStates implements Scenario.Visitor<ExpectedEndStat
                     .filter(s -> converge.changes(StreamId.of(s)))
                     .filter(s -> !includesLostServer(topology.placementTags(s), converge))
                     .forEach(s -> streams.put(
-                            StreamId.of(s), new ExpectedEndState.StreamGoal(topology.placementTags(s), s.replicas())));
+                            StreamId.of(s),
+                            new ExpectedEndState.StreamGoal(
+                                    topology.placementTags(s),
+                                    s.replicas(),
+                                    topology.placementCluster(s).orElse(null))));
         }
         if (converge.partial()) {
             return endStateWithoutDegradation(ANY_STANDBY, FullyReplicated.ALL, Expectation.CHANGING);

@@ -84,7 +84,7 @@ record PeerRemovalEffects(World world) {
             return Optional.of(remaining);
         }
         boolean isMoving = stream.change() == PeerChange.FILLING;
-        return after.choosePeers(members, stream.tags(), members.size() + 1).stream()
+        return after.choosePeers(stream, members, stream.tags(), members.size() + 1).stream()
                 .filter(s -> !members.contains(s))
                 .min(Comparator.naturalOrder())
                 .map(s -> remaining.withAddedPeers(List.of(s), isMoving ? PeerChange.FILLING : PeerChange.REPLACING));
@@ -100,7 +100,7 @@ record PeerRemovalEffects(World world) {
         if (!after.reachableServers().containsAll(members)) {
             return remaining;
         }
-        List<ServerName> chosen = after.choosePeers(members, stream.tags(), stream.replicas());
+        List<ServerName> chosen = after.choosePeers(stream, members, stream.tags(), stream.replicas());
         boolean wasStuck = stream.change() == PeerChange.STUCK || members.isEmpty();
         boolean full = wasStuck ? chosen.size() == stream.replicas() : chosen.containsAll(members);
         StreamGroup now = remaining.withAddedPeers(full ? chosen : List.of(), PeerChange.NONE);

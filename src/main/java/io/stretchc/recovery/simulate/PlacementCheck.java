@@ -133,7 +133,8 @@ final class PlacementCheck extends SafetyCheck {
             return stream;
         }
         var staying = new TreeMap<>(stream.peers());
-        staying.keySet().retainAll(trace.start().choosePeers(staying.keySet(), stream.tags(), stream.replicas()));
+        staying.keySet()
+                .retainAll(trace.start().choosePeers(stream, staying.keySet(), stream.tags(), stream.replicas()));
         return stream.withPeers(staying, stream.leader(), stream.change());
     }
 

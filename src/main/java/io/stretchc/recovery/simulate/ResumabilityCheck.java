@@ -65,13 +65,14 @@ final class ResumabilityCheck extends SafetyCheck {
             var copies = new TreeMap<>(s.peers());
             copies.keySet()
                     .removeIf(n -> world.reachableServers().contains(n)
+                            && world.declared().isInClusterOf(s, n)
                             && Tag.matches(
                                     Objects.requireNonNull(world.nodes().get(n)).tags(), s.tags()));
             List<Replica> held = s.peers().entrySet().stream()
                     .filter(e -> !copies.containsKey(e.getKey()))
                     .map(Map.Entry::getValue)
                     .toList();
-            List<ServerName> first = world.choosePeers(List.of(), s.tags(), held.size());
+            List<ServerName> first = world.choosePeers(s, List.of(), s.tags(), held.size());
             for (int i = 0; i < first.size(); i++) {
                 copies.put(first.get(i), held.get(i));
             }

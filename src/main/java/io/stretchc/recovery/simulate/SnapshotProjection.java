@@ -61,14 +61,15 @@ public final class SnapshotProjection {
     private ClusterSnapshot snapshot(String cluster, Predicate<StreamId> isIncluded) {
         List<ServerState> servers = world.nodes().values().stream()
                 .filter(this::isReachable)
-                .map(n -> toServerState(n, cluster))
+                .map(n -> toServerState(n, world.declared().clusters().getOrDefault(n.name(), cluster)))
                 .toList();
         List<StreamState> streams = world.streams().values().stream()
                 .filter(stream -> isIncluded.test(stream.id()))
                 .filter(stream -> world.meta().leader() != null || hasReachablePeer(stream))
                 .map(stream -> hasReachablePeer(stream) ? toStreamState(stream) : toNameOnlyState(stream))
                 .toList();
-        return new ClusterSnapshot(cluster, DOMAIN, servers, toMetaGroup(), streams, List.of());
+        return new ClusterSnapshot(cluster, DOMAIN, servers, toMetaGroup(), streams, List.of())
+                .withMemberClusters(List.copyOf(world.declared().clusters().values()));
     }
 
     private boolean isReachable(Node node) {
@@ -158,7 +159,7 @@ public final class SnapshotProjection {
         return new StreamState(
                 stream.id().account(),
                 stream.id().name(),
-                new StreamConfig(stream.replicas(), null, stream.tags(), List.of(), "file", "limits", "{}"),
+                new StreamConfig(stream.replicas(), stream.cluster(), stream.tags(), List.of(), "file", "limits", "{}"),
                 members,
                 List.of(),
                 new StreamState.Live(

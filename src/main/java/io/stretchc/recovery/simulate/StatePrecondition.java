@@ -162,6 +162,7 @@ enum StatePrecondition {
     /** Counts unreachable servers too: a placement that only an outage has made too small is the planner's task. */
     private static long countMatchingServers(World start, StreamGroup stream) {
         return start.nodes().values().stream()
+                .filter(node -> start.declared().isInClusterOf(stream, node.name()))
                 .filter(node -> !node.role().votesOnly() && Tag.matches(node.tags(), stream.tags()))
                 .count();
     }

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -135,6 +136,7 @@ record StreamBatch(World start, List<Step> steps, List<Integer> indices, List<Lo
         var key = new ArrayList<Object>(List.of(
                 stream.replicas(),
                 stream.tags(),
+                Optional.ofNullable(stream.cluster()),
                 String.valueOf(stream.leader()),
                 stream.change(),
                 stream.recreated()));

@@ -16,12 +16,14 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The effects of the actions that change one stream. */
 record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reachable) {
@@ -29,18 +31,26 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
         this(world, stream, world.reachableServers());
     }
 
+    /** Returns the effects of a request that creates the stream in this cluster of a super-cluster. */
+    StreamEffects inCluster(@Nullable String cluster) {
+        return new StreamEffects(world, stream.inCluster(cluster), reachable);
+    }
+
     /**
-     * {@code STREAM.UPDATE} with other tags. Without a quorum, it works up to 2.11 and on 2.14.0; 2.15.1 stores the
+     * {@code STREAM.UPDATE} with another placement. Without a quorum, it works up to 2.11 and on 2.14.0; 2.15.1 stores the
      * tags, but does not answer until the dead peers are removed. It never works for a stream without any replica.
      */
-    Outcome move(List<String> wanted) {
+    Outcome move(List<String> wanted, @Nullable String cluster) {
         List<String> tags = Tag.normalizeAll(wanted);
+        StreamGroup placed = stream.inCluster(cluster).withTags(tags);
+        boolean keepsCluster = Objects.equals(placed.cluster(), stream.cluster());
         if (world.meta().leader() == null) {
             return refused(
                     ViolationCause.NO_META_LEADER, "the meta group has no leader, so the update fails (503/10008)");
         }
-        List<ServerName> target = world.choosePeers(stream.peers().keySet(), tags, stream.replicas());
-        boolean isPlaced = tags.equals(stream.tags())
+        List<ServerName> target = world.choosePeers(placed, stream.peers().keySet(), tags, stream.replicas());
+        boolean isPlaced = keepsCluster
+                && tags.equals(stream.tags())
                 && target.size() == stream.replicas()
                 && stream.peers().keySet().containsAll(target)
                 && stream.change() != PeerChange.STUCK;
@@ -49,7 +59,10 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
         }
         boolean hasQuorum = stream.canElectLeader(reachable);
         // An update that changes no tag moves nothing (2.10.27: a peer of unknown name stayed).
-        if (hasQuorum && stream.change() != PeerChange.STUCK && Tag.areEquivalent(tags, stream.tags())) {
+        if (hasQuorum
+                && keepsCluster
+                && stream.change() != PeerChange.STUCK
+                && Tag.areEquivalent(tags, stream.tags())) {
             return new AlreadyDone(world);
         }
         if (!hasQuorum && stream.replicasWithData(reachable).isEmpty()) {
@@ -62,7 +75,7 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
                     ViolationCause.STREAM_STUCK, stream.id() + " is still being reconfigured (400/10124, 400/10226)");
         }
         if (!hasQuorum && ServerFact.UPDATES_NEED_QUORUM.isTrueFor(world.version())) {
-            World stored = world.with(stream.withTags(tags).withPeers(stream.peers(), null, PeerChange.STUCK));
+            World stored = world.with(placed.withPeers(stream.peers(), null, PeerChange.STUCK));
             return new Stuck(
                     stored,
                     ViolationCause.UPDATE_BEFORE_REMOVALS,
@@ -77,7 +90,7 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
         }
         var peers = new TreeMap<>(stream.peers());
         peers.keySet().retainAll(reachable);
-        StreamGroup moving = stream.withTags(tags).withPeers(peers, stream.leader(), PeerChange.FILLING);
+        StreamGroup moving = placed.withPeers(peers, stream.leader(), PeerChange.FILLING);
         return new Done(world.with(moving.withAddedPeers(target, PeerChange.FILLING)));
     }
 
@@ -107,7 +120,7 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
                 .limit(wanted)
                 .forEach(remaining::add);
         while (remaining.size() < wanted) {
-            Optional<ServerName> candidate = world.chooseAdditionalPeer(remaining, null, stream.tags());
+            Optional<ServerName> candidate = world.chooseAdditionalPeer(stream, remaining, null, stream.tags());
             if (candidate.isEmpty()) {
                 return refused(
                         ViolationCause.NO_SUITABLE_PEERS,
@@ -148,7 +161,7 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
         if (remaining.size() >= stream.replicas()) { // a move is in progress; the answer is still 503/10075 (2.12.15)
             return new Done(world.with(stream.withoutPeer(server, PeerChange.FILLING)));
         }
-        Optional<ServerName> added = world.chooseAdditionalPeer(remaining, server, stream.tags());
+        Optional<ServerName> added = world.chooseAdditionalPeer(stream, remaining, server, stream.tags());
         if (added.isEmpty() && !ServerFact.FAILED_REMAP_CHANGES_NOTHING.isTrueFor(world.version())) {
             return new Stuck(
                     world.with(stream.withoutPeer(server, stream.change()).withLeader(null)),
@@ -195,7 +208,8 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
         StreamGroup without = stream.withoutPeer(source, stream.change());
         List<String> tags =
                 Stream.concat(stream.tags().stream(), move.tags().stream()).toList();
-        Optional<ServerName> added = world.chooseAdditionalPeer(without.peers().keySet(), source, tags);
+        Optional<ServerName> added =
+                world.chooseAdditionalPeer(stream, without.peers().keySet(), source, tags);
         if (added.isEmpty()) {
             return refused(
                     ViolationCause.NO_SUITABLE_PEERS,
@@ -220,7 +234,7 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
         }
         var peers = new TreeMap<ServerName, Replica>(stream.peers());
         if (stream.change() == PeerChange.FILLING) {
-            var target = new TreeSet<>(world.choosePeers(peers.keySet(), stream.tags(), stream.replicas()));
+            var target = new TreeSet<>(world.choosePeers(stream, peers.keySet(), stream.tags(), stream.replicas()));
             if (target.size() == stream.replicas()) {
                 peers.keySet().retainAll(target);
                 target.forEach(s -> peers.putIfAbsent(s, Replica.EMPTY));
@@ -266,7 +280,7 @@ record StreamEffects(World world, StreamGroup stream, SortedSet<ServerName> reac
                     "the meta group has no leader, so nothing can be created (503/10008)");
         }
         List<String> tags = Tag.normalizeAll(wanted);
-        List<ServerName> target = world.choosePeers(List.of(), tags, stream.replicas());
+        List<ServerName> target = world.choosePeers(stream, List.of(), tags, stream.replicas());
         if (target.size() < stream.replicas()) {
             return refused(
                     ViolationCause.NO_SUITABLE_PEERS,

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param leader null while it does not accept writes
  * @param recreated whether a plan has deleted and recreated it
  * @param change the change of its peers that is in progress
+ * @param cluster in a super-cluster, the cluster of its replicas; otherwise null
  */
 public record StreamGroup(
         StreamId id,
@@ -29,7 +30,20 @@ public record StreamGroup(
         SortedMap<ServerName, Replica> peers,
         @Nullable ServerName leader,
         boolean recreated,
-        PeerChange change) {
+        PeerChange change,
+        @Nullable String cluster) {
+
+    /** Creates a stream outside a super-cluster. */
+    public StreamGroup(
+            StreamId id,
+            int replicas,
+            List<String> tags,
+            SortedMap<ServerName, Replica> peers,
+            @Nullable ServerName leader,
+            boolean recreated,
+            PeerChange change) {
+        this(id, replicas, tags, peers, leader, recreated, change, null);
+    }
     /**
      * What one peer holds of a stream.
      *
@@ -112,16 +126,23 @@ public record StreamGroup(
     }
 
     StreamGroup withReplicas(int newReplicas) {
-        return new StreamGroup(id, newReplicas, tags, peers, leader, recreated, change);
+        return new StreamGroup(id, newReplicas, tags, peers, leader, recreated, change, cluster);
     }
 
     StreamGroup withPeers(
             SortedMap<ServerName, Replica> newPeers, @Nullable ServerName newLeader, PeerChange newChange) {
-        return new StreamGroup(id, replicas, tags, newPeers, newLeader, recreated, newChange);
+        return new StreamGroup(id, replicas, tags, newPeers, newLeader, recreated, newChange, cluster);
     }
 
     StreamGroup withTags(List<String> newTags) {
-        return new StreamGroup(id, replicas, newTags, peers, leader, recreated, change);
+        return new StreamGroup(id, replicas, newTags, peers, leader, recreated, change, cluster);
+    }
+
+    /** Returns the stream with another cluster in its placement; unchanged for null. */
+    StreamGroup inCluster(@Nullable String newCluster) {
+        return newCluster == null
+                ? this
+                : new StreamGroup(id, replicas, tags, peers, leader, recreated, change, newCluster);
     }
 
     StreamGroup withLeader(@Nullable ServerName newLeader) {
@@ -150,6 +171,7 @@ public record StreamGroup(
 
     StreamGroup recreatedOn(
             List<String> newTags, SortedMap<ServerName, Replica> members, @Nullable ServerName newLeader) {
-        return new StreamGroup(id, replicas, newTags, members, newLeader, /* recreated= */ true, PeerChange.NONE);
+        return new StreamGroup(
+                id, replicas, newTags, members, newLeader, /* recreated= */ true, PeerChange.NONE, cluster);
     }
 }

@@ -74,7 +74,10 @@ public record World(
                     }
                 });
         var declaration = new Declaration(
-                Tag.normalize(cluster.uniqueTag().prefix()), new TreeSet<>(nodes.keySet()), topology.source());
+                Tag.normalize(cluster.uniqueTag().prefix()),
+                new TreeSet<>(nodes.keySet()),
+                topology.source(),
+                Declaration.clustersOf(topology));
         var meta = new Meta(peers, peers.size(), peers, new TreeMap<>(), /* wasRescued= */ false, null);
         return new World(
                 declaration,
@@ -156,33 +159,39 @@ public record World(
     }
 
     /**
-     * Chooses peers for a stream as nats-server does: peers of the meta group that have every tag and differ in the
+     * Chooses peers for a stream as nats-server does: peers of the meta group in its cluster that have every tag and differ in the
      * unique tag. A real server stays a candidate for 150 s and more after a SIGKILL (2.10.27, 2.15.1), but plans wait
      * for what they place, so here only running servers are candidates.
      *
      * @param members the current peers of the stream, which stay if they match
      * @return as many servers as wanted, or fewer if no more match
      */
-    List<ServerName> choosePeers(Collection<ServerName> members, List<String> tags, int wanted) {
-        List<ServerName> remaining =
-                candidates(reachableServers().stream().filter(members::contains).toList(), List.of(), tags);
-        return Stream.concat(remaining.stream(), candidates(reachableServers(), remaining, tags).stream())
+    List<ServerName> choosePeers(StreamGroup stream, Collection<ServerName> members, List<String> tags, int wanted) {
+        List<ServerName> remaining = candidates(
+                stream, reachableServers().stream().filter(members::contains).toList(), List.of(), tags);
+        return Stream.concat(remaining.stream(), candidates(stream, reachableServers(), remaining, tags).stream())
                 .limit(wanted)
                 .toList();
     }
 
     /** Chooses one more peer for a stream, other than the remaining ones and the one that leaves. */
     Optional<ServerName> chooseAdditionalPeer(
-            Collection<ServerName> remaining, @Nullable ServerName leaving, List<String> tags) {
+            StreamGroup stream, Collection<ServerName> remaining, @Nullable ServerName leaving, List<String> tags) {
         List<ServerName> others =
                 reachableServers().stream().filter(n -> !n.equals(leaving)).toList();
-        return candidates(others, remaining, tags).stream().findFirst();
+        return candidates(stream, others, remaining, tags).stream().findFirst();
     }
 
     private List<ServerName> candidates(
-            Collection<ServerName> servers, Collection<ServerName> remaining, List<String> tags) {
+            StreamGroup stream, Collection<ServerName> servers, Collection<ServerName> remaining, List<String> tags) {
         return Tag.findCandidates(
-                servers.stream().filter(n -> meta.peers().contains(n)).toList(), remaining, tags, uniquePrefix(), n -> {
+                servers.stream()
+                        .filter(n -> meta.peers().contains(n) && declared.isInClusterOf(stream, n))
+                        .toList(),
+                remaining,
+                tags,
+                uniquePrefix(),
+                n -> {
                     Node node = nodes.get(n);
                     return node == null ? List.of() : node.tags();
                 });

@@ -42,6 +42,7 @@ final class WorldReader {
     private List<Node> unreachablePeers = List.of();
 
     private final TreeMap<ServerName, Node> nodes = new TreeMap<>();
+    private final TreeMap<ServerName, String> clusters = new TreeMap<>();
 
     WorldReader(ClusterSnapshot snapshot, ResolvedTopology topology) {
         this.snapshot = new ConnectedClusters(topology, snapshot).ownSnapshot().withMemberNames(topology.everyName());
@@ -54,6 +55,10 @@ final class WorldReader {
     }
 
     World read() {
+        clusters.putAll(Declaration.clustersOf(topology));
+        if (!snapshot.memberClusters().isEmpty()) {
+            snapshot.ownClusterServers().forEach(server -> clusters.put(server.name(), server.cluster()));
+        }
         var reserves = new ArrayList<>(
                 topology.backbone().standbys().stream().map(this::stoppedNode).toList());
         topology.backbone().voters().forEach(s -> nodes.put(s.name(), stoppedNode(s)));
@@ -93,7 +98,10 @@ final class WorldReader {
         snapshot.connectedClusterVoters().forEach(s -> declaredServers.add(s.name()));
         return new World(
                 new Declaration(
-                        Tag.normalize(topology.backbone().uniqueTag().prefix()), declaredServers, topology.source()),
+                        Tag.normalize(topology.backbone().uniqueTag().prefix()),
+                        declaredServers,
+                        topology.source(),
+                        clusters),
                 nodes,
                 reserves,
                 meta,
@@ -175,16 +183,18 @@ final class WorldReader {
         for (StreamSpec spec : declared.findPossiblyLost(snapshot)) {
             var id = StreamId.of(spec);
             List<String> tags = declared.placementTags(spec);
+            String cluster = clusters.isEmpty() ? null : topology.findClusterFor(spec);
             streams.putIfAbsent(
                     id,
                     new StreamGroup(
                             id,
                             spec.replicas(),
                             tags,
-                            guessPeers(tags, spec.replicas()),
+                            guessPeers(tags, cluster, spec.replicas()),
                             null,
                             /* recreated= */ false,
-                            PeerChange.NONE));
+                            PeerChange.NONE,
+                            cluster));
         }
     }
 
@@ -192,12 +202,14 @@ final class WorldReader {
      * Guesses the peers of a stream without a reachable replica: unreachable servers, those with its tags first.
      * Arbiters and stand-ins never host a stream.
      */
-    private SortedMap<ServerName, StreamGroup.Replica> guessPeers(List<String> tags, int replicas) {
+    private SortedMap<ServerName, StreamGroup.Replica> guessPeers(
+            List<String> tags, @Nullable String cluster, int replicas) {
         // An unreachable arbiter is known only by its name, so its node has the role of a server.
         var arbiters = ServerModel.names(topology.backbone().standbys(Role.ARBITER));
         var peers = new TreeMap<ServerName, StreamGroup.Replica>();
         unreachablePeers.stream()
                 .filter(node -> !node.role().votesOnly() && !arbiters.contains(node.name()))
+                .filter(node -> cluster == null || cluster.equals(clusters.get(node.name())))
                 .sorted(Comparator.comparing(n -> !n.tags().containsAll(tags)))
                 .limit(replicas)
                 .forEach(n -> peers.put(n.name(), StreamGroup.Replica.UNKNOWN));
@@ -226,17 +238,23 @@ final class WorldReader {
         int replicas = isConfigUnknown
                 ? spec.map(StreamSpec::replicas).orElse(peers.size())
                 : stream.config().replicas();
+        String cluster = clusters.isEmpty()
+                ? null
+                : snapshot.clusterOf(stream)
+                        .or(() -> spec.map(topology::findClusterFor))
+                        .orElse(null);
         if (stream.live().unassigned()) {
-            peers.putAll(guessPeers(tags, Math.max(0, replicas - peers.size())));
+            peers.putAll(guessPeers(tags, cluster, Math.max(0, replicas - peers.size())));
         }
         return new StreamGroup(
                 StreamId.of(stream),
                 replicas,
                 tags,
-                peers.isEmpty() ? guessPeers(tags, replicas) : peers,
+                peers.isEmpty() ? guessPeers(tags, cluster, replicas) : peers,
                 stream.live().leader(),
                 /* recreated= */ false,
-                peers.size() > replicas ? PeerChange.FILLING : PeerChange.NONE); // a move is under way
+                peers.size() > replicas ? PeerChange.FILLING : PeerChange.NONE, // a move is under way
+                cluster);
     }
 
     /** A world has no write errors. Plans restart such a server before they rely on its replica, which then catches up. */

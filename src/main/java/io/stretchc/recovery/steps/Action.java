@@ -141,6 +141,11 @@ public sealed interface Action permits ClusterAction, HostAction, Action.OnServe
         return Optional.empty();
     }
 
+    /** Returns the cluster of a super-cluster to which the action moves a stream, or in which it creates one. */
+    default Optional<String> destinationCluster() {
+        return Optional.empty();
+    }
+
     /** Returns whether the action only waits for the replicas of its stream to be current. */
     default boolean awaitsReplication() {
         return is(Trait.WAITS) && awaitedReplicas() > 0;

@@ -7,6 +7,8 @@ import io.stretchc.language.topology.SiteName;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Joins names for titles and sentences, without escaping them. */
 public final class NameLists {
@@ -36,6 +38,20 @@ public final class NameLists {
     /** Names the placement that has these tags. */
     static String describePlacement(Collection<String> tags) {
         return tags.isEmpty() ? "any server" : "placement " + String.join(", ", tags);
+    }
+
+    /** Names the placement that has these tags, in a cluster of a super-cluster if that is not null. */
+    static String describePlacement(Collection<String> tags, @Nullable String cluster) {
+        if (cluster == null) {
+            return describePlacement(tags);
+        }
+        return (tags.isEmpty() ? "" : describePlacement(tags) + " in ") + "cluster " + cluster;
+    }
+
+    /** Lists the parts of a placement: its cluster, unless that is null, and its tags. */
+    public static String joinPlacement(List<String> tags, @Nullable String cluster) {
+        return joinOrNone(Stream.concat(Stream.ofNullable(cluster).map(name -> "cluster " + name), tags.stream())
+                .toList());
     }
 
     /** Joins values with commas; an empty list is {@code (none)}. */

@@ -3,6 +3,7 @@ package io.stretchc.recovery.steps;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.compile.StreamSettingChange;
+import io.stretchc.language.topology.Tag;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.steps.StreamAction.EditStream;
 import io.stretchc.recovery.steps.StreamCondition.StreamScaled;
@@ -121,10 +122,19 @@ public final class RecordedValues {
                         "in stream `%s`, `replicas` is `%s`, but the plan expects `%s`",
                         path, stream.config().replicas(), old.replicas())));
         findContradictedPrecondition(StreamTagged.class, steps, snapshot)
-                .ifPresent(old -> conflicts.add(Messages.format(
-                        "in stream `%s`, `placement.tags` is %s, but the plan expects %s",
-                        path, stream.config().placementTags(), old.tags())));
+                .ifPresent(old -> conflicts.add(describeOtherPlacement(stream, old)));
         return conflicts;
+    }
+
+    private static String describeOtherPlacement(StreamState stream, StreamTagged expected) {
+        String path = StreamId.of(stream).path();
+        if (Tag.areEquivalent(stream.config().placementTags(), expected.tags())) {
+            return Messages.format(
+                    "stream `%s` is no longer in cluster `%s`", path, String.valueOf(expected.cluster()));
+        }
+        return Messages.format(
+                "in stream `%s`, `placement.tags` is %s, but the plan expects %s",
+                path, stream.config().placementTags(), expected.tags());
     }
 
     /** Returns the first precondition of a kind, if no precondition or postcondition of that kind holds. */

@@ -69,11 +69,30 @@ public sealed interface StreamAction extends Action
         return Phase.MOVE;
     }
 
-    /** Changes only the placement tags of a stream ({@code STREAM.UPDATE}). */
+    /**
+     * Changes only the placement of a stream ({@code STREAM.UPDATE}).
+     *
+     * @param cluster in a super-cluster, the cluster of its replicas; otherwise null. Without one, nats-server would
+     *     prefer the cluster that the request comes from
+     */
     @JsonTypeName("move_stream")
     record MoveStream(
             StreamId stream,
-            @JsonProperty("tags") @Stored(mayBeEmpty = true) List<String> tags) implements StreamAction {
+            @JsonProperty("tags") @Stored(mayBeEmpty = true) List<String> tags,
+
+            @JsonProperty("cluster") @Stored(optional = true) @Nullable
+            String cluster)
+            implements StreamAction {
+        /** Creates the action outside a super-cluster. */
+        public MoveStream(StreamId stream, List<String> tags) {
+            this(stream, tags, null);
+        }
+
+        @Override
+        public Optional<String> destinationCluster() {
+            return Optional.ofNullable(cluster);
+        }
+
         @Override
         public Optional<List<String>> destinationTags() {
             return Optional.of(tags);
@@ -81,7 +100,7 @@ public sealed interface StreamAction extends Action
 
         @Override
         public String title() {
-            return "Move " + stream.title() + " to " + NameLists.describePlacement(tags);
+            return "Move " + stream.title() + " to " + NameLists.describePlacement(tags, cluster);
         }
 
         @Override
@@ -106,7 +125,7 @@ public sealed interface StreamAction extends Action
 
         @Override
         public Object equivalenceKey() {
-            return List.of(MoveStream.class, tags);
+            return List.of(MoveStream.class, tags, destinationCluster());
         }
 
         @Override
@@ -169,11 +188,24 @@ public sealed interface StreamAction extends Action
     record CreateStream(
             StreamId stream,
             @JsonProperty("replicas") int replicas,
-            @JsonProperty("tags") @Stored(mayBeEmpty = true) List<String> tags)
+            @JsonProperty("tags") @Stored(mayBeEmpty = true) List<String> tags,
+
+            @JsonProperty("cluster") @Stored(optional = true) @Nullable
+            String cluster)
             implements StreamAction {
+        /** Creates the action outside a super-cluster. */
+        public CreateStream(StreamId stream, int replicas, List<String> tags) {
+            this(stream, replicas, tags, null);
+        }
+
+        @Override
+        public Optional<String> destinationCluster() {
+            return Optional.ofNullable(cluster);
+        }
+
         @Override
         public String title() {
-            return "Create " + stream.title() + " on " + NameLists.describePlacement(tags);
+            return "Create " + stream.title() + " on " + NameLists.describePlacement(tags, cluster);
         }
 
         @Override
@@ -198,7 +230,7 @@ public sealed interface StreamAction extends Action
 
         @Override
         public Object equivalenceKey() {
-            return List.of(CreateStream.class, replicas, tags);
+            return List.of(CreateStream.class, replicas, tags, destinationCluster());
         }
 
         @Override
@@ -369,10 +401,24 @@ public sealed interface StreamAction extends Action
     @JsonTypeName("recreate_stream")
     record RecreateStream(
             StreamId stream,
-            @JsonProperty("tags") @Stored(mayBeEmpty = true) List<String> tags) implements StreamAction {
+            @JsonProperty("tags") @Stored(mayBeEmpty = true) List<String> tags,
+
+            @JsonProperty("cluster") @Stored(optional = true) @Nullable
+            String cluster)
+            implements StreamAction {
+        /** Creates the action outside a super-cluster. */
+        public RecreateStream(StreamId stream, List<String> tags) {
+            this(stream, tags, null);
+        }
+
+        @Override
+        public Optional<String> destinationCluster() {
+            return Optional.ofNullable(cluster);
+        }
+
         @Override
         public String title() {
-            return "Recreate " + stream.title() + " EMPTY on " + NameLists.describePlacement(tags);
+            return "Recreate " + stream.title() + " EMPTY on " + NameLists.describePlacement(tags, cluster);
         }
 
         @Override
@@ -398,7 +444,7 @@ public sealed interface StreamAction extends Action
 
         @Override
         public Object equivalenceKey() {
-            return List.of(RecreateStream.class, tags);
+            return List.of(RecreateStream.class, tags, destinationCluster());
         }
 
         @Override
@@ -423,13 +469,26 @@ public sealed interface StreamAction extends Action
             StreamId stream,
             @JsonProperty("replicas") int replicas,
             @JsonProperty("tags") @Stored(mayBeEmpty = true) List<String> tags,
-            @JsonProperty("backup") Backup backup)
+            @JsonProperty("backup") Backup backup,
+
+            @JsonProperty("cluster") @Stored(optional = true) @Nullable
+            String cluster)
             implements StreamAction {
+        /** Creates the action outside a super-cluster. */
+        public RestoreStream(StreamId stream, int replicas, List<String> tags, Backup backup) {
+            this(stream, replicas, tags, backup, null);
+        }
+
+        @Override
+        public Optional<String> destinationCluster() {
+            return Optional.ofNullable(cluster);
+        }
+
         @Override
         public String title() {
             String taken = backup.takenAt().isEmpty() ? "" : " (taken " + backup.takenAt() + ")";
             return "Restore " + stream.title() + " from backup " + backup.path() + taken + " to "
-                    + NameLists.describePlacement(tags);
+                    + NameLists.describePlacement(tags, cluster);
         }
 
         @Override
@@ -461,7 +520,7 @@ public sealed interface StreamAction extends Action
         /** Every stream has a backup of its own, and only its last sequence affects the simulation. */
         @Override
         public Object equivalenceKey() {
-            return List.of(RestoreStream.class, replicas, tags, backup.lastSequence());
+            return List.of(RestoreStream.class, replicas, tags, destinationCluster(), backup.lastSequence());
         }
 
         @Override

@@ -162,10 +162,20 @@ public sealed interface StreamCondition extends Condition
     @JsonTypeName("stream_tagged")
     record StreamTagged(
             StreamId stream,
-            @JsonProperty("tags") @Stored(mayBeEmpty = true) List<String> tags) implements StreamCondition {
+            @JsonProperty("tags") @Stored(mayBeEmpty = true) List<String> tags,
+
+            @JsonProperty("cluster") @Stored(optional = true) @Nullable
+            String cluster)
+            implements StreamCondition {
+        /** Creates the condition for any cluster. */
+        public StreamTagged(StreamId stream, List<String> tags) {
+            this(stream, tags, null);
+        }
+
         @Override
         public boolean isSatisfiedBy(ClusterSnapshot snapshot, StreamState state) {
-            return Tag.areEquivalent(state.config().placementTags(), tags);
+            return Tag.areEquivalent(state.config().placementTags(), tags)
+                    && (cluster == null || snapshot.clusterOf(state).equals(Optional.of(cluster)));
         }
 
         @Override
@@ -177,7 +187,8 @@ public sealed interface StreamCondition extends Condition
 
         @Override
         public String describe() {
-            return Messages.format("stream `%s` has the placement tags %s", stream.path(), tags);
+            return Messages.format("stream `%s` has the placement tags %s", stream.path(), tags)
+                    + (cluster == null ? "" : " in cluster " + Messages.quote(cluster));
         }
 
         @Override
@@ -187,7 +198,7 @@ public sealed interface StreamCondition extends Condition
 
         @Override
         public Object equivalenceKey(LongUnaryOperator rank) {
-            return List.of(StreamTagged.class, tags);
+            return List.of(StreamTagged.class, tags, Optional.ofNullable(cluster));
         }
     }
 

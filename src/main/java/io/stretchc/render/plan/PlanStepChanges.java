@@ -244,8 +244,8 @@ record PlanStepChanges(Plan plan, Step step) implements Action.Visitor<List<Plan
     @Override
     public List<PlanChange> moveStream(MoveStream action) {
         String detail = Optional.ofNullable(step.previousValue())
-                .map(old -> transition("placement", old, NameLists.joinOrNone(action.tags())))
-                .orElse("set placement to " + NameLists.joinOrNone(action.tags()));
+                .map(old -> transition("placement", old, NameLists.joinPlacement(action.tags(), action.cluster())))
+                .orElse("set placement to " + NameLists.joinPlacement(action.tags(), action.cluster()));
         return change(Kind.CHANGE, subject(action.stream()), detail);
     }
 
@@ -262,7 +262,8 @@ record PlanStepChanges(Plan plan, Step step) implements Action.Visitor<List<Plan
         return change(
                 Kind.ADD,
                 subject(action.stream()),
-                "replicas: " + action.replicas() + ", placement: " + NameLists.joinOrNone(action.tags()));
+                "replicas: " + action.replicas() + ", placement: "
+                        + NameLists.joinPlacement(action.tags(), action.cluster()));
     }
 
     /** Plans of earlier versions record only the names of the settings. */
@@ -284,7 +285,7 @@ record PlanStepChanges(Plan plan, Step step) implements Action.Visitor<List<Plan
         return change(
                 Kind.REPLACE,
                 subject(action.stream()),
-                "recreate EMPTY, placement: " + NameLists.joinOrNone(action.tags()));
+                "recreate EMPTY, placement: " + NameLists.joinPlacement(action.tags(), action.cluster()));
     }
 
     @Override
@@ -293,7 +294,7 @@ record PlanStepChanges(Plan plan, Step step) implements Action.Visitor<List<Plan
                 Kind.REPLACE,
                 subject(action.stream()),
                 "restore from backup " + action.backup().path() + ", placement: "
-                        + NameLists.joinOrNone(action.tags()));
+                        + NameLists.joinPlacement(action.tags(), action.cluster()));
     }
 
     @Override

@@ -143,7 +143,10 @@ public record ShellChecks(Plan plan, ShellContexts contexts) implements Conditio
     @Override
     public ShellCheck streamTagged(StreamCondition.StreamTagged condition) {
         String tags = condition.tags().stream().map(ShellText::toServerJson).collect(Collectors.joining(","));
-        return automatic("placed " + ShellWord.quote(tags) + " " + accountAndStream(condition));
+        String test = "placed " + ShellWord.quote(tags) + " " + accountAndStream(condition);
+        return condition.cluster() == null
+                ? automatic(test)
+                : ShellCheck.partial(test, "`nats stream info` shows the cluster", "false");
     }
 
     @Override

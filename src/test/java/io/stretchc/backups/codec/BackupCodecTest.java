@@ -84,7 +84,7 @@ final class BackupCodecTest {
                     "last_seq": 5
                   }
                 }""");
-        assertThat(file.restoreRequest(List.of("dc:2"), 3))
+        assertThat(file.restoreRequest(List.of("dc:2"), null, 3))
                 .contains("\"placement\":{\"tags\":[\"dc:2\"]},\"num_replicas\":3")
                 .contains("\"state\":{\"messages\":2,\"last_seq\":5}");
     }

@@ -315,7 +315,7 @@ public abstract class AbstractScenarioPlanner {
 
     /** Moves the leader of a stream that the plan creates with these tags to its preferred site. Any peer may lead it. */
     protected final void moveLeaderToPreferredSite(StreamSpec created, List<String> tags) {
-        List<ServerName> possiblePeers = placements.candidates(tags);
+        List<ServerName> possiblePeers = placements.forStream(created).candidates(tags);
         moveLeaderIfPossible(
                 StreamId.of(created),
                 placements.inPreferredSite(created, possiblePeers),
@@ -354,11 +354,13 @@ public abstract class AbstractScenarioPlanner {
         ProjectedState projected = steps.projected();
         List<String> tags = projected.effectiveTags(stream);
         if (projected.hasNewPlacement(stream)) {
-            return placements.candidates(tags);
+            return placements.forStream(stream).candidates(tags);
         }
         List<ServerName> stayingPeers =
                 placements.filterHosts(Lists.without(stream.peers(), projected.removedPeers(stream)));
-        return Lists.concat(placements.candidates(tags), placements.peersOutside(stayingPeers, tags));
+        return Lists.concat(
+                placements.forStream(stream).candidates(tags),
+                placements.forStream(stream).peersOutside(stayingPeers, tags));
     }
 
     /** The step is needed only if a peer may be outside the preferred site, and safe only if one must be inside it. */

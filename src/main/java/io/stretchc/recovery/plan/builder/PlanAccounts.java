@@ -33,7 +33,7 @@ record PlanAccounts(PlanningContext context, PlanFindings findings) {
         var commands = new ArrayList<String>();
         List<String> tags = placements.findHomeTags(stream).orElse(stream.tags());
         int replicas = placements.preferredReplicas(stream);
-        if (!placements.canHold(tags, replicas)
+        if (!placements.forStream(stream).canHold(tags, replicas)
                 && !(context.absentServers().isEmpty()
                         && context.runningStandIns().isEmpty())) {
             return; // Its servers come back with the failback.

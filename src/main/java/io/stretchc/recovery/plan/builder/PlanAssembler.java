@@ -46,6 +46,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -328,11 +329,11 @@ final class PlanAssembler {
         List<ServerName> staying = projected.isScaled(stream)
                 ? List.of()
                 : Lists.without(
-                        Lists.without(peers, finalPlacements.peersOutside(peers, tags)),
+                        Lists.without(peers, finalPlacements.forStream(stream).peersOutside(peers, tags)),
                         projected.removedPeers(stream));
         int sitesBefore = spread.countSites(peers);
         int sitesAfter = spread.countSitesInWorstCase(
-                staying, finalPlacements.candidates(tags, staying), replicas - staying.size());
+                staying, finalPlacements.forStream(stream).candidates(tags, staying), replicas - staying.size());
         if (sitesAfter < sitesBefore) {
             return Optional.of(LossReport.forFewerSites(stream, replicas, sitesBefore, sitesAfter));
         }
@@ -352,6 +353,7 @@ final class PlanAssembler {
 
         describeDerivedStandbys().ifPresent(warnings::add);
         describeTransferVolume().ifPresent(warnings::add);
+        warnings.addAll(describeGatewayTransfers());
 
         return List.copyOf(warnings);
     }
@@ -381,6 +383,27 @@ final class PlanAssembler {
                 .map(Step::action)
                 .anyMatch(action ->
                         action.role() == standby.role() && standby.name().equals(action.startedServer()));
+    }
+
+    /** Returns one warning for each pair of clusters between which streams move. */
+    private List<PlanWarning> describeGatewayTransfers() {
+        record Link(String from, String to) {}
+        var streamsByLink = new LinkedHashMap<Link, List<StreamAssessment>>();
+        context.streams(stream -> stream.changesCluster() && projected.hasNewPlacement(stream))
+                .forEach(stream -> streamsByLink
+                        .computeIfAbsent(
+                                new Link(String.valueOf(stream.cluster()), String.valueOf(stream.targetCluster())),
+                                link -> new ArrayList<>())
+                        .add(stream));
+        var warnings = new ArrayList<PlanWarning>();
+        streamsByLink.forEach((link, streams) -> warnings.add(new PlacementWarning.GatewayTransfer(
+                streams.stream().map(StreamAssessment::id).toList(),
+                link.from(),
+                link.to(),
+                streams.stream()
+                        .mapToLong(stream -> Math.min(stream.replicas(), projected.replicas(stream)) * stream.bytes())
+                        .sum())));
+        return warnings;
     }
 
     private Optional<PlanWarning> describeTransferVolume() {

@@ -107,6 +107,11 @@ public final class ProjectedState {
         return changesOf(stream.id()).effectiveTags != null;
     }
 
+    /** Returns whether the plan moves the stream to another cluster, and no step has done so yet. */
+    boolean isYetToChangeCluster(StreamAssessment stream) {
+        return stream.changesCluster() && changesOf(stream.id()).configuredTags == null;
+    }
+
     /** Returns whether a step waits for a move that had begun before the plan. */
     boolean finishesEarlierMove(StreamAssessment stream) {
         return changesOf(stream.id()).finishesEarlierMove;
@@ -146,7 +151,7 @@ public final class ProjectedState {
     void recordMove(StreamAssessment stream, List<String> tags) {
         StreamChanges changes = involve(stream);
         changes.configuredTags = tags;
-        if (!tags.isEmpty()) {
+        if (!tags.isEmpty() || stream.targetCluster() != null) {
             changes.effectiveTags = tags;
         }
         placementChanges.add(new Move(stream, tags));

@@ -74,9 +74,11 @@ final class QuorumSpreader {
         if (streams.isEmpty() || !canMoveReplicas()) {
             return;
         }
-        SiteQuorums quorums = createRule();
+        var quorumsByCluster = new HashMap<Optional<String>, SiteQuorums>();
         var capacity = new MoveCapacity(context, placements);
         for (StreamAssessment stream : streams) {
+            SiteQuorums quorums = quorumsByCluster.computeIfAbsent(
+                    Optional.ofNullable(stream.targetCluster()), cluster -> createRule(placements.forStream(stream)));
             boolean isWanted = quorums.canSpread(projected.configuredTags(stream), projected.replicas(stream));
             if (!isWanted || !isMovable(stream) || !handled.add(stream.id())) {
                 continue;
@@ -91,7 +93,7 @@ final class QuorumSpreader {
 
     /** Spreads a stream that an earlier step creates with these tags. */
     void spreadNew(StreamSpec created, List<String> tags) {
-        SiteQuorums quorums = createRule();
+        SiteQuorums quorums = createRule(placements.forStream(created));
         if (canMoveReplicas() && quorums.canSpread(tags, created.replicas())) {
             findConditionalMoves(StreamId.of(created), created.replicas(), tags, List.of(), quorums, host -> true)
                     .forEach(move -> builder.streams().addMoveOfNewReplica(created, move, CONDITIONAL_REASON));
@@ -121,10 +123,11 @@ final class QuorumSpreader {
     }
 
     /** Servers that are no final hosts, such as drained ones, can keep a replica but get none. */
-    private SiteQuorums createRule() {
+    private SiteQuorums createRule(PlacementSearch cluster) {
         var tags = new TreeMap<ServerName, List<String>>();
         projected.hostTags().forEach((server, own) -> tags.put(server, Lists.concat(own, List.of(Tag.NO_STREAMS))));
         placements.hosts().forEach(host -> tags.put(host, placements.tagsOf(host)));
+        tags.keySet().removeIf(server -> !cluster.covers(server));
         return spread.quorumsAmong(tags);
     }
 
@@ -169,7 +172,10 @@ final class QuorumSpreader {
                 quorums.inSite(stream.peers(), spread.siteOf(found.get(0).source()));
         // With a choice, apply keeps the leaders and the complete replicas.
         boolean isAnySourceFine = !quorums.sharesUniqueTagsAcrossSites(tags)
-                && placements.possibleNewPeers(tags, List.of()).containsAll(crowded);
+                && placements
+                        .forStream(stream)
+                        .possibleNewPeers(tags, List.of())
+                        .containsAll(crowded);
         var sites = new TreeSet<>(spread.groupBySite(stream.peers()).keySet());
         int remaining = crowded.size();
         for (SiteQuorums.Move move : found) {
@@ -192,7 +198,7 @@ final class QuorumSpreader {
     private Optional<List<String>> findDestinationTags(
             StreamAssessment stream, ServerName host, SiteQuorums quorums, MoveCapacity capacity) {
         List<String> tags = projected.configuredTags(stream);
-        List<ServerName> matching = placements.possibleNewPeers(tags, List.of());
+        List<ServerName> matching = placements.forStream(stream).possibleNewPeers(tags, List.of());
         if (!matching.contains(host) || !capacity.hasRoom(stream, host)) {
             return Optional.empty();
         }
@@ -248,7 +254,9 @@ final class QuorumSpreader {
             SiteQuorums quorums,
             Predicate<ServerName> hasRoom) {
         int limit = SiteQuorums.limitPerSite(replicas);
-        List<ServerName> matching = placements.possibleNewPeers(tags, List.of());
+        List<ServerName> matching = placements.possibleNewPeers(tags, List.of()).stream()
+                .filter(host -> quorums.serverTags().containsKey(host))
+                .toList();
         SortedMap<String, List<ServerName>> possiblePeers =
                 spread.groupBySite(new TreeSet<>(Lists.concat(matching, formerPeers)));
         List<String> largeSites = possiblePeers.keySet().stream()

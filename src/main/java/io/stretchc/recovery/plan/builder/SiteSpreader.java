@@ -101,7 +101,7 @@ public final class SiteSpreader {
         }
         List<ServerName> possiblePeers = projected.keepsPeers(stream) && knownSites.isPresent()
                 ? stream.peers()
-                : placements.possibleNewPeers(projected.effectiveTags(stream), List.of());
+                : placements.forStream(stream).possibleNewPeers(projected.effectiveTags(stream), List.of());
         spread.groupBySite(possiblePeers).forEach((site, servers) -> {
             if (servers.size() >= replicas
                     && knownSites.map(sites -> sites.contains(site)).orElse(true)) {
@@ -113,7 +113,9 @@ public final class SiteSpreader {
     private void moveOneOutOf(String site, List<ServerName> servers, StreamAssessment stream) {
         List<String> tags = projected.configuredTags(stream);
         List<String> otherSites = Lists.without(
-                spread.groupBySite(placements.possibleNewPeers(tags, servers)).keySet(), List.of(site));
+                spread.groupBySite(placements.forStream(stream).possibleNewPeers(tags, servers))
+                        .keySet(),
+                List.of(site));
         if (otherSites.isEmpty()) {
             return; // The placement asks for one site.
         }
@@ -145,15 +147,15 @@ public final class SiteSpreader {
 
     private Optional<Destination> findDestination(StreamAssessment stream, String site, List<ServerName> stayingPeers) {
         List<String> tags = projected.configuredTags(stream);
-        List<ServerName> possible = placements.possibleNewPeers(tags, stayingPeers);
+        List<ServerName> possible = placements.forStream(stream).possibleNewPeers(tags, stayingPeers);
         List<ServerName> inSite = spread.groupBySite(possible).getOrDefault(site, List.of());
         if (inSite.isEmpty()) {
             return Optional.empty();
         }
         List<ServerName> elsewhere = Lists.without(
-                placements.possibleNewPeers(tags, List.of()),
+                placements.forStream(stream).possibleNewPeers(tags, List.of()),
                 spread.groupBySite(placements.hosts()).getOrDefault(site, List.of()));
-        List<ServerName> distinct = placements.candidates(tags, stayingPeers).stream()
+        List<ServerName> distinct = placements.forStream(stream).candidates(tags, stayingPeers).stream()
                 .filter(inSite::contains)
                 .toList();
         return placements.findSelectingTags(inSite, elsewhere).map(selecting -> new Destination(distinct, selecting));

@@ -56,7 +56,7 @@ public final class StreamMoves {
      */
     public void moveToGoal(StreamAssessment stream, Goal goal) {
         List<ServerName> stayingHolders = Lists.without(placements.filterHosts(stream.holders()), goal.peersToLeave());
-        if (!Tag.areEquivalent(stream.tags(), goal.tags())) {
+        if (stream.changesCluster() || !Tag.areEquivalent(stream.tags(), goal.tags())) {
             scaleDownIfNeeded(stream, goal.replicas(), stayingHolders);
             moveHome(stream, goal.tags(), goal.reason());
             scaleUpIfNeeded(stream, goal.replicas());
@@ -91,9 +91,9 @@ public final class StreamMoves {
         scale(stream, replicas, "The stream is declared with fewer replicas.");
     }
 
-    /** Moves a stream to its home. If the home has no tags, the stream is first spread over the sites. */
+    /** Moves a stream to its home. If that has neither tags nor a cluster, the stream is first spread over the sites. */
     private void moveHome(StreamAssessment stream, List<String> homeTags, String reason) {
-        if (homeTags.isEmpty() && !projected.hasNewPlacement(stream)) {
+        if (homeTags.isEmpty() && stream.targetCluster() == null && !projected.hasNewPlacement(stream)) {
             String spreadReason =
                     "Removing a placement does not move replicas, so the stream first moves to a placement"
                             + " that spans the sites.";
@@ -105,12 +105,15 @@ public final class StreamMoves {
     /** Moves a stream that has a quorum to the servers with these tags. */
     public void move(StreamAssessment stream, List<String> tags, String reason) {
         List<ServerName> possiblePeers = projected.hasNewPlacement(stream)
-                ? placements.candidates(projected.effectiveTags(stream))
+                ? placements.forStream(stream).candidates(projected.effectiveTags(stream))
                 : stream.peers();
-        String change = steps.describeChange(
-                "placement.tags", String.join(", ", projected.configuredTags(stream)), String.join(", ", tags));
+        String change = projected.isYetToChangeCluster(stream)
+                ? steps.describeChange(
+                        "placement.cluster", String.valueOf(stream.cluster()), String.valueOf(stream.targetCluster()))
+                : steps.describeChange(
+                        "placement.tags", String.join(", ", projected.configuredTags(stream)), String.join(", ", tags));
         steps.move(stream, tags).addWithReason(reason + change);
-        steps.awaitReplication(stream, placements.peersOutside(possiblePeers, tags))
+        steps.awaitReplication(stream, placements.forStream(stream).peersOutside(possiblePeers, tags))
                 .addWithReason(AWAIT_REASON);
     }
 
@@ -166,7 +169,7 @@ public final class StreamMoves {
      * the stream temporarily gets more replicas.
      */
     public void resumeStalledSingleReplica(StreamAssessment stream) {
-        int candidates = placements.candidates(stream.tags()).size();
+        int candidates = placements.forStream(stream).candidates(stream.tags()).size();
         if (candidates <= 1 || !limits.tryReserveScaling(stream, Math.min(FAULT_TOLERANT_REPLICAS, candidates))) {
             return;
         }
@@ -269,7 +272,7 @@ public final class StreamMoves {
      * the consumers. Returns false if the account does not allow it.
      */
     private boolean tryDrainByScaling(StreamAssessment stream, String reason) {
-        List<ServerName> spareServers = placements.spareCandidates(stream.tags(), stream.peers());
+        List<ServerName> spareServers = placements.forStream(stream).spareCandidates(stream.tags(), stream.peers());
         int temporaryReplicas = Math.min(FAULT_TOLERANT_REPLICAS, 1 + spareServers.size());
         if (!limits.tryReserveScaling(stream, temporaryReplicas)) {
             return false;
@@ -285,11 +288,11 @@ public final class StreamMoves {
 
     /** If no server of this cluster can take a replica, the meta leader moves the stream to a connected cluster. */
     private List<String> localTags(StreamAssessment stream) {
-        if (!context.sharesMetaGroup()) {
+        if (!context.sharesMetaGroup() && stream.cluster() == null) {
             return List.of();
         }
         List<ServerName> taken = Lists.without(stream.peers(), projected.removedPeers(stream));
-        return Lists.without(placements.candidates(stream.tags(), taken), stream.peers()).stream()
+        return Lists.without(placements.forStream(stream).candidates(stream.tags(), taken), stream.peers()).stream()
                 .skip(projected.movedReplicas(stream.id()))
                 .findFirst()
                 .map(placements::tagsOf)

@@ -102,16 +102,20 @@ public final class StreamSteps {
 
     /** Changes the placement tags, after which the meta leader moves the stream. The step does not wait for that. */
     public StepDraft move(StreamAssessment stream, List<String> tags) {
-        StepDraft step = draft("move", new MoveStream(stream.id(), tags))
+        String cluster = stream.targetCluster();
+        String oldCluster = projected.isYetToChangeCluster(stream) ? stream.cluster() : cluster;
+        StepDraft step = draft("move", new MoveStream(stream.id(), tags, cluster))
                 .requires(new MetaLeaderElected())
                 .requires(involveAndRequireItsData(stream, null))
-                .requires(oldValueIfRequired(new StreamTagged(stream.id(), projected.configuredTags(stream))))
-                .ensures(new StreamTagged(stream.id(), tags))
-                .replaces(NameLists.joinOrNone(projected.configuredTags(stream)))
+                .requires(
+                        oldValueIfRequired(new StreamTagged(stream.id(), projected.configuredTags(stream), oldCluster)))
+                .ensures(new StreamTagged(stream.id(), tags, cluster))
+                .replaces(NameLists.joinPlacement(projected.configuredTags(stream), oldCluster))
                 .disruptive("restore the previous placement");
         projected.recordMove(stream, tags);
         ManualUpdate update = manualUpdate(stream);
-        List<String> tagOptions = tags.isEmpty() ? List.of("--tag=") : CliCommands.tagOptions(tags);
+        List<String> tagOptions = Lists.concat(
+                CliCommands.clusterOptions(cluster), tags.isEmpty() ? List.of("--tag=") : CliCommands.tagOptions(tags));
         String cancelAdvice = stream.isMoving() ? describeCancellingMove(stream) : "";
         return step.manually(
                 RETRY_ADVICE + cancelAdvice + update.remark(),
@@ -359,11 +363,14 @@ public final class StreamSteps {
 
     public StepDraft create(StreamSpec spec, List<String> tags) {
         var stream = StreamId.of(spec);
-        return draft("create", new CreateStream(stream, spec.replicas(), tags))
+        String cluster = context.streamClusters().ofNewStream(spec);
+        return draft("create", new CreateStream(stream, spec.replicas(), tags, cluster))
                 .requires(new MetaLeaderElected())
                 .ensures(new StreamFullyReplicated(stream, spec.replicas(), 0))
                 .safe("delete the stream, if it is still empty")
-                .manually("a response without \"error\"", commands.createStream(stream, StreamRequest.of(spec, tags)));
+                .manually(
+                        "a response without \"error\"",
+                        commands.createStream(stream, StreamRequest.of(spec, tags, cluster)));
     }
 
     /** Adds the update that seals a new stream. nats-server does not create one sealed. */
@@ -390,7 +397,7 @@ public final class StreamSteps {
 
     /** Deletes a stream that has no messages on any reachable server, and creates it empty. */
     public StepDraft recreate(StreamId stream, int replicas, List<String> tags) {
-        return draft("recreate", new RecreateStream(stream, tags))
+        return draft("recreate", new RecreateStream(stream, tags, context.clusterOfLostStream(stream)))
                 .requires(new MetaLeaderElected(), new StreamNeverWritten(stream))
                 .ensures(new StreamTagged(stream, tags), new StreamFullyReplicated(stream, replicas, 0))
                 .irreversible()
@@ -406,9 +413,13 @@ public final class StreamSteps {
         String expectation = "delete the stream only if it has no messages; after the restore it has "
                 + Messages.formatCount(backup.messages(), "message") + ", last sequence " + backup.lastSequence()
                 + "; the path is relative to the backup directory";
+        String cluster = context.clusterOfLostStream(stream);
         String restoreCommand = commands.inAccount(
-                stream.account(), "restore --replicas=" + replicas, CliCommands.tagOptions(tags), backup.path());
-        return draft("restore", new RestoreStream(stream, replicas, tags, backup))
+                stream.account(),
+                "restore --replicas=" + replicas,
+                Lists.concat(CliCommands.clusterOptions(cluster), CliCommands.tagOptions(tags)),
+                backup.path());
+        return draft("restore", new RestoreStream(stream, replicas, tags, backup, cluster))
                 .requires(new MetaLeaderElected(), new StreamNeverWritten(stream))
                 .ensures(
                         new StreamTagged(stream, tags),

@@ -36,7 +36,10 @@ public final class MoveCapacity {
     /** Reserves storage for a stream on the servers with these tags, and returns a refusal if they have too little. */
     public Optional<Refusal> reserve(StreamAssessment stream, List<String> tags) {
         List<Shortage> shortages = storage.reserveReplicas(
-                placements.candidates(tags), stream.replicas(), stream.requiredBytes(), stream.holders());
+                placements.forStream(stream).candidates(tags),
+                stream.replicas(),
+                stream.requiredBytes(),
+                stream.holders());
         if (shortages.isEmpty()) {
             return Optional.empty();
         }

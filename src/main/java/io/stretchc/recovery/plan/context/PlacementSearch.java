@@ -17,10 +17,13 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +34,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A plan cannot choose the servers of a stream. It sets placement tags, and the meta leader picks any servers that
  * match them and differ in their unique tag. Those servers are the <i>candidates</i>. A stream's <i>home</i> is the
  * placement that it has when nothing has failed.
+ *
+ * <p>In a super-cluster, the candidates are those of one cluster. Ask {@link #forStream} for them.
  */
 public final class PlacementSearch {
 
@@ -41,9 +46,14 @@ public final class PlacementSearch {
     private final SortedMap<ServerName, List<String>> hostTags;
     private final List<Placement> declaredPlacements;
 
+    /** The cluster to which the search is limited; null for all hosts. */
+    private final @Nullable String cluster;
+
+    private record Query(@Nullable String cluster, List<String> tags) {}
+
     // Both are asked several times for every stream, and there are few distinct lists of tags.
-    private final Map<List<String>, List<ServerName>> candidatesByTags = new HashMap<>();
-    private final Map<List<String>, Boolean> unavailableMatchByTags = new HashMap<>();
+    private final Map<Query, List<ServerName>> candidatesByQuery;
+    private final Map<Query, Boolean> unavailableMatchByQuery;
 
     public PlacementSearch(PlanningContext context, SortedMap<ServerName, List<String>> hostTags) {
         this.context = context;
@@ -51,6 +61,45 @@ public final class PlacementSearch {
         declaredPlacements = context.topology().placements().stream()
                 .sorted(Comparator.comparing(placement -> placement.name().text()))
                 .toList();
+        cluster = null;
+        candidatesByQuery = new HashMap<>();
+        unavailableMatchByQuery = new HashMap<>();
+    }
+
+    private PlacementSearch(PlacementSearch whole, @Nullable String cluster) {
+        context = whole.context;
+        hostTags = whole.hostTags;
+        declaredPlacements = whole.declaredPlacements;
+        this.cluster = cluster;
+        candidatesByQuery = whole.candidatesByQuery;
+        unavailableMatchByQuery = whole.unavailableMatchByQuery;
+    }
+
+    /** Returns a view of this search that is limited to the cluster in which the plan leaves a stream. */
+    public PlacementSearch forStream(StreamAssessment stream) {
+        return inCluster(stream.targetCluster());
+    }
+
+    /** Returns a view of this search that is limited to the cluster in which a stream is created. */
+    public PlacementSearch forStream(StreamSpec created) {
+        return inCluster(context.streamClusters().ofNewStream(created));
+    }
+
+    /** Returns a view of this search that is limited to one cluster of a super-cluster; null selects all hosts. */
+    public PlacementSearch inCluster(@Nullable String otherCluster) {
+        return Objects.equals(cluster, otherCluster) ? this : new PlacementSearch(this, otherCluster);
+    }
+
+    /** Returns whether a server is in the cluster to which this search is limited. */
+    public boolean covers(ServerName server) {
+        return context.streamClusters().isIn(server, cluster);
+    }
+
+    /** Returns the declared placements that a stream of the cluster can have. */
+    private Stream<Placement> placementsOfCluster() {
+        return declaredPlacements.stream()
+                .filter(placement ->
+                        cluster == null || placement.cluster() == null || cluster.equals(placement.cluster()));
     }
 
     /** Creates a search among the survivors, with the tags that they run with now. */
@@ -62,7 +111,10 @@ public final class PlacementSearch {
 
     /** Returns the hosts of this search, sorted by name. */
     public Set<ServerName> hosts() {
-        return Collections.unmodifiableSet(hostTags.keySet());
+        if (cluster == null) {
+            return Collections.unmodifiableSet(hostTags.keySet());
+        }
+        return hostTags.keySet().stream().filter(this::covers).collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Returns the tags that a host has in this search; empty for any other server. */
@@ -73,7 +125,7 @@ public final class PlacementSearch {
     /** Adds a host to the search, or replaces its tags. */
     public void putHost(ServerName server, List<String> tags) {
         hostTags.put(server, tags);
-        candidatesByTags.clear();
+        candidatesByQuery.clear();
     }
 
     /** Returns those of the servers that are hosts of this search, sorted. */
@@ -95,17 +147,13 @@ public final class PlacementSearch {
 
     /** Returns the hosts that match the tags, one for each unique tag. */
     public List<ServerName> candidates(List<String> tags) {
-        return candidatesByTags.computeIfAbsent(tags, key -> candidates(key, List.of()));
+        return candidatesByQuery.computeIfAbsent(new Query(cluster, tags), query -> candidates(tags, List.of()));
     }
 
     /** Returns the hosts that can join the staying peers: they match the tags and have unique tags of their own. */
     public List<ServerName> candidates(List<String> tags, Collection<ServerName> stayingPeers) {
         return Tag.findCandidates(
-                hostTags.keySet(),
-                stayingPeers,
-                tags,
-                context.cluster().uniqueTag().prefix(),
-                this::tagsOf);
+                hosts(), stayingPeers, tags, context.cluster().uniqueTag().prefix(), this::tagsOf);
     }
 
     /**
@@ -128,7 +176,7 @@ public final class PlacementSearch {
     /** Returns every host that can join the staying peers, including those that share a unique tag with each other. */
     public List<ServerName> possibleNewPeers(List<String> tags, Collection<ServerName> stayingPeers) {
         String prefix = context.cluster().uniqueTag().prefix();
-        return hostTags.keySet().stream()
+        return hosts().stream()
                 .filter(host -> !Tag.findCandidates(List.of(host), stayingPeers, tags, prefix, this::tagsOf)
                         .isEmpty())
                 .toList();
@@ -146,7 +194,7 @@ public final class PlacementSearch {
     /** Returns the peers that a stream loses when it is placed at these tags, sorted. */
     public List<ServerName> peersOutside(Collection<ServerName> peers, List<String> tags) {
         return peers.stream()
-                .filter(peer -> !hostTags.containsKey(peer) || !Tag.matches(tagsOf(peer), tags))
+                .filter(peer -> !hostTags.containsKey(peer) || !covers(peer) || !Tag.matches(tagsOf(peer), tags))
                 .sorted()
                 .toList();
     }
@@ -156,17 +204,19 @@ public final class PlacementSearch {
      * that is only meant to vote. On every version, it considers a killed server alive for 150 s and more.
      */
     public boolean matchesUnavailableServer(List<String> tags) {
-        return unavailableMatchByTags.computeIfAbsent(
-                tags,
-                key -> context.cluster()
+        return unavailableMatchByQuery.computeIfAbsent(
+                new Query(cluster, tags),
+                query -> context.cluster()
                         .all()
-                        .filter(this::isUnavailable)
-                        .anyMatch(model -> Tag.matches(model.tags(), key)));
+                        .filter(model -> covers(model.name()) && isUnavailable(model))
+                        .anyMatch(model -> Tag.matches(model.tags(), tags)));
     }
 
     /** Returns the unreachable voters whose declared tags match. The meta leader may still give one a replica. */
     public List<ServerName> unreachableVotersMatching(List<String> tags) {
-        return context.filterUnreachable(ServerModel.names(context.cluster().votersMatching(tags)));
+        return context.filterUnreachable(ServerModel.names(context.cluster().votersMatching(tags))).stream()
+                .filter(this::covers)
+                .toList();
     }
 
     /** A server that was removed from the meta group is harmless, because it gets no replicas. */
@@ -180,11 +230,15 @@ public final class PlacementSearch {
 
     /**
      * Returns the tags of a stream's home: the declared tags (an empty list if it may be anywhere), or for an
-     * undeclared stream the tags that an earlier plan recorded in its metadata. There is no value if neither exists.
+     * undeclared stream the tags that an earlier plan recorded in its metadata. There is no value if neither exists,
+     * or if its home is in another cluster than the one in which the plan leaves it.
      */
     public Optional<List<String>> findHomeTags(StreamAssessment stream) {
-        return context.declarationOf(stream)
-                .map(context.topology()::placementTags)
+        Optional<StreamSpec> declared = context.declarationOf(stream);
+        if (declared.isPresent() && context.streamClusters().isLeftElsewhere(stream, declared.get())) {
+            return Optional.empty();
+        }
+        return declared.map(context.topology()::placementTags)
                 .or(() -> OriginalPlacement.originalTags(stream.state().config().json()));
     }
 
@@ -215,7 +269,7 @@ public final class PlacementSearch {
     private Optional<Integer> findRecordedReplicas(StreamAssessment stream) {
         return OriginalPlacement.originalReplicas(stream.state().config().json())
                 .filter(recorded -> recorded > stream.replicas()
-                        && canHold(findHomeTags(stream).orElse(stream.tags()), recorded));
+                        && forStream(stream).canHold(findHomeTags(stream).orElse(stream.tags()), recorded));
     }
 
     /**
@@ -228,7 +282,8 @@ public final class PlacementSearch {
         }
         List<String> homeTags = OriginalPlacement.originalTags(stream.config().json())
                 .orElse(stream.config().placementTags());
-        return declaredPlacements.stream()
+        return inCluster(context.streamClusters().current(stream, spec))
+                .placementsOfCluster()
                 .filter(placement -> Tag.areEquivalent(placement.tags(), homeTags))
                 .findFirst();
     }
@@ -278,7 +333,7 @@ public final class PlacementSearch {
     }
 
     public Optional<List<String>> findFallbackTags(StreamAssessment stream) {
-        return findFallbackTags(findPlacement(stream.state()).orElse(null), stream.replicas());
+        return forStream(stream).findFallbackTags(findPlacement(stream.state()).orElse(null), stream.replicas());
     }
 
     /**
@@ -296,16 +351,16 @@ public final class PlacementSearch {
                 .sorted(Comparator.comparing(site -> !site.preferredLeader()))
                 .flatMap(PlacementSearch::siteTags)
                 .forEach(options::add);
-        declaredPlacements.stream().filter(other -> !other.equals(current)).forEach(other -> options.add(other.tags()));
+        placementsOfCluster().filter(other -> !other.equals(current)).forEach(other -> options.add(other.tags()));
         return options.stream().filter(tags -> isUsableFallback(tags, replicas)).findFirst();
     }
 
     /** Finds the tags for a stream that is created while servers are lost: its own if they can hold it, else a fallback. */
     public Optional<List<String>> findAvailableTags(StreamSpec spec) {
         List<String> declared = context.topology().placementTags(spec);
-        return canHold(declared, spec.replicas())
+        return forStream(spec).canHold(declared, spec.replicas())
                 ? Optional.of(declared)
-                : findFallbackTags(findPlacement(spec).orElse(null), spec.replicas());
+                : forStream(spec).findFallbackTags(findPlacement(spec).orElse(null), spec.replicas());
     }
 
     /** Finds other tags to which a stream can move temporarily, in order to get new peers when it moves back. */
@@ -314,7 +369,7 @@ public final class PlacementSearch {
         if (currentTags.isEmpty()) {
             context.declaredStreams().findSpreadingTags(replicas).ifPresent(options::add);
         }
-        declaredPlacements.forEach(placement -> options.add(placement.tags()));
+        placementsOfCluster().forEach(placement -> options.add(placement.tags()));
         context.topology().sites().stream().flatMap(PlacementSearch::siteTags).forEach(options::add);
         return options.stream()
                 .filter(tags -> !tags.isEmpty() && !Tag.areEquivalent(tags, currentTags) && canHold(tags, replicas))
@@ -328,7 +383,8 @@ public final class PlacementSearch {
     public Optional<List<String>> findSpreadingTags(StreamAssessment stream) {
         return context.declaredStreams()
                 .findSpreadingTags(stream.replicas())
-                .filter(tags -> canHold(tags, stream.replicas()) && !Tag.areEquivalent(tags, stream.tags()));
+                .filter(tags ->
+                        forStream(stream).canHold(tags, stream.replicas()) && !Tag.areEquivalent(tags, stream.tags()));
     }
 
     /** Returns whether these are the tags of a surviving site or of a fallback, which a failover may have assigned. */

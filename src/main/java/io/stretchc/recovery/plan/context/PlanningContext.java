@@ -74,6 +74,7 @@ public final class PlanningContext {
     private final boolean sharesMetaGroup;
     private final ConnectedClusters connectedClusters;
 
+    private final StreamClusters streamClusters;
     private final ClusterSnapshot snapshot;
     private final Topology topology;
     private final Census census;
@@ -88,6 +89,15 @@ public final class PlanningContext {
      * @param site the site that the plan is about; null if it is about servers, streams or the entire cluster
      */
     public PlanningContext(PlanInput input, @Nullable SiteName site) {
+        this(input, site, stream -> false);
+    }
+
+    /** Returns the context of a change of the topology, which moves the selected streams to their declared clusters. */
+    public static PlanningContext ofChange(PlanInput input, Predicate<StreamId> changesStream) {
+        return new PlanningContext(input, null, changesStream);
+    }
+
+    private PlanningContext(PlanInput input, @Nullable SiteName site, Predicate<StreamId> changesStream) {
         this.input = withoutBackupsOfRunningConnectedStreams(input);
         this.failureScope = site;
         topology = input.topology().source();
@@ -96,6 +106,10 @@ public final class PlanningContext {
         snapshot = connectedClusters
                 .ownSnapshot(stream -> input.backups().containsKey(StreamId.of(stream)))
                 .withMemberNames(input.topology().everyName());
+        streamClusters = new StreamClusters(
+                input.topology(),
+                snapshot,
+                changesStream.and(stream -> !input.accountsWithoutCredentials().contains(stream.account())));
         sharesMetaGroup = new MembershipView(cluster(), snapshot).sharesMetaGroup();
         version = snapshot.oldestVersion()
                 .or(() -> Optional.ofNullable(cluster().version()))
@@ -582,6 +596,10 @@ public final class PlanningContext {
         return sharesMetaGroup;
     }
 
+    public StreamClusters streamClusters() {
+        return streamClusters;
+    }
+
     public ConnectedClusters connectedClusters() {
         return connectedClusters;
     }
@@ -652,6 +670,22 @@ public final class PlanningContext {
 
     public DeclaredStreamIndex declaredStreams() {
         return declaredStreams;
+    }
+
+    /**
+     * Returns the cluster of a super-cluster in which a stream is created again: the declared one, else its last known
+     * one, else that of the first survivor. Null outside super-clusters.
+     */
+    public @Nullable String clusterOfLostStream(StreamId stream) {
+        if (snapshot.memberClusters().isEmpty()) {
+            return null;
+        }
+        return declaredStreams
+                .find(stream.account(), stream.name())
+                .map(streamClusters::ofNewStream)
+                .or(() -> stream.in(snapshot).flatMap(snapshot::clusterOf))
+                .or(() -> survivors.stream().findFirst().map(streamClusters::ofServer))
+                .orElse(null);
     }
 
     public Optional<StreamSpec> declarationOf(StreamAssessment stream) {

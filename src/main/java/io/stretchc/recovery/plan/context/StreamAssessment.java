@@ -12,6 +12,7 @@ import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -29,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * @param lastSequence the last sequence of the first holder
  * @param requiredBytes the file storage that each replica needs: its {@code max_bytes}, or its size if that is more
  * @param isDegraded whether a peer is unreachable or has no replica, or there are fewer peers than replicas
+ * @param cluster in a super-cluster, the cluster in which it is or to which it is moving; otherwise null
+ * @param targetCluster the cluster in which the plan leaves it; see {@link StreamClusters}
  */
 public record StreamAssessment(
         StreamId id,
@@ -39,7 +42,9 @@ public record StreamAssessment(
         long messages,
         long lastSequence,
         long requiredBytes,
-        boolean isDegraded) {
+        boolean isDegraded,
+        @Nullable String cluster,
+        @Nullable String targetCluster) {
     private static final Comparator<Replica> HIGHEST_SEQUENCE_FIRST =
             Comparator.comparing(Replica::lastSequence).reversed().thenComparing(Replica::server);
 
@@ -56,6 +61,7 @@ public record StreamAssessment(
         long lastSequence = held.isEmpty() ? 0 : held.get(0).lastSequence();
         long requiredBytes =
                 config.isFileStorage() ? Math.max(state.bytes(), config.parsed().maxBytes()) : 0;
+        Optional<StreamSpec> declared = context.declaredStreams().find(state);
         return new StreamAssessment(
                 StreamId.of(state),
                 state,
@@ -65,7 +71,9 @@ public record StreamAssessment(
                 messages,
                 lastSequence,
                 requiredBytes,
-                !fullyReplicated);
+                !fullyReplicated,
+                context.streamClusters().current(state, declared),
+                context.streamClusters().target(state, declared));
     }
 
     private static int inferReplicas(StreamState state, PlanningContext context) {
@@ -93,6 +101,16 @@ public record StreamAssessment(
     /** Returns the placement tags of the observed configuration. */
     public List<String> tags() {
         return state.config().placementTags();
+    }
+
+    /** Returns whether the plan moves the stream to another cluster of a super-cluster. */
+    public boolean changesCluster() {
+        return !Objects.equals(cluster, targetCluster);
+    }
+
+    /** Returns whether a server is in the cluster of the stream, as every server is outside super-clusters. */
+    public boolean isInCluster(ServerName server, PlanningContext context) {
+        return context.streamClusters().isIn(server, cluster);
     }
 
     public @Nullable ServerName leader() {
@@ -153,6 +171,7 @@ public record StreamAssessment(
     public List<ServerName> peersAfterMove(PlanningContext context) {
         return isMoveUnderWay(context)
                 ? peers().stream()
+                        .filter(peer -> isInCluster(peer, context))
                         .filter(peer ->
                                 Tag.matches(Lists.without(context.tagsOf(peer), List.of(Tag.NO_STREAMS)), tags()))
                         .toList()
@@ -214,7 +233,8 @@ public record StreamAssessment(
         boolean hasPeerOutsidePlacement = peers().stream().anyMatch(peer -> !mayMatchPlacement(peer, context));
         return hasPeerOutsidePlacement
                 && context.survivors().stream()
-                                .filter(server -> Tag.matches(context.tagsOf(server), tags()))
+                                .filter(server ->
+                                        isInCluster(server, context) && Tag.matches(context.tagsOf(server), tags()))
                                 .count()
                         < replicas;
     }
@@ -223,7 +243,7 @@ public record StreamAssessment(
     private boolean mayMatchPlacement(ServerName server, PlanningContext context) {
         return !context.isReachable(server)
                 || context.runningStandIns().contains(server)
-                || Tag.matches(context.tagsOf(server), tags());
+                || (isInCluster(server, context) && Tag.matches(context.tagsOf(server), tags()));
     }
 
     /**

@@ -131,7 +131,7 @@ final class StreamPreconditions {
         PlacementSearch placements = PlacementSearch.amongSurvivors(context);
         return context.streams(stream -> stream.replicas() == 2
                         && context.hasCredentialsFor(stream.id())
-                        && !placements.canHold(stream.tags(), 3))
+                        && !placements.forStream(stream).canHold(stream.tags(), 3))
                 .map(stream -> Refusal.of(Reason.NO_THIRD_REPLICA, """
                 Stream `%s` would reject writes during the rolling restart. It has two replicas, and no server
                 is available for a temporary third.

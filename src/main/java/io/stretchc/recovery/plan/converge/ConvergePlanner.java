@@ -13,9 +13,11 @@ import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.language.topology.UserSpec;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.manual.CliCommands;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.ObservedConfiguration;
 import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
@@ -43,6 +45,7 @@ import io.stretchc.recovery.steps.ServerCondition.Running;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.Upgrades;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -53,6 +56,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Plans the change of a healthy cluster to what its topology declares. The scenario says which servers need a new
@@ -76,6 +80,9 @@ import java.util.stream.Collectors;
  *   <li>Move replicas out of each site that has the quorum of a stream, if its placement allows that.
  *   <li>Move leaders to their preferred sites, and verify the cluster.
  * </ol>
+ *
+ * <p>The servers of a new cluster join after step 3, which gives the others their gateways to it. If a whole cluster
+ * leaves, step 3 follows step 7, because the others need their gateways to it until then.
  *
  * <p>In a cluster that is failed over, the lost servers stay away, and their stand-ins are configured like any server.
  * {@link StreamTargets} says where the streams go meanwhile.
@@ -179,6 +186,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         checkDeclaredVersionRuns();
         checkStandInsAreAccountedFor();
         checkRunningServersAreMembers();
+        checkRetirementStandsAlone();
         Lists.concat(change.reload(), change.reroute()).forEach(this::checkReloadCanBeVerified);
         if (findings.hasRefusals()) {
             return; // Further refusals could be mere consequences.
@@ -265,6 +273,21 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         }
     }
 
+    /** The servers are configured last, so no stream can use their new tags or gateways before that. */
+    private void checkRetirementStandsAlone() {
+        if (!retiresCluster()) {
+            return;
+        }
+        boolean changesTags = context.reachableMembers().stream()
+                .anyMatch(server -> finalHosts().contains(server)
+                        && !Tag.areEquivalent(placements.tagsOf(server), context.tagsOf(server)));
+        if (changesTags || !findServersOfNewClusters().isEmpty()) {
+            findings.refuse(Reason.UNSUPPORTED_CHANGE, """
+                    A plan that retires a cluster cannot also add one, or change the tags of servers.
+                    Apply those changes first, while the topology still declares %s.""", leavingMembers);
+        }
+    }
+
     private void checkRunningServersAreMembers() {
         var outsiders = new TreeSet<>(Lists.without(context.runningNonMembers(), findFailedJoins()));
         outsiders.removeIf(server -> !change.changes(server));
@@ -296,7 +319,25 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
     }
 
     private void checkDisplacedReplicasHaveServers(StreamAssessment stream) {
-        int candidates = placements.candidates(stream.tags()).size();
+        if (isRetired(stream.targetCluster()) && !peersToLeave(stream).isEmpty()) {
+            findings.addRefusal(Refusal.ofLiteral(
+                    Reason.TOO_FEW_SERVERS,
+                    """
+                    Cluster `%s` cannot be retired: it has stream `%s`, and this plan does not move it.
+                    Declare the stream with a placement in another cluster, and pass the credentials of its account. Or
+                    let its owner move it: `%s`.""",
+                    stream.targetCluster(),
+                    stream.id(),
+                    CliCommands.forOwner(
+                            "edit -f",
+                            Lists.concat(
+                                    CliCommands.clusterOptions(
+                                            context.cluster().clusterNames().get(0)),
+                                    List.of("--tag=")),
+                            stream.name())));
+            return;
+        }
+        int candidates = placements.forStream(stream).candidates(stream.tags()).size();
         if (candidates < finalReplicas(stream) && !peersToLeave(stream).isEmpty()) {
             String others = candidates == 0
                     ? "no other server has"
@@ -311,7 +352,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
     private void checkPartialChangeHasEnoughServers(StreamAssessment stream) {
         int replicas = context.declarationOf(stream).map(StreamSpec::replicas).orElse(0);
         List<String> tags = targets.tags(stream);
-        int candidates = placements.candidates(tags).size();
+        int candidates = placements.forStream(stream).candidates(tags).size();
         if (change.partial()
                 && candidates < replicas
                 && isInScope(stream)
@@ -338,12 +379,17 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         awaitMovesUnderWay();
         deletedStreams.forEach(this::deleteStream);
         joinServers(
-                joiningMembers,
+                Lists.without(joiningMembers, findServersOfNewClusters()),
                 "The server is new in the topology. Servers join one at a time, because each raises the" + " quorum.");
         startServersWithoutJetStream();
         leavingMembers.forEach(steps.servers()::addCordon);
-        reloadAndRestartServers();
-
+        if (!retiresCluster()) {
+            reloadAndRestartServers(context.reachableServers().keySet());
+        }
+        joinServers(
+                findServersOfNewClusters(),
+                "The server's cluster is new, and the others have their gateways to it by now. Servers join one at a"
+                        + " time, because each raises the quorum.");
         consumerChanges.forEach(consumers -> consumers.addEarlySteps(steps, findings));
         streamEdits.stream().filter(StreamEditPlanner::releasesSubjects).forEach(edit -> edit.addStep(steps, findings));
         List<StreamSpec> missingStreams = findMissingStreams();
@@ -357,6 +403,9 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
 
         consumerChanges.forEach(consumers -> consumers.addSteps(steps, findings));
         removeServers(serversToRemove());
+        if (retiresCluster()) {
+            reloadAndRestartServers(Lists.without(context.reachableServers().keySet(), serversToRemove()));
+        }
         change.reroute().forEach(server -> configureServer(server, List.of()));
         LeaderScope leaders = change.partial() ? LeaderScope.INVOLVED_STREAMS : LeaderScope.ALL;
         missingStreams.forEach(spec -> spreadQuorum(spec, targets.findTags(spec).orElseThrow()));
@@ -371,6 +420,24 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
                 ? " matches the topology."
                 : " matches the topology as far as it can without " + describeLostServers() + ".";
         return finishWithLeadersAndVerification(leaders, describeStrategy(), appendWarnings(subject + match, deferred));
+    }
+
+    private List<ServerModel> findServersOfNewClusters() {
+        Set<String> running = context.reachableServers().values().stream()
+                .map(ServerState::cluster)
+                .collect(Collectors.toSet());
+        return joiningMembers.stream()
+                .filter(server -> context.cluster().isSuperCluster() && !running.contains(server.cluster()))
+                .toList();
+    }
+
+    private boolean retiresCluster() {
+        return leavingMembers.stream()
+                .anyMatch(server -> isRetired(context.streamClusters().ofServer(server)));
+    }
+
+    private boolean isRetired(@Nullable String cluster) {
+        return cluster != null && !context.cluster().clusterNames().contains(cluster);
     }
 
     private void restartToJoin(ServerName server) {
@@ -429,13 +496,13 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         }
     }
 
-    private void reloadAndRestartServers() {
+    private void reloadAndRestartServers(Collection<ServerName> running) {
         change.reload().forEach(server -> configureServer(server, List.of()));
         if (change.restart().isEmpty() && reboots.isEmpty()) {
             return;
         }
-        var members = new TreeSet<>(context.reachableServers().keySet());
-        members.addAll(ServerModel.names(joiningMembers));
+        var members = new TreeSet<>(running);
+        members.addAll(ServerModel.names(Lists.without(joiningMembers, findServersOfNewClusters())));
         var order = new RollingRestart(context, steps, members);
         Runnable addRestarts = () -> {
             order.restart(change.restart(), this::configureServer);
@@ -575,7 +642,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
     }
 
     private boolean keepsPlacement(StreamAssessment stream) {
-        return Tag.areEquivalent(stream.tags(), targets.tags(stream));
+        return !stream.changesCluster() && Tag.areEquivalent(stream.tags(), targets.tags(stream));
     }
 
     private int finalReplicas(StreamAssessment stream) {
@@ -593,7 +660,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         if (!keepsPlacement(stream)) {
             return List.of();
         }
-        return placements.peersOutside(stream.peersAfterMove(context), targets.tags(stream)).stream()
+        return placements.forStream(stream).peersOutside(stream.peersAfterMove(context), targets.tags(stream)).stream()
                 .filter(peer -> !change.lostServers().contains(peer))
                 .filter(peer -> change.changes(peer) || change.changes(stream.id()))
                 .toList();

@@ -59,7 +59,9 @@ final class StreamEditPlanner {
         this.context = context;
         this.stream = stream;
         this.spec = spec;
-        changes = StreamEdit.changes(stream.state().config().json(), spec, droppedSettings);
+        changes = StreamEdit.changes(stream.state().config().json(), spec, droppedSettings).stream()
+                .filter(change -> stream.cluster() == null || !change.setting().equals(StreamRequest.PLACEMENT_CLUSTER))
+                .toList();
         details = changes.stream().flatMap(change -> change.details().stream()).toList();
     }
 

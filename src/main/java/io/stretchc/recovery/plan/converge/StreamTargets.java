@@ -33,10 +33,11 @@ final class StreamTargets {
             return placements.homeTags(stream);
         }
         int replicas = placements.homeReplicas(stream);
-        if (!canChange(stream) || placements.canHold(stream.tags(), replicas)) {
+        if (!canChange(stream) || placements.forStream(stream).canHold(stream.tags(), replicas)) {
             return stream.tags();
         }
         return placements
+                .forStream(stream)
                 .findFallbackTags(placements.findPlacement(stream.state()).orElse(null), replicas)
                 .orElse(stream.tags());
     }
@@ -46,21 +47,22 @@ final class StreamTargets {
         if (!awaitsFailback(stream)) {
             return replicas;
         }
-        int possible =
-                Math.max(stream.replicas(), placements.candidates(tags(stream)).size());
+        int possible = Math.max(
+                stream.replicas(),
+                placements.forStream(stream).candidates(tags(stream)).size());
         return canChange(stream) ? Math.min(replicas, possible) : stream.replicas();
     }
 
     /** Returns the tags with which a stream is created; empty if too few servers are left until the failback. */
     Optional<List<String>> findTags(StreamSpec created) {
         List<String> declared = context.topology().placementTags(created);
-        if (!includesLostServer(declared)) {
+        if (!includesLostServer(declared, placements.forStream(created))) {
             return Optional.of(declared);
         }
         return placements
                 .findAvailableTags(created)
                 .or(() -> Optional.of(PlacementSearch.ANY_SERVER)
-                        .filter(tags -> placements.canHold(tags, created.replicas())));
+                        .filter(tags -> placements.forStream(created).canHold(tags, created.replicas())));
     }
 
     /** Returns whether a declared stream gets its placement or its number of replicas only in the failback. */
@@ -71,11 +73,12 @@ final class StreamTargets {
     }
 
     private boolean awaitsFailback(StreamAssessment stream) {
-        return includesLostServer(placements.homeTags(stream));
+        return includesLostServer(placements.homeTags(stream), placements.forStream(stream));
     }
 
-    private boolean includesLostServer(List<String> tags) {
-        return lostServers.stream().anyMatch(server -> Tag.matches(server.tags(), tags));
+    private boolean includesLostServer(List<String> tags, PlacementSearch cluster) {
+        return lostServers.stream()
+                .anyMatch(server -> cluster.covers(server.name()) && Tag.matches(server.tags(), tags));
     }
 
     /** Scaling a stream with a replica on a stand-in could keep that replica instead of a survivor's. */

@@ -132,21 +132,25 @@ public final class HomePlanner extends AbstractScenarioPlanner {
         boolean changesPlacement = needsOtherPlacement(stream);
         List<ServerName> peersToLeave = changesPlacement
                 ? List.of()
-                : placements.peersOutside(placements.filterHosts(stream.peers()), stream.tags());
+                : placements.forStream(stream).peersOutside(placements.filterHosts(stream.peers()), stream.tags());
         if (!changesPlacement && peersToLeave.isEmpty()) {
             return;
         }
         List<String> tags = changesPlacement ? placements.homeTags(stream) : stream.tags();
-        List<ServerName> candidates = placements.candidates(tags);
+        List<ServerName> candidates = placements.forStream(stream).candidates(tags);
         boolean lacksServers = changesPlacement
                 ? candidates.size() < stream.replicas()
-                : placements.spareCandidates(tags, stream.peers()).size() < peersToLeave.size();
+                : placements
+                                .forStream(stream)
+                                .spareCandidates(tags, stream.peers())
+                                .size()
+                        < peersToLeave.size();
         if (!stream.hasQuorum()) {
             obstacles.add(new HomeObstacleWarning.NoQuorum(stream.id()));
         } else if (lacksServers) {
             obstacles.add(
                     new HomeObstacleWarning.TooFewServers(stream.id(), tags, candidates.size(), stream.replicas()));
-        } else if (placements.matchesUnavailableServer(tags)) {
+        } else if (placements.forStream(stream).matchesUnavailableServer(tags)) {
             obstacles.add(new HomeObstacleWarning.UnreachableCandidate(stream.id(), tags));
         } else if (!changesPlacement && stream.isDegraded()) {
             obstacles.add(new HomeObstacleWarning.UnreachableReplicas(stream.id()));

@@ -113,8 +113,9 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
             decideInterimServers(stream);
             return;
         }
-        Optional<List<String>> interimTags =
-                PlacementSearch.amongSurvivors(context).findDetourTags(stream.tags(), stream.replicas());
+        Optional<List<String>> interimTags = PlacementSearch.amongSurvivors(context)
+                .forStream(stream)
+                .findDetourTags(stream.tags(), stream.replicas());
         if (interimTags.isEmpty()) {
             refuseToEmptyStandIns(stream, "there is no other placement to move it to first");
             return;
@@ -131,7 +132,7 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
 
     /** Without credentials, the replicas can only move to survivors within the placement. */
     private void decideInterimServers(StreamAssessment stream) {
-        if (PlacementSearch.amongSurvivors(context).canHold(stream.tags(), stream.replicas())) {
+        if (PlacementSearch.amongSurvivors(context).forStream(stream).canHold(stream.tags(), stream.replicas())) {
             streamsLeavingStandIns.add(stream);
         } else {
             refuseToEmptyStandIns(stream, "there are no credentials to move it to another placement");
@@ -156,7 +157,8 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
             return;
         }
         List<String> homeTags = placements.homeTags(stream);
-        int candidates = placements.candidates(homeTags).size() + countDrainedPeersAtHome(stream, homeTags);
+        int candidates =
+                placements.forStream(stream).candidates(homeTags).size() + countDrainedPeersAtHome(stream, homeTags);
         boolean hasLeavingPeer = !finalHosts().containsAll(stream.peers());
         boolean hasStalePeer =
                 stream.hasUnnamedPeer() || !finalHosts().containsAll(context.filterUnreachable(stream.peers()));
@@ -221,7 +223,7 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
             return false;
         }
         refuseIfStandbyIsNeeded(stream, owner);
-        boolean fits = placements.canHold(stream.tags(), stream.replicas());
+        boolean fits = placements.forStream(stream).canHold(stream.tags(), stream.replicas());
         boolean acceptsWrites = stream.leader() != null || stream.hasQuorum();
         if (!fits && acceptsWrites) {
             owner.leaveUntilServersJoin(findings);
@@ -230,7 +232,10 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
                     findings,
                     Math.min(
                             stream.replicas(),
-                            placements.candidates(stream.tags()).size()));
+                            placements
+                                    .forStream(stream)
+                                    .candidates(stream.tags())
+                                    .size()));
         } else if (hasStalePeer && !lacksPeer) {
             owner.leaveStalePeers(findings, stalePeers);
         } else if (!isRefilledByJoiningServer(stream)) {
@@ -243,7 +248,7 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
 
     private boolean isRefilledByJoiningServer(StreamAssessment stream) {
         return ServerFact.MISSING_REPLICAS_REFILLED.isTrueFor(context.version())
-                && placements.possibleNewPeers(stream.tags(), stream.peers()).stream()
+                && placements.forStream(stream).possibleNewPeers(stream.tags(), stream.peers()).stream()
                         .anyMatch(server -> !context.isMetaMember(server));
     }
 
@@ -261,7 +266,7 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
     }
 
     private void decideDetour(StreamAssessment stream, List<String> homeTags) {
-        Optional<List<String>> detourTags = placements.findDetourTags(homeTags, stream.replicas());
+        Optional<List<String>> detourTags = placements.forStream(stream).findDetourTags(homeTags, stream.replicas());
         if (detourTags.isPresent()) {
             detours.put(stream, detourTags.get());
         } else {

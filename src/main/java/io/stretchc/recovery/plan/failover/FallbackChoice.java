@@ -137,7 +137,7 @@ final class FallbackChoice {
      */
     private List<ServerName> findDeadCandidates(StreamAssessment stream) {
         List<ServerName> deadPeers = deadPeers(stream);
-        return placements.unreachableVotersMatching(stream.tags()).stream()
+        return placements.forStream(stream).unreachableVotersMatching(stream.tags()).stream()
                 .filter(server -> deadPeers.size() > 1 || !deadPeers.contains(server))
                 .filter(this::isListedAsOnline)
                 .toList();
@@ -178,6 +178,7 @@ final class FallbackChoice {
             List<ServerName> peers = Lists.concat(livePeers(stream), chosen);
             Optional<ServerName> spare =
                     temporaryTags.rankSpareServers(placement, stream.tags(), peers, deadPeers).stream()
+                            .filter(server -> stream.isInCluster(server, context))
                             .filter(server ->
                                     !isLast || spread.countSites(Lists.concat(peers, List.of(server))) >= sitesBefore)
                             .findFirst();
@@ -212,10 +213,11 @@ final class FallbackChoice {
         int sitesBefore = spread.countSites(stream.peers());
         for (Placement fallback : placements.fallbacksOf(placement)) {
             List<String> tags = fallback.tags();
-            boolean isUsable =
-                    !Tag.areEquivalent(tags, stream.tags()) && placements.isUsableFallback(tags, stream.replicas());
+            boolean isUsable = !Tag.areEquivalent(tags, stream.tags())
+                    && placements.forStream(stream).isUsableFallback(tags, stream.replicas());
             if (isUsable
-                    && spread.countSitesInWorstCase(List.of(), placements.candidates(tags), stream.replicas())
+                    && spread.countSitesInWorstCase(
+                                    List.of(), placements.forStream(stream).candidates(tags), stream.replicas())
                             >= sitesBefore) {
                 return Optional.of(fallback);
             }
@@ -224,14 +226,16 @@ final class FallbackChoice {
     }
 
     private int countMovedReplicas(StreamAssessment stream, Placement target) {
-        List<ServerName> candidates = placements.candidates(target.tags());
+        List<ServerName> candidates = placements.forStream(stream).candidates(target.tags());
         return stream.replicas()
                 - (int) livePeers(stream).stream().filter(candidates::contains).count();
     }
 
     /** Returns the servers that could replace dead peers, given the temporary tags allocated so far. */
     private List<ServerName> findSuccessors(StreamAssessment stream) {
-        return temporaryTags.candidates(stream.tags(), livePeers(stream), deadPeers(stream));
+        return temporaryTags.candidates(stream.tags(), livePeers(stream), deadPeers(stream)).stream()
+                .filter(server -> stream.isInCluster(server, context))
+                .toList();
     }
 
     private boolean keepsSites(StreamAssessment stream, List<ServerName> candidates) {

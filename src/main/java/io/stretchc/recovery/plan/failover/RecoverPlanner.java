@@ -250,7 +250,10 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
         return systemAccountRecovery.restoresWritesByRemovals()
                 && stream.hasQuorum()
                 && !stream.isMoving()
-                && placements.possibleNewPeers(stream.tags(), stream.holders()).isEmpty();
+                && placements
+                        .forStream(stream)
+                        .possibleNewPeers(stream.tags(), stream.holders())
+                        .isEmpty();
     }
 
     private void copyLastReplicas() {
@@ -310,13 +313,14 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
         return stream.isMoving()
                 && !context.standInsForSite().isEmpty()
                 && !stream.tags().isEmpty()
-                && placements.canHold(stream.tags(), stream.replicas());
+                && placements.forStream(stream).canHold(stream.tags(), stream.replicas());
     }
 
     private void awaitReplicasOnStandIns() {
         updatableStreams(this::isLeavingStandIns)
                 .forEach(stream -> steps.streams()
-                        .awaitReplication(stream, placements.peersOutside(stream.peers(), stream.tags()))
+                        .awaitReplication(
+                                stream, placements.forStream(stream).peersOutside(stream.peers(), stream.tags()))
                         .addWithReason("The stream is already moving to the surviving servers."));
         updatableStreams(stream -> stream.isMoving() && !isLeavingStandIns(stream))
                 .forEach(stream -> steps.streams()

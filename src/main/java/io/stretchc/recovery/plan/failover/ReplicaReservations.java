@@ -33,19 +33,21 @@ final class ReplicaReservations {
     }
 
     boolean tryReserveMove(StreamAssessment stream, List<String> tags) {
-        return warnOf(stream, assets.reserve(stream, placements.candidates(tags), stream.replicas()));
+        return warnOf(
+                stream, assets.reserve(stream, placements.forStream(stream).candidates(tags), stream.replicas()));
     }
 
     /** Reserves what the stream lacks to have this many replicas in its own placement, once for each stream. */
     boolean tryReserveRefill(StreamAssessment stream, int replicas) {
-        List<ServerName> candidates = placements.candidates(stream.tags());
+        List<ServerName> candidates = placements.forStream(stream).candidates(stream.tags());
         return refills.computeIfAbsent(
                 stream.id(), id -> warnOf(stream, assets.reserveReplacements(stream, candidates, replicas)));
     }
 
     /** Reserves what the stream lacks to have this many replicas on any servers. */
     boolean tryReserveAnywhere(StreamAssessment stream, int replicas) {
-        return warnOf(stream, assets.reserve(stream, placements.candidates(List.of()), replicas));
+        return warnOf(
+                stream, assets.reserve(stream, placements.forStream(stream).candidates(List.of()), replicas));
     }
 
     /** Returns whether there is no shortage. */

@@ -62,7 +62,7 @@ final class SpareServers {
                 scaleDowns.stream().collect(Collectors.toMap(ScaleDown::stream, ScaleDown::finalReplicas));
         for (StreamAssessment stream : context.streams()) {
             int original = originalReplicas(context, stream);
-            int replicas = placements.canHold(ANY_SERVER, original) ? original : stream.replicas();
+            int replicas = placements.forStream(stream).canHold(ANY_SERVER, original) ? original : stream.replicas();
             boolean endsHealthy = scaledTo.containsKey(stream)
                     || (!stream.isDegraded() && !stream.isMoving() && !moves.containsKey(stream));
             if (endsHealthy
@@ -80,9 +80,10 @@ final class SpareServers {
         boolean failbackKnowsHome = context.declarationOf(stream).isPresent()
                 || OriginalPlacement.isRecorded(/* hasDeclaredPlacement= */ false, context.version());
         return failbackKnowsHome
-                && !placements.canHold(tags, replicas)
-                && placements.canHold(ANY_SERVER, replicas)
+                && !placements.forStream(stream).canHold(tags, replicas)
+                && placements.forStream(stream).canHold(ANY_SERVER, replicas)
                 && placements
+                        .forStream(stream)
                         .findFallbackTags(
                                 placements.findPlacement(stream.state()).orElse(null), replicas)
                         .isEmpty()
@@ -92,7 +93,7 @@ final class SpareServers {
 
     /** The meta leader chooses among the spare servers, so each of them needs room. */
     private boolean tryReserve(StreamAssessment stream, int replicas, MoveCapacity capacity) {
-        List<ServerName> spares = placements.possibleNewPeers(ANY_SERVER, stream.holders());
+        List<ServerName> spares = placements.forStream(stream).possibleNewPeers(ANY_SERVER, stream.holders());
         boolean fits = spares.stream().allMatch(server -> capacity.hasRoom(stream, server))
                 && limits.tryReserveScaling(stream, replicas)
                 && reservations.tryReserveAnywhere(stream, replicas);

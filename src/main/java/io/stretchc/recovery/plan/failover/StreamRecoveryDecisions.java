@@ -339,7 +339,7 @@ final class StreamRecoveryDecisions {
     /** Scales a stream up to the servers that can hold it, if an earlier plan only got to scale it to its holders. */
     private void continueScaling(StreamAssessment stream) {
         int original = SpareServers.originalReplicas(context, stream);
-        int possible = placements.candidates(stream.tags()).size();
+        int possible = placements.forStream(stream).candidates(stream.tags()).size();
         if (stream.replicas() < possible
                 && possible < original
                 && !stream.isMoving()
@@ -404,7 +404,7 @@ final class StreamRecoveryDecisions {
     }
 
     private boolean fitsOwnPlacement(StreamAssessment stream) {
-        return placements.canHold(stream.tags(), stream.replicas());
+        return placements.forStream(stream).canHold(stream.tags(), stream.replicas());
     }
 
     /**
@@ -416,7 +416,7 @@ final class StreamRecoveryDecisions {
     }
 
     private void scaleDown(StreamAssessment stream) {
-        var possiblePeers = new TreeSet<>(placements.candidates(stream.tags()));
+        var possiblePeers = new TreeSet<>(placements.forStream(stream).candidates(stream.tags()));
         possiblePeers.addAll(stream.holders());
         int replicas = stream.replicas();
         int holders = stream.holders().size();
@@ -456,7 +456,7 @@ final class StreamRecoveryDecisions {
         boolean isConfigObserved = stream.state().config().replicas() > 0;
         List<String> tags = isConfigObserved ? stream.tags() : tagsOf(placement);
         boolean isDeclared = context.declarationOf(stream).isPresent();
-        boolean revivedByRemovals = stream.hasEmptyPeer(context) || canHoldQuorum(tags, stream.replicas());
+        boolean revivedByRemovals = stream.hasEmptyPeer(context) || canHoldQuorum(stream.id(), tags, stream.replicas());
         return new LostStream(
                 LossReport.forPermanentLoss(stream),
                 stream.replicas(),
@@ -489,7 +489,7 @@ final class StreamRecoveryDecisions {
 
     private LostStream toLostStream(StreamSpec missing) {
         Placement placement = placements.findPlacement(missing).orElse(null);
-        boolean revivedByRemovals = canHoldQuorum(tagsOf(placement), missing.replicas());
+        boolean revivedByRemovals = canHoldQuorum(StreamId.of(missing), tagsOf(placement), missing.replicas());
         return new LostStream(
                 LossReport.forPermanentLoss(missing),
                 missing.replicas(),
@@ -503,8 +503,12 @@ final class StreamRecoveryDecisions {
         return placement == null ? List.of() : placement.tags();
     }
 
-    private boolean canHoldQuorum(List<String> tags, int replicas) {
-        return placements.canHold(tags, Quorum.of(replicas));
+    private boolean canHoldQuorum(StreamId stream, List<String> tags, int replicas) {
+        return placementsOfLost(stream).canHold(tags, Quorum.of(replicas));
+    }
+
+    private PlacementSearch placementsOfLost(StreamId stream) {
+        return placements.inCluster(context.clusterOfLostStream(stream));
     }
 
     /**
@@ -537,7 +541,8 @@ final class StreamRecoveryDecisions {
     /** Restores a stream if it has a backup and a destination, and no server that may come back can have a replica. */
     private boolean tryRestore(LostStream stream) {
         Backup backup = context.input().backups().get(stream.loss().id());
-        Optional<List<String>> tags = placements.findFallbackTags(stream.placement(), stream.replicas());
+        Optional<List<String>> tags =
+                placementsOfLost(stream.loss().id()).findFallbackTags(stream.placement(), stream.replicas());
         if (backup == null
                 || !context.hasCredentialsFor(stream.loss().id())
                 || tags.isEmpty()
@@ -573,7 +578,8 @@ final class StreamRecoveryDecisions {
             blockedStreams.put(loss.id(), stream.unreachableHolders());
             return;
         }
-        Optional<List<String>> tags = placements.findFallbackTags(stream.placement(), stream.replicas());
+        Optional<List<String>> tags =
+                placementsOfLost(stream.loss().id()).findFallbackTags(stream.placement(), stream.replicas());
         if (mayOtherServersReturn()) {
             leaveUnrecovered(stream, StreamNotRecreated.Cause.REPLICA_MAY_RETURN);
         } else if (!context.hasCredentialsFor(loss.id())) {

@@ -134,7 +134,10 @@ final class SystemAccountRecovery {
                 0,
                 Math.min(
                         removedPeers - surplus,
-                        placements.candidates(stream.tags(), staying).size()));
+                        placements
+                                .forStream(stream)
+                                .candidates(stream.tags(), staying)
+                                .size()));
     }
 
     private int finalReplicas(StreamAssessment stream) {
@@ -173,7 +176,9 @@ final class SystemAccountRecovery {
         return dropsLostPeers(stream)
                 || (lostPeers(stream).size() > 1
                         && metaLeader
-                                .filter(placements.possibleNewPeers(stream.tags(), stream.holders())::contains)
+                                .filter(
+                                        placements.forStream(stream).possibleNewPeers(stream.tags(), stream.holders())
+                                                ::contains)
                                 .isPresent());
     }
 

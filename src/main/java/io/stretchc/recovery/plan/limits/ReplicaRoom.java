@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that enough servers have room for the replicas that steps add: storage, and {@code max_ha_assets}. The meta
@@ -45,6 +46,7 @@ final class ReplicaRoom {
     private record Store(ServerName server, String storage) {}
 
     private final PlanningContext context;
+    private final Map<StreamId, String> movedTo = new HashMap<>();
     private final ProjectedLimits servers;
     private final Map<StreamId, Placed> streams = new HashMap<>();
     private final Map<Store, Long> usedBytes = new HashMap<>();
@@ -110,7 +112,10 @@ final class ReplicaRoom {
             int replicas = action.configuredReplicas().orElse(spec.replicas());
             var need = new Need(spec.config().storage(), spec.config().maxBytes(), replicas > 1 ? 1 : 0);
             List<String> tags = context.topology().placementTags(spec);
-            return place(id, new Placed(tags, replicas, need, List.of()), servers.candidates(tags));
+            return place(
+                    id,
+                    new Placed(tags, replicas, need, List.of()),
+                    candidates(tags, action.destinationCluster().orElse(null)));
         });
     }
 
@@ -124,7 +129,12 @@ final class ReplicaRoom {
             streams.put(id, new Placed(tags, replicas, need, List.of()));
             return Optional.empty();
         }
-        List<ServerName> candidates = servers.candidates(tags);
+        String cluster = action.destinationCluster()
+                .or(() -> Optional.ofNullable(movedTo.get(id)))
+                .or(() -> id.in(context.snapshot()).map(context.streamClusters()::of))
+                .orElse(null);
+        action.destinationCluster().ifPresent(destination -> movedTo.put(id, destination));
+        List<ServerName> candidates = candidates(tags, cluster);
         // Servers that have a replica keep it, whatever their limits are now.
         List<ServerName> staying =
                 before.holders().stream().filter(candidates::contains).toList();
@@ -135,6 +145,12 @@ final class ReplicaRoom {
             return refuseUnlessRoom(id, need, Lists.without(candidates, before.holders()), 1);
         }
         return place(id, new Placed(tags, replicas, need, staying), candidates);
+    }
+
+    private List<ServerName> candidates(List<String> tags, @Nullable String cluster) {
+        return servers.candidates(tags).stream()
+                .filter(server -> context.streamClusters().isIn(server, cluster))
+                .toList();
     }
 
     private Optional<Refusal> place(StreamId id, Placed stream, List<ServerName> candidates) {

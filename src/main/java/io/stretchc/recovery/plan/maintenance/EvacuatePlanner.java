@@ -119,8 +119,10 @@ public final class EvacuatePlanner extends AbstractScenarioPlanner {
             return;
         }
         // A stream without tags gets a fallback placement anyway, from which a failback learns that it must spread it.
-        int spareServers =
-                placements.spareCandidates(stream.tags(), holdersOf(stream)).size();
+        int spareServers = placements
+                .forStream(stream)
+                .spareCandidates(stream.tags(), holdersOf(stream))
+                .size();
         if (spareServers >= drainedHolders.size() && !stream.tags().isEmpty()) {
             leavingReplicas.put(stream, drainedHolders);
             return;
@@ -139,7 +141,7 @@ public final class EvacuatePlanner extends AbstractScenarioPlanner {
     /** Moves no more replicas than the quorum needs. Returns false if too few other servers match the placement. */
     private boolean tryMovingQuorumWithinPlacement(StreamAssessment stream, List<ServerName> stayingHolders) {
         int needed = Quorum.of(stream.replicas()) - stayingHolders.size();
-        List<ServerName> candidates = placements.candidates(stream.tags(), stayingHolders);
+        List<ServerName> candidates = placements.forStream(stream).candidates(stream.tags(), stayingHolders);
         if (candidates.size() < needed) {
             return false;
         }
@@ -147,7 +149,10 @@ public final class EvacuatePlanner extends AbstractScenarioPlanner {
         leavingReplicas.put(stream, drainedHolders.subList(0, needed));
         if (needed < drainedHolders.size() && context.hasCredentialsFor(stream.id())) {
             leaderMoves.put(
-                    stream, Lists.concat(stayingHolders, placements.possibleNewPeers(stream.tags(), stayingHolders)));
+                    stream,
+                    Lists.concat(
+                            stayingHolders,
+                            placements.forStream(stream).possibleNewPeers(stream.tags(), stayingHolders)));
         }
         return true;
     }

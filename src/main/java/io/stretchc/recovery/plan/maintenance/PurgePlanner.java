@@ -86,7 +86,7 @@ public final class PurgePlanner extends AbstractScenarioPlanner {
         if (peers.isEmpty()) {
             return;
         }
-        int candidates = placements.candidates(stream.tags()).size();
+        int candidates = placements.forStream(stream).candidates(stream.tags()).size();
         if (stream.hasNoSurvivor()) {
             streamsWithoutSurvivor.add(stream.id());
             findings.addLoss(LossReport.forPermanentLoss(stream));
@@ -133,7 +133,8 @@ public final class PurgePlanner extends AbstractScenarioPlanner {
     }
 
     private void decideDetour(StreamAssessment stream) {
-        Optional<List<String>> detourTags = placements.findDetourTags(stream.tags(), stream.replicas());
+        Optional<List<String>> detourTags =
+                placements.forStream(stream).findDetourTags(stream.tags(), stream.replicas());
         if (detourTags.isPresent()) {
             detours.put(stream, detourTags.get());
         } else {

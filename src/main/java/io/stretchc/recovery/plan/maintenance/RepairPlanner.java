@@ -176,7 +176,7 @@ public final class RepairPlanner extends AbstractScenarioPlanner {
                 && replicas > 1
                 && !stream.isDegraded()
                 && !stream.isMoving()
-                && placements.canHold(stream.tags(), replicas)
+                && placements.forStream(stream).canHold(stream.tags(), replicas)
                 && limits.tryReserveScaling(stream, replicas);
     }
 
@@ -244,7 +244,7 @@ public final class RepairPlanner extends AbstractScenarioPlanner {
                 consumer,
                 ConsumerEdit.scaling(ConsumerEdit.AS_MANY_AS_STREAM, consumer.replicas()),
                 "Restores the consumer's own number of replicas."));
-        if (placements.candidates(stream.tags()).size() == stream.replicas()) {
+        if (placements.forStream(stream).candidates(stream.tags()).size() == stream.replicas()) {
             steps.projected().recordSitesKept(stream);
         }
     }

@@ -197,7 +197,7 @@ public final class ReplacePlanner extends AbstractScenarioPlanner {
      */
     private void checkNewReplicaIsSafe(StreamAssessment stream, ServerName successor) {
         List<ServerName> stayingPeers = Lists.without(stream.peers(), List.of(lostServer));
-        List<ServerName> deadCandidates = placements.unreachableVotersMatching(stream.tags()).stream()
+        List<ServerName> deadCandidates = placements.forStream(stream).unreachableVotersMatching(stream.tags()).stream()
                 .filter(server ->
                         !server.equals(lostServer) && !stayingPeers.contains(server) && context.isMetaMember(server))
                 .toList();
@@ -210,7 +210,7 @@ public final class ReplacePlanner extends AbstractScenarioPlanner {
             return;
         }
         var spread = new SiteSpread(context);
-        List<ServerName> candidates = placements.candidates(stream.tags(), stayingPeers);
+        List<ServerName> candidates = placements.forStream(stream).candidates(stream.tags(), stayingPeers);
         if (candidates.isEmpty() || !spread.keepsSites(stayingPeers, List.of(lostServer), candidates)) {
             String problem = candidates.isEmpty()
                     ? Messages.quote(successor) + " cannot take a replica"

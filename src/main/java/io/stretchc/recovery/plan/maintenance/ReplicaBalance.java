@@ -41,7 +41,6 @@ final class ReplicaBalance {
 
     private final PlacementSearch placements;
     private final SiteSpread spread;
-    private final SiteQuorums quorums;
     private final MoveCapacity capacity;
     private final Map<ServerName, Integer> load = new TreeMap<>();
     private final Map<StreamAssessment, List<ServerName>> peersByStream = new LinkedHashMap<>();
@@ -54,7 +53,6 @@ final class ReplicaBalance {
     ReplicaBalance(PlanningContext context, PlacementSearch placements, List<StreamAssessment> movable) {
         this.placements = placements;
         spread = new SiteSpread(context);
-        quorums = spread.quorumsAmong(context.hostTags());
         capacity = new MoveCapacity(context, placements);
         placements.possibleNewPeers(List.of(), List.of()).forEach(host -> load.put(host, 0));
         for (StreamAssessment stream : context.streams()) {
@@ -90,18 +88,27 @@ final class ReplicaBalance {
         List<ServerName> peers = peersOf(stream);
         return peers.size() > 1
                 && spread.countSites(peers) == 1
-                && spread.countSites(Lists.concat(peers, placements.candidates(stream.tags()))) > 1;
+                && spread.countSites(
+                                Lists.concat(peers, placements.forStream(stream).candidates(stream.tags())))
+                        > 1;
     }
 
     private void spreadQuorum(StreamAssessment stream) {
         for (SiteQuorums.Move move :
-                quorums.findMoves(stream.peers(), stream.tags(), host -> capacity.hasRoom(stream, host))) {
+                quorumsFor(stream).findMoves(stream.peers(), stream.tags(), host -> capacity.hasRoom(stream, host))) {
             findMove(stream, move.source(), move.destination()).ifPresent(found -> record(stream, found));
         }
     }
 
     private boolean hasAvoidableQuorum(StreamAssessment stream, List<ServerName> peers) {
+        SiteQuorums quorums = quorumsFor(stream);
         return quorums.findSiteWithQuorum(peers).isPresent() && quorums.canSpread(stream.tags(), peers.size());
+    }
+
+    private SiteQuorums quorumsFor(StreamAssessment stream) {
+        var tags = new TreeMap<ServerName, List<String>>();
+        placements.forStream(stream).hosts().forEach(host -> tags.put(host, placements.tagsOf(host)));
+        return spread.quorumsAmong(tags);
     }
 
     private void spreadIfConfined(StreamAssessment stream) {
@@ -159,12 +166,12 @@ final class ReplicaBalance {
         if (!keepsSites || createsQuorum) {
             return Optional.empty();
         }
-        List<ServerName> possible = placements.possibleNewPeers(stream.tags(), staying);
+        List<ServerName> possible = placements.forStream(stream).possibleNewPeers(stream.tags(), staying);
         if (!possible.contains(destination)) {
             return Optional.empty();
         }
-        List<ServerName> others =
-                Lists.without(placements.possibleNewPeers(stream.tags(), List.of()), List.of(destination));
+        List<ServerName> others = Lists.without(
+                placements.forStream(stream).possibleNewPeers(stream.tags(), List.of()), List.of(destination));
         Purpose purpose = purposeOf(stream, peers, after);
         // Tags that name the destination alone are the clearest, but the stream's peers are never chosen anyway.
         return placements

@@ -43,6 +43,20 @@ public sealed interface PlacementWarning extends PlanWarning {
         }
     }
 
+    /**
+     * Streams move to other clusters.
+     *
+     * @param bytes what the gateways carry: every new replica copies the whole stream from its old leader
+     */
+    record GatewayTransfer(List<StreamId> streams, String from, String to, long bytes) implements PlacementWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                    Moving %s from cluster `%s` to `%s` sends about %s bytes through the gateways, because each new
+                    replica copies all messages. Writes pause for some seconds when the leader changes.""", streams, from, to, bytes);
+        }
+    }
+
     record LargeTransfer(long gigabytes) implements PlacementWarning {
         @Override
         public String text() {
