@@ -1,5 +1,6 @@
 package io.stretchc.driver;
 
+import io.stretchc.compiler.compile.PeerUrls;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -349,6 +350,7 @@ public record CommandDriver(
             LifecycleCommand lifecycleCommand, ServerModel model, ServerVersion targetVersion, Duration timeout) {
         List<String> words = substitute(lifecycleCommand.template(), model, targetVersion);
         Map<String, String> environment = new ProcessBuilder().environment();
+        environment.putAll(PeerUrls.derive(cluster, model, environment::get));
         var output = new CommandTranscript(environment, passwordVariables());
         String command = output.commandLine(words);
         // The arguments are not logged, since they may contain a secret in a form that the transcript does not know.

@@ -1,7 +1,6 @@
 package io.stretchc.driver;
 
-import io.stretchc.compiler.conf.ConfException;
-import io.stretchc.compiler.conf.ConfReader;
+import io.stretchc.compiler.conf.VariableText;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.LinkCredentials;
 import java.util.Map;
@@ -24,7 +23,7 @@ public final class LinkVariables {
             LinkCredentials link = remote.link();
             if (link != null && !environment.containsKey(link.urlsVariable())) {
                 Optional.ofNullable(environment.get(link.password().variable()))
-                        .map(LinkVariables::readAsServerDoes)
+                        .map(VariableText::of)
                         .ifPresent(password ->
                                 variables.put(link.urlsVariable(), link.urls(remote.addresses(), password)));
             }
@@ -41,16 +40,5 @@ public final class LinkVariables {
                 .filter(environment::containsKey)
                 .forEach(variable -> variables.put(variable, environment.get(variable)));
         return variables;
-    }
-
-    /** nats-server parses a variable as a configuration value, so quotes around it are not part of the password. */
-    private static String readAsServerDoes(String value) {
-        try {
-            return ConfReader.standalone().read("", "password: " + value).get("password") instanceof String text
-                    ? text
-                    : value;
-        } catch (ConfException e) {
-            return value; // The server reports that.
-        }
     }
 }

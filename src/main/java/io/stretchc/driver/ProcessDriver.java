@@ -1,5 +1,8 @@
 package io.stretchc.driver;
 
+import org.jspecify.annotations.Nullable;
+import io.stretchc.compiler.compile.PeerUrls;
+import java.util.function.UnaryOperator;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -40,7 +43,7 @@ import java.util.stream.Stream;
  * @param binary the nats-server executable of {@code version}
  * @param copiesDirectory the directory for copies of stores
  * @param binaries finds the executables for an upgrade
- * @param environment the variables of this command, from which those of the link between mirrored sites come
+ * @param environment the variables of this command, from which the URLs of routes, gateways and links come
  */
 public record ProcessDriver(
         ClusterModel cluster,
@@ -94,6 +97,11 @@ public record ProcessDriver(
     private void startProcess(LocalServer server, Map<String, String> inherited) throws LocalServerException {
         var variables = new HashMap<>(LinkVariables.select(cluster, environment));
         variables.putAll(inherited);
+        UnaryOperator<@Nullable String> known = name -> inherited.getOrDefault(name, environment.get(name));
+        cluster.all()
+                .filter(model -> model.name().equals(server.name()) && model.role() == server.role())
+                .findFirst()
+                .ifPresent(model -> variables.putAll(PeerUrls.derive(cluster, model, known)));
         Processes.startAndWatch(server, Path.of("").toAbsolutePath(), variables);
     }
 

@@ -1,5 +1,6 @@
 package io.stretchc.application.session;
 
+import java.util.Collection;
 import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.platform.system.Threads;
 import io.stretchc.recovery.run.Clock;
@@ -235,6 +236,11 @@ public record Console(
     /** Adds variables that servers need and that follow from others, as if the operator had set them. */
     void deriveVariables(Map<String, String> variables) {
         variables.forEach(environment::putIfAbsent);
+    }
+
+    /** Treats variables as not set. */
+    void ignoreVariables(Collection<String> names) {
+        names.forEach(environment::remove);
     }
 
     /** Returns a console that writes its messages elsewhere, and so cannot prompt the operator. */

@@ -1,5 +1,6 @@
 package io.stretchc.application.session;
 
+import io.stretchc.compiler.compile.PeerUrls;
 import io.stretchc.compiler.check.CheckedTopology;
 import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.mirroring.SiteView;
@@ -68,6 +69,8 @@ public final class TopologyLoader {
                         .clusters()
                         .forEach(cluster ->
                                 console.deriveVariables(LinkVariables.derive(cluster, console.environment()))));
+        Optional.ofNullable(checked.topology())
+                .ifPresent(topology -> console.ignoreVariables(PeerUrls.findAmbiguousVariables(topology.backbone())));
         InputKind kind = checked.failed() ? InputKindDetector.detect(file, text) : InputKind.TOPOLOGY;
         return kind.contradicts(InputKind.TOPOLOGY)
                 ? ofOtherKind(file, kind)

@@ -1,5 +1,6 @@
 package io.stretchc.driver.ssh;
 
+import io.stretchc.compiler.resolve.RouteAuthorization;
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.driver.CompiledServer;
 import io.stretchc.driver.ssh.SurvivorCredentials.Survivor;
@@ -20,16 +21,21 @@ record InheritedSecret(SecretTransfer.Kind kind, String name, ServerLocation sou
                 .map(other -> new Survivor(other, host.server(other.location())))
                 .filter(other -> other.installed().isRunning())
                 .toList();
+        var urls = new DerivedUrls(hosts, server);
         return server.variables().stream()
-                .filter(name -> !installed.containsKey(name)
-                        && hosts.secrets().findValue(name).isEmpty())
-                .flatMap(name -> findVariable(hosts, running, name).stream())
+                .filter(name -> !installed.containsKey(name) && urls.findValue(name).isEmpty())
+                .flatMap(name -> findVariable(hosts, server, running, name).stream())
                 .toList();
     }
 
-    /** The variables of a server that is not adopted are unknown, so it may have any. */
-    static Optional<InheritedSecret> findVariable(SshHosts hosts, List<Survivor> running, String name) {
+    /** The variables of a server that is not adopted are unknown, so it may have any. Each cluster has its own routes. */
+    static Optional<InheritedSecret> findVariable(
+            SshHosts hosts, CompiledServer heir, List<Survivor> running, String name) {
+        boolean hasRoutes = name.equals(RouteAuthorization.routesVariable(heir.model()));
         return running.stream()
+                .filter(other -> !hasRoutes
+                        || !hosts.cluster().isSuperCluster()
+                        || other.server().model().cluster().equals(heir.model().cluster()))
                 .filter(other -> other.installed().isUnmanaged()
                         || other.installed().variableDigests().containsKey(name))
                 .findFirst()

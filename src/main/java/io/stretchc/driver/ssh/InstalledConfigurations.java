@@ -56,7 +56,7 @@ record InstalledConfigurations(SshHosts hosts) {
         var changes = new ArrayList<InstalledChange>();
         for (CompiledServer server : findRunningServers()) {
             HostReport host = hosts.report(server.host());
-            SecretTransfer.findAll(server, host, hosts.secrets()).stream()
+            SecretTransfer.findAll(hosts, server, host).stream()
                     .filter(transfer -> transfer.replaces() || transfer.hasCertificates())
                     .forEach(transfer -> changes.add(new InstalledChange(
                             server.model().name(), transfer.describe(host), transfer.needsRestart())));

@@ -28,10 +28,13 @@ final class LocalSecrets {
         return Optional.ofNullable(environment.get(variable)).filter(value -> !value.isEmpty());
     }
 
-    /** Returns the line of an environment file, in the one syntax that systemd and the shell read alike. */
     Optional<SecretContent> findVariable(String name) {
-        return findValue(name)
-                .map(value -> SecretContent.of(name + "=\"" + value.replaceAll("[\"\\\\$`]", "\\\\$0") + "\""));
+        return findValue(name).map(value -> toLine(name, value));
+    }
+
+    /** Returns the line of an environment file, in the one syntax that systemd and the shell read alike. */
+    static SecretContent toLine(String name, String value) {
+        return SecretContent.of(name + "=\"" + value.replaceAll("[\"\\\\$`]", "\\\\$0") + "\"");
     }
 
     /** Reads the local copy of a file that a server includes or refers to. */

@@ -84,14 +84,8 @@ record Revision(
         SurvivorCredentials survivors = SurvivorCredentials.findFor(hosts, compiled);
         CompiledServer server = survivors.withInstalledAccounts(compiled);
         ServerInspection installed = host.server(server.location());
-        List<SecretTransfer> transfers = SecretTransfer.findAll(server, host, hosts.secrets()).stream()
-                .filter(transfer -> !survivors.differFrom(
-                        transfer.kind(), transfer.name(), transfer.secret().digest()))
-                .filter(transfer -> !transfer.replaces()
-                        || installed
-                                .findDigest(transfer.kind(), transfer.name())
-                                .filter(digest -> survivors.differFrom(transfer.kind(), transfer.name(), digest))
-                                .isPresent())
+        List<SecretTransfer> transfers = SecretTransfer.findAll(hosts, server, host).stream()
+                .filter(transfer -> survivors.admit(server, transfer, installed))
                 .toList();
         return new Revision(server, server.configuration(), version, transfers, survivors.findInherited(server));
     }
@@ -113,7 +107,7 @@ record Revision(
                 .filter(other -> host.server(other.location()).isRunning())
                 .flatMap(other -> other.files().stream())
                 .collect(Collectors.toSet());
-        return SecretTransfer.findAll(server, host, hosts.secrets()).stream()
+        return SecretTransfer.findAll(hosts, server, host).stream()
                 .filter(transfer -> !transfer.replaces()
                         || switch (policy) {
                             case REPLACE_UNUSED ->

@@ -1,5 +1,7 @@
 package io.stretchc.driver.ssh;
 
+import io.stretchc.compiler.resolve.HostPort;
+import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.conf.ConfReader;
 import io.stretchc.driver.CompiledServer;
@@ -59,7 +61,8 @@ record SecretChecks(SshHosts hosts, HostReport host, Revision revision) {
         SurvivorCredentials survivors = SurvivorCredentials.findFor(hosts, server());
         var problems = new ArrayList<HostProblem>();
         for (String name : server().variables()) {
-            if (differs(survivors, SecretTransfer.Kind.VARIABLE, name)) {
+            boolean followsPassword = urls().findPasswordVariable(name).isPresent();
+            if (!followsPassword && differs(survivors, SecretTransfer.Kind.VARIABLE, name)) {
                 problems.add(HostProblem.of(host.host(), Kind.VARIABLE, """
                         A standby server would get another `%s` than the running servers have. Set it to their \
                         value on this machine.""", name));
@@ -89,6 +92,10 @@ record SecretChecks(SshHosts hosts, HostReport host, Revision revision) {
         return revision.server();
     }
 
+    private DerivedUrls urls() {
+        return new DerivedUrls(hosts, server());
+    }
+
     private Optional<HostProblem> checkVariable(String name) {
         if (revision.findTransfer(SecretTransfer.Kind.VARIABLE, name).isPresent()) {
             return isReadBack(name)
@@ -102,28 +109,33 @@ record SecretChecks(SshHosts hosts, HostReport host, Revision revision) {
                 || installed.isUnmanaged()
                 || server().definesVariables()
                 || revision.inherits(SecretTransfer.Kind.VARIABLE, name);
-        return mayBeOnHost
-                ? Optional.empty()
-                : Optional.of(HostProblem.of(
-                        host.host(),
-                        Kind.VARIABLE,
-                        "The servers need the variable `%s`. Set it on this machine.",
-                        findSourceOf(name)));
+        if (mayBeOnHost) {
+            return Optional.empty();
+        }
+        String source = findSourceOf(name);
+        if (hosts.secrets().findValue(source).isEmpty()) {
+            return Optional.of(HostProblem.of(
+                    host.host(), Kind.VARIABLE, "The servers need the variable `%s`. Set it on this machine.", source));
+        }
+        return Optional.of(HostProblem.of(host.host(), Kind.VARIABLE, """
+                The servers need the variable `%s`, which cannot be derived from `%s`. Set that to the password with \
+                which the running servers connect, and not to its hash.""", name, source));
     }
 
-    /** The URLs of the link between mirrored sites are derived from its password. */
+    /** The URLs of routes, of gateways and of the link between mirrored sites are derived from their passwords. */
     private String findSourceOf(String variable) {
         return hosts.cluster().remotes().stream()
                 .flatMap(remote -> Stream.ofNullable(remote.link()))
                 .filter(link -> link.urlsVariable().equals(variable))
                 .map(link -> link.password().variable())
                 .findFirst()
+                .or(() -> urls().findPasswordVariable(variable))
                 .orElse(variable);
     }
 
     /** nats-server parses a variable as a configuration value, while clients send a password as it is. */
     private boolean isReadBack(String name) {
-        String value = hosts.secrets().findValue(name).orElseThrow();
+        String value = urls().findValue(name).orElseThrow();
         if (value.lines().count() > 1 || value.endsWith("\n")) {
             return false;
         }
@@ -166,13 +178,25 @@ record SecretChecks(SshHosts hosts, HostReport host, Revision revision) {
         boolean acceptsLink = kind.equals("leaf")
                 && hosts.cluster().isMirroredSite()
                 && hosts.cluster().remotes().isEmpty();
-        boolean needsName = (VERIFIED_BY_NAME.contains(kind) || acceptsLink)
+        boolean needsName = (VERIFIED_BY_NAME.contains(kind) || acceptsLink || isDialedAsGateway(kind))
                 && paths.stream()
                         .allMatch(path ->
                                 checkCertificate(path, /* needsName= */ true).isPresent());
         return paths.stream()
                 .flatMap(path -> checkCertificate(path, needsName).stream())
                 .toList();
+    }
+
+    /** Declared gateway addresses may be those of a load balancer, whose name the certificate then needs instead. */
+    private boolean isDialedAsGateway(String kind) {
+        ServerModel model = server().model();
+        Integer port = model.ports().gateway();
+        return kind.equals("gateway")
+                && port != null
+                && hosts.cluster().servers().stream()
+                        .filter(other -> !other.cluster().equals(model.cluster()))
+                        .flatMap(other -> hosts.cluster().gatewaysOf(other).stream())
+                        .anyMatch(remote -> remote.hosts().contains(new HostPort(model.host(), port).toString()));
     }
 
     private Optional<HostProblem> checkCertificate(String path, boolean needsName) {

@@ -35,12 +35,13 @@ record SecretTransfer(Kind kind, String name, SecretContent secret, boolean repl
     }
 
     /** Compares the local secrets of a server with those on its host. */
-    static List<SecretTransfer> findAll(CompiledServer server, HostReport host, LocalSecrets secrets)
-            throws HostException {
+    static List<SecretTransfer> findAll(SshHosts hosts, CompiledServer server, HostReport host) throws HostException {
+        LocalSecrets secrets = hosts.secrets();
+        var urls = new DerivedUrls(hosts, server);
         ServerInspection installed = host.server(server.location());
         var transfers = new ArrayList<SecretTransfer>();
         for (String name : server.variables()) {
-            secrets.findVariable(name)
+            urls.findVariable(name, installed)
                     .flatMap(secret -> of(
                             Kind.VARIABLE,
                             name,

@@ -101,6 +101,11 @@ record ServerInspection(ReportSection section) {
         return section.pairs("variable");
     }
 
+    /** Returns the digest of the users and addresses in each variable that has URLs. */
+    Map<String, String> peerDigests() {
+        return section.pairs("peers");
+    }
+
     /** Returns the digest of each file of its current revision, by relative path. */
     Map<String, String> fileDigests() {
         return section.pairs("file");

@@ -1,5 +1,6 @@
 package io.stretchc.driver.ssh;
 
+import java.util.Optional;
 import io.stretchc.driver.CompiledServer;
 import io.stretchc.language.topology.Password;
 import java.util.ArrayList;
@@ -42,7 +43,7 @@ record SurvivorCredentials(SshHosts hosts, List<Survivor> survivors) {
     List<InheritedSecret> findInherited(CompiledServer standby) {
         var inherited = new ArrayList<InheritedSecret>();
         for (String name : standby.variables()) {
-            InheritedSecret.findVariable(hosts, findNeighbours(standby), name).ifPresent(inherited::add);
+            InheritedSecret.findVariable(hosts, standby, findNeighbours(standby), name).ifPresent(inherited::add);
         }
         for (String path : standby.includes()) {
             findNeighbours(standby).stream()
@@ -58,6 +59,23 @@ record SurvivorCredentials(SshHosts hosts, List<Survivor> survivors) {
         return survivors.stream()
                 .filter(survivor -> survivor.server().host().equals(standby.host()))
                 .toList();
+    }
+
+    /** Returns whether a standby gets a secret of this machine. Derived URLs follow their password. */
+    boolean admit(CompiledServer standby, SecretTransfer transfer, ServerInspection installed) {
+        Optional<String> password = new DerivedUrls(hosts, standby).findPasswordVariable(transfer.name());
+        if (password.isPresent()) {
+            return hosts.secrets()
+                    .findVariable(password.get())
+                    .filter(secret -> differFrom(transfer.kind(), password.get(), secret.digest()))
+                    .isEmpty();
+        }
+        return !differFrom(transfer.kind(), transfer.name(), transfer.secret().digest())
+                && (!transfer.replaces()
+                        || installed
+                                .findDigest(transfer.kind(), transfer.name())
+                                .filter(digest -> differFrom(transfer.kind(), transfer.name(), digest))
+                                .isPresent());
     }
 
     /** Returns whether the survivors have a variable or password file, and none has it with this digest. */

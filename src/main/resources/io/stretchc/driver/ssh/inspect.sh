@@ -58,6 +58,11 @@ inspect_process() {
     report_if fenced test -e "$directory/fenced"
 }
 
+# Prints the user and the address of each URL in a list, however that is quoted and ordered.
+list_peers() {
+    tr -d "\"'\\\\[]" | tr ', ' '\n\n' | sed -n 's#.*://\([^:@]*\).*@#\1@#p' | sort -u
+}
+
 inspect_managed_server() {
     echo "[server $instance]"
     report managed true
@@ -78,6 +83,9 @@ inspect_managed_server() {
     read_setting current/accounts.conf | report_text accounts
     while IFS= read -r line; do
         report variable "${line%%=*} $(printf %s "$line" | digest)"
+        case $line in
+        *://*) report peers "${line%%=*} $(printf '%s\n' "$line" | list_peers | digest)" ;;
+        esac
     done <"$directory/current/environment"
     (cd "$directory/current" && find . -type f -exec sha256sum {} +) | while read -r sum path; do
         report file "${path#./} $sum"
