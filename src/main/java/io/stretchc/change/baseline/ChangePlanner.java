@@ -1,5 +1,6 @@
 package io.stretchc.change.baseline;
 
+import io.stretchc.change.diff.ClusterChanges;
 import io.stretchc.change.diff.ServerChange;
 import io.stretchc.change.diff.ServerChange.Effect;
 import io.stretchc.change.diff.StreamsAtRisk;
@@ -423,6 +424,12 @@ public final class ChangePlanner {
     }
 
     private List<Refusal> findRefusals(List<ServerChange> changes) {
+        List<Warning> reassigned = ClusterChanges.findReassignedServers(snapshot, target);
+        if (!reassigned.isEmpty()) {
+            return reassigned.stream()
+                    .map(warning -> new Refusal(Refusal.Reason.UNSUPPORTED_CHANGE, warning.text(), ""))
+                    .toList();
+        }
         List<StreamsAtRisk> risks = StreamsAtRisk.of(snapshot, target, changes);
         if (!risks.isEmpty()) {
             return risks.stream()

@@ -1,5 +1,8 @@
 package io.stretchc.change.baseline;
 
+import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.change.diff.GatewayLists;
+import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.change.diff.ServerChange;
 import io.stretchc.change.diff.ServerChange.ReloadGap;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
@@ -24,6 +27,8 @@ import java.util.TreeSet;
  * changes that servers would accept in a reload. Where the changes are not all known, it warns instead.
  */
 final class InsufficientReloads {
+    private final ResolvedTopology target;
+    private final ClusterSnapshot snapshot;
     private final ConnectedLeafNodes leafNodes;
     private final boolean mayLoseLastGlobalMapping;
     private final SortedMap<String, SortedSet<String>> settingsByReason = new TreeMap<>();
@@ -34,6 +39,8 @@ final class InsufficientReloads {
      * @param access its normalized {@code accounts.conf}
      */
     InsufficientReloads(ResolvedTopology target, ClusterSnapshot snapshot, ConfBlock access) {
+        this.target = target;
+        this.snapshot = snapshot;
         leafNodes = new ConnectedLeafNodes(target, snapshot, access);
         mayLoseLastGlobalMapping = access.block("mappings").isEmpty()
                 && target.backbone().access().accounts().stream().anyMatch(AccountSpec::isGlobal);
@@ -49,9 +56,23 @@ final class InsufficientReloads {
         change.settingsWith(ReloadGap.ALL_CLIENTS)
                 .forEach(setting ->
                         reasons.put(setting.change().name(), setting.verdict().basis()));
+        if (change.effect() == ServerChange.Effect.RELOAD && listsGatewaysDifferently(change.name())) {
+            reasons.put("gateway.gateways", "nats-server does not reload a list of gateways that is written differently");
+        }
         reasons.forEach((setting, reason) ->
                 settingsByReason.computeIfAbsent(reason, key -> new TreeSet<>()).add(setting));
         return reasons.isEmpty() ? change : change.withRestart();
+    }
+
+    /** The chart of Kubernetes, and the operator's own files, keep their lists from one configuration to the next. */
+    private boolean listsGatewaysDifferently(ServerName name) {
+        ClusterModel cluster = target.backbone();
+        return target.source().lifecycle().kind() != Lifecycle.Kind.KUBERNETES
+                && !target.source().acceptsOtherConfigurations()
+                && cluster.server(name)
+                        .flatMap(server -> snapshot.server(name)
+                                .filter(running -> GatewayLists.isListedDifferently(running, server, cluster)))
+                        .isPresent();
     }
 
     /**

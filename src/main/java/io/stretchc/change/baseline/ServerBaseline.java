@@ -1,5 +1,6 @@
 package io.stretchc.change.baseline;
 
+import io.stretchc.change.diff.ClusterChanges;
 import io.stretchc.change.diff.LiveMatch;
 import io.stretchc.change.diff.LiveMatch.Verdict;
 import io.stretchc.change.diff.ServerChange;
@@ -75,10 +76,22 @@ final class ServerBaseline {
         Map<ServerName, LiveMatch> againstFrom = LiveMatch.of(comparison, snapshot, from);
         var changes = new ArrayList<ServerChange>();
         for (ServerChange declared : comparison.servers(from, target)) {
-            changes.add(correctByTopology(declared, againstFrom.get(declared.name()), revisions));
+            LiveMatch live = againstTarget.get(declared.name());
+            changes.add(
+                    live != null && wasManagedElsewhere(declared.name(), from)
+                            ? live.difference()
+                            : correctByTopology(declared, againstFrom.get(declared.name()), revisions));
         }
         noteMismatches(name);
         return changes;
+    }
+
+    /** After a merge of topologies, the servers of the other clusters are not new, and only their reports are known. */
+    private boolean wasManagedElsewhere(ServerName name, ResolvedTopology from) {
+        return target.backbone()
+                .server(name)
+                .filter(server -> ClusterChanges.isExternal(server.cluster(), from.backbone()))
+                .isPresent();
     }
 
     private ServerChange correctByTopology(

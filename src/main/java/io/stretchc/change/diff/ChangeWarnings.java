@@ -1,5 +1,9 @@
 package io.stretchc.change.diff;
 
+import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.language.topology.Setting;
+import java.util.stream.Stream;
 import io.stretchc.change.diff.ServerChange.ClassifiedChange;
 import io.stretchc.change.diff.ServerChange.Effect;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
@@ -42,16 +46,14 @@ final class ChangeWarnings {
             List<StreamChange> streams) {
         var collector = new ChangeWarnings();
         StreamsAtRisk.of(before, after, servers).forEach(s -> collector.warnings.add(s.toWarning()));
+        collector.warnings.addAll(ClusterChanges.warnings(before, after));
         collector.checkClusterSettings(before, after);
         collector.checkMembership(servers);
         collector.warnings.addAll(routeWarnings(servers));
         after.clusters().forEach(cluster -> seedRouteWarning(servers, cluster).ifPresent(collector.warnings::add));
         Warning.ofNewSecretFiles(before.backbone(), after.backbone()).ifPresent(collector.warnings::add);
-        if (!before.backbone().routes().equals(after.backbone().routes())) {
-            RouteAuthorization.findRoutesVariable(after.backbone())
-                    .map(FileWarning.RoutesVariableOutdated::new)
-                    .ifPresent(collector::add);
-        }
+        gatewayWarning(servers, after.backbone()).ifPresent(collector::add);
+        collector.checkAddressVariables(before.backbone(), after.backbone());
         collector.checkAddresses(servers);
         collector.checkLimits(servers, accounts);
         collector.checkPermissions(accounts);
@@ -65,9 +67,7 @@ final class ChangeWarnings {
             ClusterSnapshot snapshot, ResolvedTopology after, List<ServerChange> servers, List<StreamChange> streams) {
         var collector = new ChangeWarnings();
         StreamsAtRisk.of(snapshot, after, servers).forEach(s -> collector.warnings.add(s.toWarning()));
-        if (!snapshot.cluster().isEmpty()) { // a standalone server reports no cluster name
-            collector.checkClusterName(snapshot.cluster(), after.backbone().name());
-        }
+        collector.warnings.addAll(ClusterChanges.warnings(snapshot, after));
         collector.checkMembership(servers);
         collector.checkStreams(streams, snapshot.oldestVersion().orElse(null));
         collector.checkInterest(streams, after);
@@ -132,14 +132,31 @@ final class ChangeWarnings {
         }
     }
 
-    private void checkClusterName(String name, String newName) {
-        if (!name.equals(newName)) {
-            add(new DataLoss.ClusterRenamed(name, newName));
+    private void checkAddressVariables(ClusterModel before, ClusterModel after) {
+        var gatewayVariables = new TreeSet<String>();
+        boolean changesRoutes = false;
+        for (ServerModel server : after.servers()) {
+            ServerModel old = before.server(server.name()).orElse(null);
+            if (old == null) {
+                continue;
+            }
+            changesRoutes |= !before.routesOf(old).equals(after.routesOf(server));
+            Lists.without(after.gatewaysOf(server), before.gatewaysOf(old)).stream()
+                    .filter(remote -> !remote.name().equals(server.cluster()))
+                    .flatMap(remote -> Stream.ofNullable(RouteAuthorization.variable(server, remote.name())))
+                    .forEach(gatewayVariables::add);
+        }
+        if (changesRoutes) {
+            RouteAuthorization.findRoutesVariable(after)
+                    .map(FileWarning.RoutesVariableOutdated::new)
+                    .ifPresent(this::add);
+        }
+        if (!gatewayVariables.isEmpty()) {
+            add(new FileWarning.GatewayVariablesOutdated(List.copyOf(gatewayVariables)));
         }
     }
 
     private void checkClusterSettings(ResolvedTopology before, ResolvedTopology after) {
-        checkClusterName(before.backbone().name(), after.backbone().name());
         String domain = Objects.requireNonNullElse(before.backbone().domain(), "");
         String newDomain = Objects.requireNonNullElse(after.backbone().domain(), "");
         if (!domain.equals(newDomain)) {
@@ -235,6 +252,45 @@ final class ChangeWarnings {
         return affected.size() > 1 && affected.size() == cluster.servers().size()
                 ? Optional.of(new RouteWarning.RouteCredentialsChanged())
                 : Optional.empty();
+    }
+
+    /**
+     * Warns of changes to what both ends of a gateway must share. A gateway carries messages in one direction, so each
+     * server needs one of its own to every other cluster. A change in only one cluster repairs its copy of the settings.
+     */
+    static Optional<Warning> gatewayWarning(List<ServerChange> servers, ClusterModel cluster) {
+        var settings = new TreeSet<String>();
+        var affectedClusters = new TreeSet<String>();
+        for (ServerChange change : servers) {
+            cluster.server(change.name()).ifPresent(server -> {
+                List<String> shared = findSharedGatewaySettings(change, server);
+                settings.addAll(shared);
+                if (!shared.isEmpty()) {
+                    affectedClusters.add(server.cluster());
+                }
+            });
+        }
+        return affectedClusters.size() > 1
+                ? Optional.of(new RouteWarning.GatewaySecurityChanged(List.copyOf(settings)))
+                : Optional.empty();
+    }
+
+    private static List<String> findSharedGatewaySettings(ServerChange change, ServerModel server) {
+        var settings = new ArrayList<String>();
+        boolean changesPasswordValue =
+                server.extra().block("gateway").block("authorization").get("password") instanceof Setting.Variable password
+                        && change.changesSetting(SettingChange.nameOfVariable(password.name()));
+        if (changesPasswordValue
+                || Stream.of("", ".user", ".password")
+                        .anyMatch(key -> change.changesSetting("gateway.authorization" + key))) {
+            settings.add("gateway.authorization");
+        }
+        boolean replacesCa = change.changesSetting("gateway.tls.ca_file")
+                && (change.changesSetting("gateway.tls.cert_file") || change.changesSetting("gateway.tls.certs"));
+        if (replacesCa || change.changesSetting("gateway.tls")) {
+            settings.add("tls.gateway");
+        }
+        return settings;
     }
 
     private void checkAddresses(List<ServerChange> servers) {

@@ -57,7 +57,11 @@ public final class ConfComparison {
                 after.source().acceptsOtherConfigurations() ? RouteLists.Match.SUBSET : RouteLists.Match.COMPLETE;
         // A list of routes in a secret file stays on the host, and is compared by the digest of that file.
         List<ServerConf> comparable = installed.stream()
-                .map(conf -> conf.withSettings(RouteLists.withAddresses(conf.settings(), after.backbone())))
+                .map(conf -> after.backbone()
+                        .server(new ServerName(conf.name()))
+                        .map(server -> RouteLists.withAddresses(conf.settings(), after.backbone(), server))
+                        .map(conf::withSettings)
+                        .orElse(conf))
                 .toList();
         List<ServerModel> regular = after.backbone().servers();
         return servers(
@@ -122,7 +126,7 @@ public final class ConfComparison {
                 continue;
             }
             String accounts = compiler.accounts(cluster).text();
-            ConfReader reader = ConfReader.forCompiled(accounts, environment);
+            var readers = new CompiledReaders(cluster, accounts, environment);
             for (ServerModel server : cluster.all().filter(wanted).toList()) {
                 ServerConf conf = runningByName.remove(server.name().text());
                 String text = texts.get(server.name());
@@ -131,10 +135,10 @@ public final class ConfComparison {
                     continue;
                 }
                 ServerChange change =
-                        compareServer(conf, TargetConfiguration.parse(reader, cluster, server, text), routes);
+                        compareServer(conf, TargetConfiguration.parse(readers.readerOf(server), cluster, server, text), routes);
                 changes.add(includeRequirements ? withRequirements(change, conf, text, accounts) : change);
             }
-            variableWarnings.addAll(variableWarnings(reader));
+            variableWarnings.addAll(readers.variableWarnings());
         }
         runningByName
                 .values()
@@ -150,12 +154,6 @@ public final class ConfComparison {
             warnings.add(0, new FileWarning.NewReferencedFiles(List.copyOf(newFiles)));
         }
         return warnings;
-    }
-
-    static List<Warning> variableWarnings(ConfReader reader) {
-        return reader.unreadableVariables().stream()
-                .<Warning>map(IncompleteComparison.VariableUnreadable::new)
-                .toList();
     }
 
     private ServerChange compareServer(ServerConf running, TargetConfiguration compiled, RouteLists.Match routes) {

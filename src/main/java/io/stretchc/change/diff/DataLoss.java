@@ -114,6 +114,42 @@ public sealed interface DataLoss extends CriticalWarning {
         }
     }
 
+    /** Servers of a super-cluster get another cluster. */
+    record ServersChangeCluster(List<ServerName> servers, String before, String after) implements DataLoss {
+        @Override
+        public Kind kind() {
+            return Kind.CLUSTER_NAME;
+        }
+
+        @Override
+        public String impact() {
+            return "The replicas on " + Messages.quoteAfterNoun("server", servers) + " would become unavailable.";
+        }
+
+        @Override
+        public String detail() {
+            return Messages.format("""
+                    A server cannot change its cluster, here from `%s` to `%s`. Keep `cluster: %s`. To move capacity or
+                    to rename a cluster, add servers with new names, change the placements, and then remove the old
+                    servers.""", before, after, before);
+        }
+
+        @Override
+        public String idPrefix() {
+            return "cluster-name";
+        }
+
+        @Override
+        public List<?> facts() {
+            return List.of(servers, before, after);
+        }
+
+        @Override
+        public Set<String> causingKeys() {
+            return Set.of("cluster", "sites", "servers");
+        }
+    }
+
     /** Identical new limits may delete messages of these streams, each given as {@code account/name}. */
     record StreamLimitsLowered(List<String> streams, List<SettingChange> changes) implements DataLoss {
         @Override

@@ -28,6 +28,19 @@ public enum DestructiveChange {
             data is at risk: do a manual rolling restart with the compiled configurations, and start the other
             cluster afterwards."""),
 
+    /** A cluster that the topology adds to a super-cluster already runs, outside its meta group. */
+    RUNNING_CLUSTER(
+            "",
+            EnumSet.noneOf(How.class),
+            AffectedServers.ALL,
+            "nats-server may delete all streams of one cluster.",
+            """
+            New gateways connect the super-cluster to {}, which already started outside its meta group. When meta
+            groups merge, the streams that the new meta leader does not know are deleted.""",
+            """
+            A cluster must join empty. Back up its streams with `stretchc backup`, stop its servers, move their
+            store directories away, and create the plan again. Then run `stretchc restore-stream`."""),
+
     /** A standalone server joins a cluster. */
     INTO_A_CLUSTER(
             "cluster",
@@ -172,6 +185,7 @@ public enum DestructiveChange {
     Set<String> causingKeys() {
         return switch (this) {
             case GATEWAY -> Set.of("gateway");
+            case RUNNING_CLUSTER -> Set.of("cluster", "sites");
             case INTO_A_CLUSTER, OUT_OF_A_CLUSTER -> Set.of("servers", "sites");
             case JETSTREAM -> Set.of("jetstream");
             case STORE_DIR -> Set.of("store_dir");

@@ -32,6 +32,17 @@ public sealed interface FileWarning extends Warning {
         }
     }
 
+    /** Gateway addresses change, and servers read them from variables that the operator must update. */
+    record GatewayVariablesOutdated(List<String> variables) implements FileWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                    The gateway addresses change. Servers read them from %s, so update [it|them] on every host that
+                    you manage yourself. Each compiled configuration shows the new lists in comments; fill in the
+                    gateway credentials.""", variables);
+        }
+    }
+
     /** The routes change, and servers read them from a variable that the operator must update. */
     record RoutesVariableOutdated(String variable) implements FileWarning {
         @Override

@@ -38,6 +38,21 @@ public sealed interface IncompleteComparison extends Warning {
         }
     }
 
+    /** One of two topologies only has gateways to these clusters, as before a merge of topologies. */
+    record ManagedElsewhere(List<String> clusters) implements IncompleteComparison {
+        @Override
+        public Kind kind() {
+            return Kind.UNSEEN;
+        }
+
+        @Override
+        public String text() {
+            return Messages.format("""
+                    The servers of %s were not compared, because only one of the topologies declares them. To compare
+                    the running servers, run `stretchc drift TOPOLOGY`.""", Messages.quoteAfterNoun("cluster", clusters));
+        }
+    }
+
     /** Only the settings that these servers report were compared. */
     record PartlyCompared(List<ServerName> servers) implements IncompleteComparison {
         @Override

@@ -56,6 +56,27 @@ public sealed interface MembershipWarning extends Warning {
         }
     }
 
+    /** Clusters join a super-cluster. */
+    record ClustersAdded(List<String> clusters) implements MembershipWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                    The super-cluster gains %s. The running servers restart with the new gateways, and then the new
+                    servers join one at a time. Do not start them yourself: if they have formed a meta group of their
+                    own, nats-server may delete the streams of either side.""", Messages.quoteAfterNoun("cluster", clusters));
+        }
+    }
+
+    /** Clusters leave a super-cluster. */
+    record ClustersRetired(List<String> clusters) implements MembershipWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                    The super-cluster loses %s. The plan moves the streams away, removes and stops the servers, and
+                    then restarts the others without those gateways. Move the clients first.""", Messages.quoteAfterNoun("cluster", clusters));
+        }
+    }
+
     /** Servers reload only a list of routes that lacks the leaving servers. */
     record RoutesDropped() implements MembershipWarning {
         @Override

@@ -22,17 +22,24 @@ final class RouteLists {
     private RouteLists() {}
 
     /**
-     * Replaces the variable that holds the routes and their credentials by the addresses of the routes. This applies
+     * Replaces the variables that hold routes or gateways and their credentials by the addresses. This applies
      * only to a variable from an included file: a server reads its environment only when it starts, and learns new
      * routes from other servers.
      */
-    static ConfBlock withAddresses(ConfBlock compiled, ClusterModel cluster) {
+    static ConfBlock withAddresses(ConfBlock compiled, ClusterModel cluster, ServerModel server) {
+        if (!compiled.containsKey("include")) {
+            return compiled;
+        }
         ConfBlock block = compiled.block("cluster");
-        List<String> routes =
-                cluster.routes().stream().map(r -> "nats://" + r).sorted().toList();
-        return block.get("routes") instanceof UnresolvedVariable && compiled.containsKey("include")
-                ? compiled.with("cluster", block.with("routes", routes))
+        ConfBlock withRoutes = block.get("routes") instanceof UnresolvedVariable
+                ? compiled.with("cluster", block.with("routes", urlsOf(cluster.routesOf(server))))
                 : compiled;
+        return GatewayLists.withDerivedAddresses(withRoutes, cluster);
+    }
+
+    /** Returns addresses as a normalized configuration lists them. */
+    static List<String> urlsOf(List<?> addresses) {
+        return addresses.stream().map(address -> "nats://" + address).sorted().toList();
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.stretchc.change.diff;
 
+import java.util.List;
 import io.stretchc.change.diff.Warning.Kind;
 import io.stretchc.platform.text.Messages;
 
@@ -51,6 +52,18 @@ public sealed interface RouteWarning extends Warning {
                     Route TLS cannot be turned on or off in a change that also restarts servers. A restarted server
                     would be partitioned from the others. Apply the change of `tls` on its own first: it only needs
                     a reload, which keeps the routes open.""");
+        }
+    }
+
+    /** The credentials or the TLS of the gateways between running clusters change in a way that both ends must share. */
+    record GatewaySecurityChanged(List<String> settings) implements RouteWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                    %s cannot be changed one server at a time. Updated servers and those of the other clusters would
+                    reject each other's gateways, and the meta group could lose its quorum. Plan an outage: stop all
+                    servers, and start them with their compiled configurations. To replace a CA without one, apply
+                    three separate changes: a `ca_file` with both CAs, the new certificates, and only the new CA.""", settings);
         }
     }
 }

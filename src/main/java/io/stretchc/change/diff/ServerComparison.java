@@ -153,8 +153,9 @@ final class ServerComparison {
             boolean movesAccounts = hasOwnAccounts(before, name) != hasOwnAccounts(after, name);
             ConfBlock old = SettingChanges.read(oldText, movesAccounts ? oldAccounts : "");
             ConfBlock now = SettingChanges.read(text, movesAccounts ? newAccounts : "");
-            settings.addAll(
-                    compareSettings(RouteLists.withAddresses(old, before), RouteLists.withAddresses(now, after)));
+            settings.addAll(compareSettings(
+                    RouteLists.withAddresses(old, before, before.server(name).orElseThrow()),
+                    RouteLists.withAddresses(now, after, after.server(name).orElseThrow())));
             EncryptionChanges.between(old, now).ifPresent(settings::add);
             SortedSet<String> knownVariables = SettingChanges.environmentVariables(old);
             knownVariables.addAll(accountVariables);
@@ -201,6 +202,7 @@ final class ServerComparison {
         }
         List<ServerModel> removedInSite = removed.stream()
                 .filter(server -> Objects.equals(server.site(), added.site()))
+                .filter(server -> !after.isSuperCluster() || server.cluster().equals(added.cluster()))
                 .toList();
         long joining = after.servers().stream()
                 .filter(server -> Objects.equals(server.site(), added.site())

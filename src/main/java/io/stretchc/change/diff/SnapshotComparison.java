@@ -1,5 +1,6 @@
 package io.stretchc.change.diff;
 
+import java.util.function.UnaryOperator;
 import io.stretchc.change.diff.ServerChange.ClassifiedChange;
 import io.stretchc.change.diff.ServerChange.Effect;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
@@ -44,6 +45,17 @@ final class SnapshotComparison {
     private final List<Warning> variableWarnings = new ArrayList<>();
     private @Nullable Map<ServerName, String> podDigests;
 
+    /** What a server reads when it loads its compiled configuration. */
+    private record Source(String text, String accounts, UnaryOperator<@Nullable String> environment) {
+        @Nullable String digest() {
+            return ConfigDigest.of(text, accounts, environment).orElse(null);
+        }
+
+        Source withText(String otherText) {
+            return new Source(otherText, accounts, environment);
+        }
+    }
+
     /**
      * Creates a comparison.
      *
@@ -64,7 +76,7 @@ final class SnapshotComparison {
     List<ServerChange> servers() {
         ClusterModel cluster = after.backbone();
         String accounts = comparison.compiler().accounts(cluster).text();
-        ConfReader reader = ConfReader.forCompiled(accounts, comparison.environment());
+        var readers = new CompiledReaders(cluster, accounts, comparison.environment());
         var changes = new ArrayList<ServerChange>();
         Map<ServerName, String> texts = comparison.compiler().texts(cluster);
         for (ServerModel server : cluster.servers()) {
@@ -74,15 +86,16 @@ final class SnapshotComparison {
                 continue;
             }
             String text = Objects.requireNonNull(texts.get(server.name()));
-            TargetConfiguration compiled = TargetConfiguration.parse(reader, cluster, server, text);
+            TargetConfiguration compiled = TargetConfiguration.parse(readers.readerOf(server), cluster, server, text);
+            var source = new Source(text, accounts, readers.environmentOf(server));
             var settings = new ArrayList<ClassifiedChange>();
-            if (!isConfirmedByDigest(state, text, accounts)) {
-                settings.addAll(compareSettings(state, compiled, text, accounts));
+            if (!isConfirmedByDigest(state, source)) {
+                settings.addAll(compareSettings(state, compiled, source));
             }
             findVersionChange(state).ifPresent(settings::add);
             changes.add(ServerChange.ofSettings(server.name(), cluster.name(), settings, List.of()));
         }
-        variableWarnings.addAll(ConfComparison.variableWarnings(reader));
+        variableWarnings.addAll(readers.variableWarnings());
         return withUndeclaredMembers(changes);
     }
 
@@ -131,26 +144,32 @@ final class SnapshotComparison {
     }
 
     /** Returns whether a server reports a digest that the compiled configuration has in some deployment. */
-    private boolean isConfirmedByDigest(ServerState state, String text, String accounts) {
+    private boolean isConfirmedByDigest(ServerState state, Source source) {
         String runningDigest = state.live().configDigest();
         return runningDigest != null
-                && (LiveMatch.matchesWithClaimLimit(after, state, text, accounts, comparison.environment())
-                        || runningDigest.equals(digest(text, accounts))
+                && (LiveMatch.matchesWithClaimLimit(after, state, source.text(), source.accounts(), source.environment())
+                        || runningDigest.equals(source.digest())
                         || isDigestOfChart(state.name(), runningDigest));
     }
 
     /** Returns the changes of the reported settings or, if there are none, what else explains a different digest. */
     private List<ClassifiedChange> compareSettings(
-            ServerState state, TargetConfiguration compiled, String text, String accounts) {
+            ServerState state, TargetConfiguration compiled, Source source) {
         ServerConf reported = reportedConfiguration(state, compiled.settings());
         ReloadClassifier classifier = compiled.classifierFor(reported, state.version(), comparison.reloads());
-        var settings = new ArrayList<>(classifier.classifyAll(compiled.changesFrom(reported, RouteLists.Match.SUBSET)));
+        var changes = new ArrayList<>(compiled.changesFrom(reported, RouteLists.Match.SUBSET));
+        for (SettingChange dropped : GatewayLists.findDropped(state, compiled, snapshot)) {
+            if (changes.stream().noneMatch(known -> known.name().equals(dropped.name()))) {
+                changes.add(dropped);
+            }
+        }
+        var settings = new ArrayList<>(classifier.classifyAll(changes));
         String runningDigest = state.live().configDigest();
-        String digest = digest(text, accounts);
+        String digest = source.digest();
         List<String> routes = missingRoutes(reported, compiled.settings());
         if (runningDigest == null || digest == null || !settings.isEmpty()) {
             partiallyCompared.add(state.name());
-        } else if (runningDigest.equals(digest(withoutRoutes(routes, text), accounts))) {
+        } else if (runningDigest.equals(source.withText(withoutRoutes(routes, source.text())).digest())) {
             SettingChange change = SettingChange.changed("cluster.routes", "", String.join(", ", routes));
             settings.add(ClassifiedChange.classify(change, comparison.reloads(), state.version()));
         } else {
@@ -176,10 +195,6 @@ final class SnapshotComparison {
             podDigests = PodDigests.of(cluster.without(standIns), comparison.compiler(), comparison.environment());
         }
         return runningDigest.equals(podDigests.get(server));
-    }
-
-    private @Nullable String digest(String text, String accounts) {
-        return ConfigDigest.of(text, accounts, comparison.environment()).orElse(null);
     }
 
     /** Returns the compiled routes that a server does not report yet; it may have learned them from other servers. */

@@ -1,5 +1,8 @@
 package io.stretchc.change.diff;
 
+import io.stretchc.compiler.resolve.ClusterModel;
+import java.util.stream.Collectors;
+import java.util.Set;
 import io.stretchc.change.diff.DestructiveChange.AffectedServers;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
@@ -65,9 +68,35 @@ public record StreamsAtRisk(DestructiveChange change, List<String> affected) {
         List<String> accounts = reconfiguresServers
                 ? snapshot.streams().stream().map(StreamState::account).toList()
                 : List.of();
-        return accounts.isEmpty()
-                ? List.of()
-                : of(servers, accounts, after, (server, scope) -> isAffected(snapshot, after, server, scope));
+        var risks = new ArrayList<StreamsAtRisk>();
+        if (!accounts.isEmpty()) {
+            risks.addAll(of(servers, accounts, after, (server, scope) -> isAffected(snapshot, after, server, scope)));
+        }
+        List<String> outsiders = findRunningOutsiders(snapshot, after.backbone(), servers);
+        if (!outsiders.isEmpty()) {
+            risks.add(new StreamsAtRisk(DestructiveChange.RUNNING_CLUSTER, outsiders));
+        }
+        return risks;
+    }
+
+    /** Returns the voters of added clusters that already run, although they are no peers of the meta group. */
+    private static List<String> findRunningOutsiders(
+            ClusterSnapshot snapshot, ClusterModel after, List<ServerChange> servers) {
+        Set<String> added = servers.stream()
+                .flatMap(change -> ClusterChanges.findNewGateways(change, after).stream())
+                .collect(Collectors.toSet());
+        return after.voters().stream()
+                .filter(server -> after.isSuperCluster() && added.contains(server.cluster()))
+                .map(ServerModel::name)
+                .filter(name -> snapshot.server(name).isPresent() && !snapshot.meta().mayHaveMember(name))
+                .map(ServerName::text)
+                .toList();
+    }
+
+    /** A plan lets the servers of the topology's own clusters join empty, so gateways to those are safe. */
+    private static boolean connectsOnlyOwnClusters(ServerChange change, ResolvedTopology after) {
+        return after.source().namesClusters()
+                && after.backbone().clusterNames().containsAll(ClusterChanges.findNewGateways(change, after.backbone()));
     }
 
     private static List<StreamsAtRisk> of(
@@ -79,6 +108,7 @@ public record StreamsAtRisk(DestructiveChange change, List<String> affected) {
         for (DestructiveChange change : DestructiveChange.values()) {
             List<ServerName> affected = servers.stream()
                     .filter(change::appliesTo)
+                    .filter(server -> change != DestructiveChange.GATEWAY || !connectsOnlyOwnClusters(server, after))
                     .map(ServerChange::name)
                     .filter(s -> isAffected.test(s, change.affectedServers))
                     .toList();

@@ -34,7 +34,7 @@ record TargetConfiguration(ClusterModel cluster, ServerModel server, ConfBlock s
         try {
             ConfBlock settings = reader.read(cluster.directory() + "/" + server.configPath(), text);
             return new TargetConfiguration(
-                    cluster, server, RouteLists.withAddresses(ConfNormalizer.normalize(settings), cluster));
+                    cluster, server, RouteLists.withAddresses(ConfNormalizer.normalize(settings), cluster, server));
         } catch (ConfException e) {
             throw new IllegalStateException("a compiled configuration cannot be read", e);
         }

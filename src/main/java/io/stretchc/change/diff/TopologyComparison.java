@@ -48,7 +48,9 @@ public record TopologyComparison(
                 continue;
             }
             var comparison = ServerComparison.byMeaning(compiler, reloads, old, cluster);
-            servers.addAll(comparison.servers());
+            comparison.servers().stream()
+                    .filter(change -> !ClusterChanges.isManagedElsewhere(change, old, cluster))
+                    .forEach(servers::add);
             changedStandbys += comparison.countChangedStandbys();
             List<ServerChange.ClassifiedChange> settings = comparison.accountChanges;
             if (!settings.isEmpty()) {
@@ -126,6 +128,7 @@ public record TopologyComparison(
         var warnings = new ArrayList<>(rolloutWarnings(servers));
         ChangeWarnings.seedRouteWarning(servers, after).ifPresent(warnings::add);
         ChangeWarnings.routePasswordWarning(servers, after).ifPresent(warnings::add);
+        ChangeWarnings.gatewayWarning(servers, after).ifPresent(warnings::add);
         return warnings.stream().map(Warning::text).toList();
     }
 

@@ -1,5 +1,9 @@
 package io.stretchc.compiler.check;
 
+import io.stretchc.language.topology.GatewaySpec;
+import java.util.List;
+import io.stretchc.recovery.plan.context.Lists;
+import java.util.Objects;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
@@ -46,14 +50,7 @@ final class NameRules implements Rule {
             checkServers(cluster, diagnostics);
             checkAccounts(cluster, diagnostics);
         }
-        if (source.gateway() != null) {
-            Path.ROOT
-                    .child("gateway")
-                    .child("clusters")
-                    .forEachItem(source.gateway().clusters(), (cluster, path) -> {
-                        clusters.register(Code.TP110, cluster.name(), path.child("name"));
-                    });
-        }
+        checkSuperCluster(topology, clusters, diagnostics);
         var sites = new NameRegistry(diagnostics, "site", SITE_NAME, PLAIN_NAME_REMEDY);
         Path.ROOT.child("sites").forEachItem(source.sites(), (site, path) -> {
             sites.register(Code.TP101, site.name().text(), path.child("name"));
@@ -71,6 +68,22 @@ final class NameRules implements Rule {
                     Stream `%s` is declared twice.""", stream.qualifiedName());
             streams.registerUnique(Code.TP101, stream.account() + " " + name, path.child("name"), message);
             checkConsumers(stream, path, diagnostics);
+        });
+    }
+
+    /** The name of the topology may be that of one of its clusters, and each cluster may have one declared gateway. */
+    private static void checkSuperCluster(ResolvedTopology topology, NameRegistry clusters, Diagnostics diagnostics) {
+        ClusterModel backbone = topology.backbone();
+        List<String> members = topology.source().namesClusters() ? backbone.clusterNames() : List.of();
+        for (String member : Lists.without(members, List.of(backbone.name()))) {
+            ServerModel first = backbone.serversOfCluster(member).get(0);
+            clusters.register(Code.TP110, member, SuperClusterRules.pathOfCluster(first, diagnostics));
+        }
+        var gateways = new NameRegistry(diagnostics, "gateway", ANY_NAME, "");
+        GatewaySpec gateway = Objects.requireNonNullElse(backbone.gateway(), GatewaySpec.DEFAULT);
+        Path.ROOT.child("gateway").child("clusters").forEachItem(gateway.clusters(), (remote, path) -> {
+            NameRegistry registry = members.contains(remote.name()) ? gateways : clusters;
+            registry.register(Code.TP110, remote.name(), path.child("name"));
         });
     }
 
