@@ -1,5 +1,6 @@
 package io.stretchc.change.diff;
 
+import io.stretchc.compiler.compile.PeerUrls;
 import java.util.function.UnaryOperator;
 import io.stretchc.change.diff.ServerChange.ClassifiedChange;
 import io.stretchc.change.diff.ServerChange.Effect;
@@ -89,7 +90,10 @@ final class SnapshotComparison {
             TargetConfiguration compiled = TargetConfiguration.parse(readers.readerOf(server), cluster, server, text);
             var source = new Source(text, accounts, readers.environmentOf(server));
             var settings = new ArrayList<ClassifiedChange>();
-            if (!isConfirmedByDigest(state, source)) {
+            // A driver derives the URLs of routes and gateways. An operator's own may differ, so they only confirm.
+            var derived = new Source(text, accounts, PeerUrls.addTo(comparison.environment(), cluster, server));
+            boolean hasDerivedUrls = !PeerUrls.of(cluster, server).isEmpty();
+            if (!isConfirmedByDigest(state, source) && !(hasDerivedUrls && isConfirmedByDigest(state, derived))) {
                 settings.addAll(compareSettings(state, compiled, source));
             }
             findVersionChange(state).ifPresent(settings::add);

@@ -1,7 +1,7 @@
 package io.stretchc.compiler.check;
 
 import io.stretchc.language.syntax.Diagnostics;
-import java.nio.file.Path;
+import io.stretchc.language.diag.Path;
 import io.stretchc.compiler.resolve.ServerModel;
 
 /** Checks the clusters that sites, servers and placements name. */
