@@ -34,4 +34,9 @@ public final class Quorum {
     public static int faultTolerance(int members) {
         return margin(members, members);
     }
+
+    /** Returns how many further members must join and stay up, so that those that are up are a quorum. */
+    public static int countMissingMembers(int up, int size) {
+        return Math.max(0, size - 2 * up + 1);
+    }
 }

@@ -1,5 +1,7 @@
 package io.stretchc.application.plan;
 
+import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.cluster.status.OfflineClusters;
 import io.stretchc.application.importer.ConfFiles;
 import io.stretchc.application.importer.ReportedServers;
 import io.stretchc.application.session.CommandExitException;
@@ -65,7 +67,8 @@ public record ConfigChangeGoal(Console console, @Nullable String from, List<Stri
     /** Plans the change. Servers that the cluster has failed over from stay away. */
     @Override
     public PlanResult plan(LiveTopology topology, PlanInput input) {
-        return plan(topology, input, ChangePlanner::findLostServers);
+        List<ServerName> offline = OfflineClusters.of(topology.topology(), input.snapshot()).servers();
+        return plan(topology, input, (planner, previous) -> Lists.concat(planner.findLostServers(previous), offline));
     }
 
     /** Plans the change for a cluster that has failed over from exactly these servers. */

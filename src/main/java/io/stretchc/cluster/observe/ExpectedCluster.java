@@ -1,5 +1,6 @@
 package io.stretchc.cluster.observe;
 
+import io.stretchc.cluster.snapshot.ConnectedStream;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
@@ -72,6 +73,9 @@ public record ExpectedCluster(
                 subjects.computeIfAbsent(stream.account().text(), account -> new ArrayList<>())
                         .addAll(stream.storedSubjects());
             }
+        }
+        if (cluster.isSuperCluster()) {
+            subjects.values().forEach(declared -> declared.add(ConnectedStream.PARKED_SUBJECTS));
         }
         List<String> external = cluster.externalGateways().stream()
                 .map(GatewaySpec.Remote::name)

@@ -1,5 +1,6 @@
 package io.stretchc.cluster.snapshot;
 
+import io.stretchc.compiler.mirroring.StreamForms;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,9 @@ public record ConnectedStream(
         @JsonProperty("peers") List<String> peers,
         @JsonProperty("overlaps") List<String> overlappingSubjects) {
 
+    /** Matches the subject of every parked stream. The observation of a super-cluster asks which streams overlap it. */
+    public static final String PARKED_SUBJECTS = StreamForms.parkedSubject("*");
+
     public ConnectedStream {
         peers = peers.stream().sorted().distinct().toList();
         overlappingSubjects = overlappingSubjects.stream().sorted().distinct().toList();
@@ -32,6 +36,11 @@ public record ConnectedStream(
     /** Returns whether a server of a connected cluster reports a replica. */
     public boolean hasReachableReplica() {
         return cluster != null;
+    }
+
+    /** Returns whether a failover has taken the subjects of this offline stream away. */
+    public boolean isParked() {
+        return overlappingSubjects.contains(PARKED_SUBJECTS);
     }
 
     public ConnectedStream withOverlappingSubjects(List<String> subjects) {

@@ -23,6 +23,7 @@ import java.util.stream.Collectors;
 public final class ConnectedClusters {
 
     private final ClusterSnapshot snapshot;
+    private final OfflineClusters offline;
     private final boolean sharesMetaGroup;
     private final List<Member> unobservedPeers;
     private final List<ServerName> peersInFailureScope;
@@ -38,6 +39,7 @@ public final class ConnectedClusters {
      */
     public ConnectedClusters(ResolvedTopology topology, ClusterSnapshot snapshot) {
         this.snapshot = snapshot;
+        offline = OfflineClusters.of(topology, snapshot);
         var membership = new MembershipView(topology.backbone(), snapshot);
         sharesMetaGroup = membership.sharesMetaGroup();
         Set<String> knownPeers =
@@ -126,14 +128,17 @@ public final class ConnectedClusters {
         return stream.members().isEmpty() && stream.live().offlineReason() == null;
     }
 
-    /** Returns the snapshot in which the streams that may belong to other clusters are only connected streams. */
+    /**
+     * Returns the snapshot in which the streams that may belong to other topologies, or to {@link OfflineClusters}, are
+     * only connected streams.
+     */
     public ClusterSnapshot ownSnapshot() {
         return ownSnapshot(stream -> false);
     }
 
     /** Like {@link #ownSnapshot()}, but the cluster also takes over the selected streams if they are lost. */
     public ClusterSnapshot ownSnapshot(Predicate<StreamState> isTakenOver) {
-        if (!sharesMetaGroup) {
+        if (!sharesMetaGroup && offline.isEmpty()) {
             return snapshot;
         }
         var own = new ArrayList<StreamState>();
@@ -142,7 +147,7 @@ public final class ConnectedClusters {
                         snapshot.stream(stream.account(), stream.name()).isEmpty())
                 .toList());
         for (StreamState stream : snapshot.streams()) {
-            if (mayBeIntact(stream) || (mayBelongToOtherCluster(stream) && !isTakenOver.test(stream))) {
+            if (offline.mayHold(stream) || mayBeIntact(stream) || (mayBelongToOtherCluster(stream) && !isTakenOver.test(stream))) {
                 connected.add(snapshot.connectedStream(stream.account(), stream.name())
                         .orElseGet(() -> ConnectedStream.withoutReplica(stream.account(), stream.name())));
             } else {

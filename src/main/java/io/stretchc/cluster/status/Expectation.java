@@ -46,6 +46,8 @@ public enum Expectation {
     LEADERS_ANYWHERE(i -> i.isEstablishedByPlans() && i != IV208),
     /** Every server runs, and leaders are in their preferred sites; streams may still be where a plan moved them. */
     STREAMS_ANYWHERE(i -> i.isEstablishedByPlans() && i != IV205 && i != IV207),
+    /** Servers of a super-cluster are back with their stores. The changes that they missed are left to the next plan. */
+    RETURNED_TO_SUPER_CLUSTER(i -> i.isEstablishedByPlans() && !EnumSet.of(IV107, IV109, IV205, IV207).contains(i)),
     /** A site is permanently lost, and its peers are removed. */
     SITE_REMOVED(EnumSet.of(IV101, IV103, IV104, IV105, IV202, IV203, IV204, IV206, IV209, IV210)::contains),
     /** A site is permanently lost, and stand-ins are members under its names until it is rebuilt. */
@@ -61,6 +63,10 @@ public enum Expectation {
         // Applications can create a stream with its quorum in one site at any time, which must not fail a plan. The
         // steps that spread the streams of the plan have their own postconditions.
         this.isExpected = isExpected.and(invariant -> invariant != Invariant.IV213);
+    }
+
+    private boolean leavesEditsToNextPlan() {
+        return this == FAILED_BACK || this == RETURNED_TO_SUPER_CLUSTER;
     }
 
     private static boolean isPendingEdit(Finding finding) {
@@ -90,7 +96,7 @@ public enum Expectation {
                 IntendedState.of(context, removed).limitedTo(staysAsItIs).findExplained(findings);
         Stream<String> violations = findings.stream()
                 .filter(f -> !intended.contains(f))
-                .filter(f -> this != FAILED_BACK || !isPendingEdit(f))
+                .filter(f -> !leavesEditsToNextPlan() || !isPendingEdit(f))
                 .filter(f -> f.verdict() == Verdict.BROKEN && isExpected.test(f.invariant()))
                 .filter(f -> !isExempt.test(f))
                 .filter(f -> f.invariant() != IV103 || !MetaChecks.areOnlyPartnersUnreachable(context))

@@ -1,5 +1,6 @@
 package io.stretchc.cluster.status;
 
+import io.stretchc.cluster.snapshot.ConnectedStream;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
 /**
  * The deviations from the topology that a failover or a drain has made on purpose, and that last until the failback.
  *
- * @param lost the declared servers that were removed, or for which a stand-in runs
+ * @param lost the declared servers that were removed, for which a stand-in runs, or whose whole cluster was lost
  * @param standIns those of them for which a stand-in runs
  */
 record IntendedState(CheckContext context, List<ServerName> lost, List<ServerName> standIns, List<ServerName> drained) {
@@ -53,6 +54,10 @@ record IntendedState(CheckContext context, List<ServerName> lost, List<ServerNam
         return switch (problem.kind()) {
             case SERVER_UNREACHABLE, SERVER_LEFT_OUT ->
                 !problem.servers().isEmpty() && lost.containsAll(problem.servers());
+            case NO_REACHABLE_REPLICA -> context.snapshot()
+                    .connectedStream(problem.account(), problem.stream())
+                    .filter(ConnectedStream::isParked)
+                    .isPresent();
             case DRAINED -> drained.containsAll(problem.servers());
             case WRONG_PLACEMENT -> !problem.servers().isEmpty() && standIns.containsAll(problem.servers());
             case META_LEADER_MISPLACED, LEADER_MISPLACED, ON_FALLBACK, ON_TEMPORARY_TAGS -> true;
@@ -131,8 +136,12 @@ record IntendedState(CheckContext context, List<ServerName> lost, List<ServerNam
             sentences.add(
                     "Stand-ins have taken the place of " + phrase(standIns).text() + " in the meta group.");
         }
+        var offline = OfflineClusters.of(context.topology(), context.snapshot());
+        if (offline.peers().stream().anyMatch(lost::contains)) {
+            sentences.add("The servers of " + offline.describe() + " stay peers of the meta group until they return.");
+        }
         List<ServerName> removed =
-                lost.stream().filter(server -> !standIns.contains(server)).toList();
+                lost.stream().filter(server -> !standIns.contains(server) && !offline.peers().contains(server)).toList();
         if (!removed.isEmpty()) {
             sentences.add("The meta group no longer includes " + phrase(removed).text() + ".");
         }
@@ -140,6 +149,7 @@ record IntendedState(CheckContext context, List<ServerName> lost, List<ServerNam
         if (!retagged.isEmpty()) {
             sentences.add(Messages.format("%s [has|have] temporary tags.", retagged));
         }
+        addStreams(sentences, intended, ProblemKind.NO_REACHABLE_REPLICA, "replaced, and parked");
         addStreams(sentences, intended, ProblemKind.ON_FALLBACK, "on a fallback placement");
         addStreams(sentences, intended, ProblemKind.ON_TEMPORARY_TAGS, "placed with temporary tags");
         addStreams(sentences, intended, ProblemKind.CONFIG_DIFFERS, "moved or scaled down");

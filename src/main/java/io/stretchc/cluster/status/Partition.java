@@ -48,6 +48,10 @@ public record Partition(ClusterSnapshot snapshot) {
                         countRunning(stream.members()), stream.members().size());
     }
 
+    List<StreamState> writableStreams() {
+        return snapshot.streams().stream().filter(this::acceptsWrites).toList();
+    }
+
     boolean isRescueActive() {
         return servers().stream()
                 .anyMatch(s -> s.live().meta() != null && s.live().meta().rescue());

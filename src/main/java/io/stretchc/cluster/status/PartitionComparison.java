@@ -1,5 +1,7 @@
 package io.stretchc.cluster.status;
 
+import java.util.ArrayList;
+import io.stretchc.language.jetstream.Subjects;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -18,14 +20,64 @@ record PartitionComparison(StandbyClassifier standbys, List<Partition> partition
             return Optional.empty();
         }
         List<String> streams = streamsWithTwoLeaders();
+        List<String> replaced = partitions.stream()
+                .flatMap(p -> disjointFrom(p).stream().flatMap(other -> findReplacedStreams(p, other).stream()))
+                .distinct()
+                .toList();
         long metaLeaders =
                 partitions.stream().filter(p -> p.metaLeader().isPresent()).count();
         boolean failedOver =
                 partitions.stream().anyMatch(p -> disjointFrom(p).stream().anyMatch(o -> hasReplacedServers(p, o)));
         if (streams.isEmpty() && metaLeaders < 2 && !failedOver) {
-            return Optional.empty();
+            return replaced.isEmpty() ? Optional.empty() : Optional.of(new SplitBrain(sides(), replaced, /* keepsMessages= */ true));
         }
-        return Optional.of(new SplitBrain(partitions.stream().map(this::toSide).toList(), streams));
+        return Optional.of(new SplitBrain(sides(), streams));
+    }
+
+    private List<SplitBrain.Side> sides() {
+        return partitions.stream().map(this::toSide).toList();
+    }
+
+    /** Returns the streams that accept writes in a lost cluster, although a survivor has taken their subjects. */
+    private static List<String> findReplacedStreams(Partition survivor, Partition lost) {
+        if (survivor.metaLeader().isEmpty() || survivor.snapshot().memberClusters().isEmpty()) {
+            return List.of();
+        }
+        return lost.writableStreams().stream()
+                .filter(stream -> survivor.writableStreams().stream().anyMatch(other -> hasTakenSubjects(other, stream)))
+                .map(PartitionComparison::pathOf)
+                .toList();
+    }
+
+    private static boolean hasTakenSubjects(StreamState replacement, StreamState origin) {
+        return replacement.account().equals(origin.account())
+                && !replacement.name().equals(origin.name())
+                && origin.config().subjects().stream()
+                        .anyMatch(subject -> replacement.config().subjects().stream()
+                                .anyMatch(other -> Subjects.overlap(subject, other)));
+    }
+
+    /** Describes each cluster of a super-cluster that is cut off from the meta leader, and accepts writes. */
+    List<String> describeWritableClusters() {
+        var sentences = new ArrayList<String>();
+        for (Partition partition : partitions) {
+            boolean isCutOff = !partition.snapshot().memberClusters().isEmpty()
+                    && partition.metaLeader().isEmpty()
+                    && !disjointFrom(partition).isEmpty();
+            if (isCutOff && !partition.writableStreams().isEmpty()) {
+                sentences.add(Messages.format(
+                        """
+                        Cluster %s is running behind a partition, without a meta leader, and still accepts writes to %s.
+                        Do not replace these streams while it runs. They keep their messages when the gateways reconnect.""",
+                        partition.servers().stream().map(ServerState::cluster).distinct().toList(),
+                        DisplayedNames.list(partition.writableStreams().stream().map(PartitionComparison::pathOf).toList())));
+            }
+        }
+        return sentences;
+    }
+
+    private static String pathOf(StreamState stream) {
+        return Messages.sanitize(stream.account()) + "/" + Messages.sanitize(stream.name());
     }
 
     /** Returns whether another partition has failed over from this one, but not vice versa. */
@@ -35,7 +87,7 @@ record PartitionComparison(StandbyClassifier standbys, List<Partition> partition
     }
 
     private boolean hasFailedOver(Partition survivor, Partition lost) {
-        return hasReplacedServers(survivor, lost) || hasForcedQuorum(survivor);
+        return hasReplacedServers(survivor, lost) || hasForcedQuorum(survivor) || !findReplacedStreams(survivor, lost).isEmpty();
     }
 
     /** Returns whether the survivor runs a stand-in for a server of the other partition, or has removed that peer. */
@@ -63,7 +115,7 @@ record PartitionComparison(StandbyClassifier standbys, List<Partition> partition
         var twice = new TreeSet<String>();
         for (Partition partition : partitions) {
             for (StreamState stream : partition.snapshot().streams()) {
-                String name = Messages.sanitize(stream.account()) + "/" + Messages.sanitize(stream.name());
+                String name = pathOf(stream);
                 if (partition.acceptsWrites(stream) && !writable.add(name)) {
                     twice.add(name);
                 }

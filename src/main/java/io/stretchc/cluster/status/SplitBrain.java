@@ -1,5 +1,6 @@
 package io.stretchc.cluster.status;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
@@ -11,10 +12,17 @@ import org.jspecify.annotations.Nullable;
  * Partitions of one cluster that have diverged. When they reconnect, one side discards messages that it acknowledged.
  *
  * @param streams the streams that accept writes on more than one side, as {@code ACCOUNT/NAME}
+ * @param keepsMessages whether they are only replaced streams of a lost cluster, which are parked with their messages
+ *     when the sides reconnect
  */
 public record SplitBrain(
         @JsonProperty("sides") List<Side> sides,
-        @JsonProperty("streams") List<String> streams) {
+        @JsonProperty("streams") List<String> streams,
+        @JsonIgnore boolean keepsMessages) {
+
+    public SplitBrain(List<Side> sides, List<String> streams) {
+        this(sides, streams, /* keepsMessages= */ false);
+    }
     /**
      * The servers of one partition.
      *
@@ -52,6 +60,11 @@ public record SplitBrain(
 
     /** Returns the impact, as a sentence. */
     String impact() {
+        if (keepsMessages) {
+            return Messages.format("""
+                    %s [stream was|streams were] replaced, but still [accepts|accept] writes in the lost cluster (%s).
+                    Consumers of the replacement do not get those messages.""", streams.size(), DisplayedNames.list(streams));
+        }
         if (streams.isEmpty()) {
             return "Acknowledged messages can be lost when the sides reconnect.";
         }
@@ -74,6 +87,10 @@ public record SplitBrain(
     /** Returns what the operator must do before the network is repaired. */
     public String advice() {
         List<Side> lost = lostSides();
+        if (keepsMessages) {
+            return "Repair the network, or stop the servers of the lost cluster and keep their stores. Either way, the"
+                    + " replaced streams are parked with all their messages when it reconnects.";
+        }
         String instruction = lost.isEmpty()
                 ? "Choose the side to keep, then stop every server of the other side"
                 : "First stop "

@@ -1,5 +1,6 @@
 package io.stretchc.cluster.status;
 
+import io.stretchc.platform.text.StreamPath;
 import io.stretchc.cluster.host.StoreInventory;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.DisplayedGaps;
@@ -83,7 +84,7 @@ public final class StatusReader {
                 inputs.problems().stream()
                         .filter(t -> t.kind().isClusterScoped())
                         .toList(),
-                collectWarnings(inputs),
+                Stream.concat(describeSuperCluster(inputs, survey), collectWarnings(inputs).stream()).toList(),
                 collectNextSteps(inputs, survey, commandSuffix, guidance),
                 inputs.splitBrain(),
                 AccountStatus.of(context),
@@ -277,6 +278,16 @@ public final class StatusReader {
                 observed == null ? List.of() : context.membership().missingTags(observed),
                 observed == null ? List.of() : context.membership().extraTags(observed),
                 observed);
+    }
+
+    private static Stream<String> describeSuperCluster(StatusInputs inputs, Survey survey) {
+        ClusterSnapshot snapshot = inputs.context().snapshot();
+        Stream<String> parked = snapshot.streams().stream()
+                .filter(stream -> OfflineClusters.isParked(snapshot, stream))
+                .map(stream -> Messages.format("""
+                        Stream `%s` is parked since a failover, and can have messages that its replacement lacks. When you
+                        have read them, declare it with `state: absent`.""", StreamPath.of(stream.account(), stream.name())));
+        return inputs.splitBrain() == null ? Stream.concat(survey.describeWritableClusters().stream(), parked) : parked;
     }
 
     private static List<String> collectWarnings(StatusInputs inputs) {

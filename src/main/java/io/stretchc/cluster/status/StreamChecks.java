@@ -127,6 +127,7 @@ final class StreamChecks {
         List<ServerName> jetStreamOff = possibleHolders(context.snapshot().metaMembersWithJetStreamDisabled(), members);
         List<ServerName> partitioned = possibleHolders(context.census().partitioned(), members);
         var connected = new ConnectedClusters(context.topology(), context.snapshot());
+        var offline = OfflineClusters.of(context.topology(), context.snapshot());
         if (runsWithoutRaftGroup(stream)) {
             List<ServerName> servers = stream.live().replicas().stream()
                     .map(StreamState.Replica::server)
@@ -139,6 +140,8 @@ final class StreamChecks {
             findings.addStreamProblem(
                     IV201, PARTIALLY_OBSERVED, stream.account(), stream.name(), unobserved, text("""
                     The leader may be on %s, which did not report [its|their] streams.""", unobserved));
+        } else if (offline.mayHold(stream)) {
+            findings.addStreamProblem(IV201, NO_REACHABLE_REPLICA, stream, members, "%s", describeOffline(context, offline, stream));
         } else if (connected.mayBeIntact(stream)) {
             findings.addStreamProblem(IV201, PARTIALLY_OBSERVED, stream, members, """
                     No reachable server has a replica. The stream may be intact in a connected cluster that is
@@ -180,6 +183,15 @@ final class StreamChecks {
             findings.addStreamProblem(
                     IV204, NO_REACHABLE_REPLICA, stream, members, "All replicas are unreachable: %s.", members);
         }
+    }
+
+    private static String describeOffline(CheckContext context, OfflineClusters offline, StreamState stream) {
+        boolean isParked = context.snapshot()
+                .connectedStream(stream.account(), stream.name())
+                .filter(ConnectedStream::isParked)
+                .isPresent();
+        return "The stream is " + (isParked ? "parked, and " : "") + "offline until " + offline.describe()
+                + " returns. Do not delete it: its messages are in the stores there.";
     }
 
     /** Returns those of the servers that are members of a group; all of them if its members are unknown. */

@@ -1,5 +1,6 @@
 package io.stretchc.cluster.status;
 
+import java.util.Comparator;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.resolve.ResolvedTopology;
@@ -66,7 +67,8 @@ public record Survey(
         PartitionComparison comparison = comparison();
         ClusterSnapshot main = partitions.stream()
                 .filter(p -> !comparison.wasDeclaredLost(p))
-                .findFirst()
+                // In a super-cluster, only the side with the meta leader knows all streams.
+                .min(Comparator.comparing(p -> !p.snapshot().memberClusters().isEmpty() && p.metaLeader().isEmpty()))
                 .orElse(partitions.get(0))
                 .snapshot();
         var byId = new LinkedHashMap<String, ServerState>();
@@ -92,6 +94,11 @@ public record Survey(
                 Split-brain cannot be ruled out: %s [is|are] running outside the cluster and could not be queried.
                 %s If any of these servers was declared lost, stop it and back up its store before you repair the
                 network.""", names, unqueried.get(0).reason()));
+    }
+
+    /** Describes each cluster of a super-cluster that accepts writes although it is cut off from the meta leader. */
+    List<String> describeWritableClusters() {
+        return comparison().describeWritableClusters();
     }
 
     private PartitionComparison comparison() {

@@ -1,5 +1,6 @@
 package io.stretchc.compiler.resolve;
 
+import java.util.Comparator;
 import io.stretchc.language.diag.Path;
 import io.stretchc.language.topology.Access;
 import io.stretchc.language.topology.ServerName;
@@ -80,7 +81,14 @@ public record ResolvedTopology(Topology source, ClusterModel backbone, List<Clus
      * hold it.
      */
     public String findClusterFor(StreamSpec stream) {
-        List<String> clusters = backbone.clusterNames();
+        return findClusterFor(stream, List.of());
+    }
+
+    /** Like {@link #findClusterFor(StreamSpec)}, but takes one of the given clusters only if no other will do. */
+    public String findClusterFor(StreamSpec stream, List<String> lastChoices) {
+        List<String> clusters = backbone.clusterNames().stream()
+                .sorted(Comparator.comparing(lastChoices::contains))
+                .toList();
         return source.placementCluster(stream)
                 .or(() -> clusters.stream()
                         .filter(cluster -> canHold(cluster, stream))

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.run;
 
+import io.stretchc.recovery.steps.ParkStream;
 import static io.stretchc.recovery.run.JetStreamApi.SYSTEM_ACCOUNT;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -526,6 +527,11 @@ record ActionCalls(
     @Override
     public Optional<Call> moveMetaLeader(MoveMetaLeader action) {
         return Optional.of(leaderCalls().transferMetaLeader(action.preferredLeaders()));
+    }
+
+    @Override
+    public Optional<Call> parkStream(ParkStream action) {
+        return Optional.of(updater().park(action));
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.stretchc.recovery.run;
 
+import io.stretchc.cluster.status.OfflineClusters;
+import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.status.Finding;
@@ -18,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * What a plan for lost servers says in advance that it cannot repair, and therefore does not fail its verification: the results of
  * members that are down but not lost, and the lost streams that it cannot list. {@link RecreatedStreams} warns of those.
  */
-record AnnouncedOutages(Plan plan, ClusterSnapshot snapshot) {
+record AnnouncedOutages(Plan plan, ResolvedTopology topology, ClusterSnapshot snapshot) {
     /** The problems of a stream that end when a peer returns, or that no plan may repair until then. */
     private static final Set<ProblemKind> RESULTS_OF_MISSING_PEERS = EnumSet.of(
             ProblemKind.NO_REACHABLE_REPLICA,
@@ -36,10 +38,12 @@ record AnnouncedOutages(Plan plan, ClusterSnapshot snapshot) {
                 .filter(server -> snapshot.server(server).isEmpty())
                 .toList();
         Set<StreamId> unlisted = Set.copyOf(new RecreatedStreams(plan).findUnlisted(snapshot));
-        return finding -> snapshot.stream(finding.about().account(), finding.about().stream())
+        OfflineClusters offline = OfflineClusters.of(topology, snapshot);
+        Predicate<Finding> followsFromOfflineCluster = down.containsAll(offline.peers()) ? offline::explains : finding -> false;
+        return followsFromOfflineCluster.or(finding -> snapshot.stream(finding.about().account(), finding.about().stream())
                 .map(stream -> (down.stream().anyMatch(stream::hasMember) || unlisted.contains(StreamId.of(stream)))
                         && followsFromMissingPeers(finding.problem(), stream))
-                .orElseGet(() -> namesOnly(down, finding.problem()));
+                .orElseGet(() -> namesOnly(down, finding.problem())));
     }
 
     private static boolean namesOnly(List<ServerName> down, @Nullable Problem problem) {

@@ -102,7 +102,7 @@ public record PlannedEnd(ResolvedTopology topology, Plan plan, Comparison compar
     private List<String> describeViolations(
             ClusterSnapshot snapshot, @Nullable ClusterSnapshot earlier, Predicate<Finding> isExempt) {
         ResolvedTopology current = ReplacementResolver.of(topology, snapshot).topology();
-        Predicate<Finding> isAnnounced = new AnnouncedOutages(plan, snapshot).toExemption();
+        Predicate<Finding> isAnnounced = new AnnouncedOutages(plan, current, snapshot).toExemption();
         Set<StreamId> unrepaired = findStreamsLeftUnrepaired();
         snapshot.streams().stream()
                 .filter(this::hasUnavailableOrigin)

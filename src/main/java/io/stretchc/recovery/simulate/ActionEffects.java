@@ -1,5 +1,6 @@
 package io.stretchc.recovery.simulate;
 
+import io.stretchc.recovery.steps.ParkStream;
 import static io.stretchc.recovery.steps.Trait.CREATES_STREAM;
 
 import io.stretchc.cluster.host.ServerLocation;
@@ -297,6 +298,13 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
                         ViolationCause.NO_PREFERRED_LEADER,
                         "none of " + Messages.quoteAll(action.preferredLeaders())
                                 + " can become the meta leader (400/10005)"));
+    }
+
+    @Override
+    public Outcome parkStream(ParkStream action) {
+        return world.meta().leader() == null
+                ? refused(ViolationCause.NO_META_LEADER, "the meta group has no leader, so the update fails (503/10008)")
+                : new Done(world);
     }
 
     @Override

@@ -55,7 +55,7 @@ public final class ExpectedEndStates implements Scenario.Visitor<ExpectedEndStat
                 scenario,
                 /* forbidsDegradation= */ false,
                 servers,
-                withStayingStandIns(allowedStandbys),
+                withStayingStandbys(allowedStandbys),
                 retagged,
                 streams,
                 fullyReplicated,
@@ -69,11 +69,29 @@ public final class ExpectedEndStates implements Scenario.Visitor<ExpectedEndStat
                 scenario,
                 /* forbidsDegradation= */ true,
                 servers,
-                withStayingStandIns(allowedStandbys),
+                withStayingStandbys(allowedStandbys),
                 retagged,
                 streams,
                 fullyReplicated,
                 invariants);
+    }
+
+    /** Arbiters stay as long as the peers of an offline cluster do. */
+    private Set<Role> withStayingStandbys(Set<Role> allowedStandbys) {
+        Set<Role> roles = EnumSet.noneOf(Role.class);
+        roles.addAll(withStayingStandIns(allowedStandbys));
+        if (!findPeersThatStayOffline().isEmpty()) {
+            roles.add(Role.ARBITER);
+        }
+        return roles;
+    }
+
+    private Set<ServerName> findPeersThatStayOffline() {
+        Set<ServerName> peers = start.offlineClusterPeers();
+        if (scenario instanceof Scenario.Return back) {
+            peers.removeAll(start.of(back.site()));
+        }
+        return scenario instanceof Scenario.Start ? Set.of() : peers;
     }
 
     /** Only the rebuilding of their site, or a purge, ends the service of stand-ins. */
@@ -122,7 +140,9 @@ public final class ExpectedEndStates implements Scenario.Visitor<ExpectedEndStat
 
     @Override
     public ExpectedEndState bringBack(Scenario.Return back) {
-        return expectPeers(ServerGoal.RUNS).endState(NO_STANDBY, FullyReplicated.ALL, Expectation.STREAMS_ANYWHERE);
+        Expectation invariants =
+                start.declared().clusters().isEmpty() ? Expectation.STREAMS_ANYWHERE : Expectation.RETURNED_TO_SUPER_CLUSTER;
+        return expectPeers(ServerGoal.RUNS).endState(NO_STANDBY, FullyReplicated.ALL, invariants);
     }
 
     @Override
@@ -238,12 +258,13 @@ public final class ExpectedEndStates implements Scenario.Visitor<ExpectedEndStat
 
     /**
      * Sets the goal of each peer of the meta group, except for arbiters and stand-ins. An unreachable peer that is not
-     * declared stays: it belongs to a connected cluster, or leaves in a later plan.
+     * declared stays: it belongs to a connected cluster, or leaves in a later plan. So does one of an offline cluster.
      *
      * @param unreachableGoal the goal of declared peers that are unreachable
      */
     private ExpectedEndStates expectPeers(ServerGoal unreachableGoal) {
         Set<ServerName> reachable = start.reachableServers();
+        Set<ServerName> offline = findPeersThatStayOffline();
         for (ServerName peer : start.meta().peers()) {
             if (isVoteOnly(start.nodes().get(peer))) {
                 continue;
@@ -251,7 +272,7 @@ public final class ExpectedEndStates implements Scenario.Visitor<ExpectedEndStat
             if (reachable.contains(peer)) {
                 servers.put(peer, ServerGoal.RUNS);
             } else {
-                servers.put(peer, start.declared().servers().contains(peer) ? unreachableGoal : ServerGoal.STAYS);
+                servers.put(peer, start.declared().servers().contains(peer) && !offline.contains(peer) ? unreachableGoal : ServerGoal.STAYS);
             }
         }
         return this;
@@ -269,6 +290,7 @@ public final class ExpectedEndStates implements Scenario.Visitor<ExpectedEndStat
                 .filter(peer -> namedInScope.contains(peer.text()))
                 .forEach(lost::add);
         lost.removeAll(start.reachableServers());
+        lost.removeAll(findPeersThatStayOffline());
         lost.forEach(server -> servers.replace(server, ServerGoal.GONE));
     }
 

@@ -1,5 +1,7 @@
 package io.stretchc.recovery.simulate;
 
+import java.util.Optional;
+import java.util.stream.Stream;
 import static io.stretchc.recovery.steps.Trait.ADDS_VOTES;
 import static io.stretchc.recovery.steps.Trait.CHANGES_MEMBERS;
 import static io.stretchc.recovery.steps.Trait.CHANGES_REPLICAS;
@@ -82,6 +84,15 @@ final class StepOrderCheck extends SafetyCheck {
             Node node = world.nodes().get(leaving);
             SiteName site = node == null ? null : node.site();
             return site != null && world.unreachableSites().contains(site) ? site : null;
+        }
+        if (action.is(OVERRIDES_UNREACHABLE) && world.attested().isEmpty()) {
+            Optional<SiteName> offline = world.offlineClusterPeers().stream()
+                    .flatMap(peer -> Stream.ofNullable(world.nodes().get(peer)))
+                    .flatMap(node -> Stream.ofNullable(node.site()))
+                    .findFirst();
+            if (offline.isPresent()) {
+                return offline.get();
+            }
         }
         return action.is(EXPIRES) && !world.unreachableSites().isEmpty()
                 ? world.unreachableSites().first()

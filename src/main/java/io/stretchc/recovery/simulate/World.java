@@ -1,5 +1,7 @@
 package io.stretchc.recovery.simulate;
 
+import java.util.stream.Collectors;
+import java.util.Map;
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.resolve.ClusterModel;
@@ -120,6 +122,18 @@ public record World(
                 .filter(n -> n.site() == null || !unreachableSites.contains(n.site()))
                 .forEach(n -> reachable.add(n.name()));
         return reachable;
+    }
+
+    /** Returns the peers of the meta group in those clusters of a super-cluster in which no server runs. */
+    SortedSet<ServerName> offlineClusterPeers() {
+        Map<ServerName, String> clusters = declared.clusters();
+        Set<String> running = nodes.values().stream()
+                .filter(node -> node.state() != Node.State.DOWN)
+                .flatMap(node -> Stream.ofNullable(clusters.get(node.name())))
+                .collect(Collectors.toSet());
+        return meta.peers().stream()
+                .filter(peer -> !running.isEmpty() && clusters.containsKey(peer) && !running.contains(clusters.get(peer)))
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Returns whether these servers, seeing only each other, can elect a leader of the meta group. */

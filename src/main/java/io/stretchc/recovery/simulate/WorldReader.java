@@ -1,5 +1,6 @@
 package io.stretchc.recovery.simulate;
 
+import io.stretchc.cluster.status.OfflineClusters;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.ServerState;
@@ -90,7 +91,7 @@ final class WorldReader {
                 unreachableSites.add(site);
             }
         }
-        if (!unreachableSites.isEmpty()) {
+        if (!unreachableSites.isEmpty() && OfflineClusters.of(topology, snapshot).isEmpty()) {
             addUnreportedStreams(streams);
         }
         var declaredServers = new TreeSet<ServerName>();

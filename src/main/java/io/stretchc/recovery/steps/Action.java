@@ -409,6 +409,8 @@ public sealed interface Action permits ClusterAction, HostAction, Action.OnServe
 
         R deleteStream(DeleteStream action);
 
+        R parkStream(ParkStream action);
+
         R createConsumer(ConsumerAction.CreateConsumer action);
 
         R editConsumer(ConsumerAction.EditConsumer action);

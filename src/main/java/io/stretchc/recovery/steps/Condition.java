@@ -240,6 +240,8 @@ public sealed interface Condition permits ServerCondition, MetaCondition, Stream
 
         R streamAbsent(StreamAbsent condition);
 
+        R streamParked(StreamParked condition);
+
         R consumerConfigured(ConsumerCondition.ConsumerConfigured condition);
 
         R consumerAbsent(ConsumerCondition.ConsumerAbsent condition);

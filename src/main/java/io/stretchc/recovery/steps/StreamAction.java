@@ -45,6 +45,7 @@ public sealed interface StreamAction extends Action
                 MoveReplica,
                 MoveConsumerLeaders,
                 DeleteStream,
+ParkStream,
                 ConsumerAction {
     @Override
     StreamId stream();

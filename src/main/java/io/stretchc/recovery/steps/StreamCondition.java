@@ -36,6 +36,7 @@ public sealed interface StreamCondition extends Condition
                 StreamCondition.StreamLeaderAmong,
                 StreamCondition.StreamWithoutPeer,
                 StreamAbsent,
+StreamParked,
                 ConsumerCondition {
     @Override
     StreamId stream();

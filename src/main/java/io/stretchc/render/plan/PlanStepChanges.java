@@ -1,5 +1,6 @@
 package io.stretchc.render.plan;
 
+import io.stretchc.recovery.steps.ParkStream;
 import io.stretchc.cluster.host.KeptStore;
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.compile.SettingChange;
@@ -295,6 +296,11 @@ record PlanStepChanges(Plan plan, Step step) implements Action.Visitor<List<Plan
                 subject(action.stream()),
                 "restore from backup " + action.backup().path() + ", placement: "
                         + NameLists.joinPlacement(action.tags(), action.cluster()));
+    }
+
+    @Override
+    public List<PlanChange> parkStream(ParkStream action) {
+        return change(Kind.CHANGE, subject(action.stream()), "park while offline: set subjects to " + action.subject());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.stretchc.render.shell;
 
+import io.stretchc.recovery.steps.ParkStream;
 import static io.stretchc.render.shell.ShellText.quoteMessage;
 import static io.stretchc.render.shell.ShellText.quoteName;
 
@@ -221,6 +222,11 @@ public record ShellActions(Step step) implements Action.Visitor<List<String>> {
                 askOperator(
                         "The nats CLI restores only the consumers in the archive. Create any other durable consumer that "
                                 + action.backup().path() + "/stretchc.json lists, if there is such a file."));
+    }
+
+    @Override
+    public List<String> parkStream(ParkStream action) {
+        return commandsOrOperator();
     }
 
     @Override

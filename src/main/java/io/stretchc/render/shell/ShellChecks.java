@@ -1,5 +1,7 @@
 package io.stretchc.render.shell;
 
+import io.stretchc.cluster.snapshot.ConnectedStream;
+import io.stretchc.recovery.steps.StreamParked;
 import static io.stretchc.render.shell.ShellCheck.automatic;
 import static io.stretchc.render.shell.ShellCheck.manual;
 import static io.stretchc.render.shell.ShellCheck.partial;
@@ -228,6 +230,11 @@ public record ShellChecks(Plan plan, ShellContexts contexts) implements Conditio
     @Override
     public ShellCheck streamWithoutPeer(StreamCondition.StreamWithoutPeer condition) {
         return manual("See `" + streamInfoCommand(condition) + "` and " + consumerReport(condition) + ".");
+    }
+
+    @Override
+    public ShellCheck streamParked(StreamParked condition) {
+        return manual("`nats stream ls --names --subject '" + ConnectedStream.PARKED_SUBJECTS + "'` must list the stream.");
     }
 
     @Override

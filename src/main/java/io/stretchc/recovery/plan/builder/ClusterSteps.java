@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan.builder;
 
+import java.util.stream.Stream;
 import com.google.errorprone.annotations.CheckReturnValue;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
@@ -81,6 +82,11 @@ public final class ClusterSteps {
                 Lists.concat(context.survivors(), context.filterReachable(context.standInsForSite())),
                 lostServers,
                 "each surviving server is listed once, and no unreachable server is listed");
+        addAttestation(site, lostServers, siteState);
+    }
+
+    /** Adds the operator's confirmation that servers are down, and not just partitioned. */
+    public void addAttestation(SiteName site, List<ServerName> lostServers, String siteState) {
         sequence.draft("attest-" + site, new AttestLost(site))
                 .requires(new Unreachable(lostServers))
                 .manually("check directly, not through NATS, that the servers are " + siteState)
@@ -231,8 +237,13 @@ public final class ClusterSteps {
      * @param lostSite the site that is expected to be down; null if all servers must be up
      */
     public StepDraft verify(@Nullable SiteName lostSite) {
-        String exception = unreachableMembers.isEmpty() ? "" : Messages.format(", except %s", unreachableMembers);
-        return sequence.draft("verify", new VerifyCluster(lostSite, unreachableMembers))
+        List<ServerName> started = sequence.steps().stream()
+                .flatMap(step -> Stream.ofNullable(step.action().startedServer()))
+                .toList();
+        List<ServerName> down =
+                Lists.concat(unreachableMembers, Lists.without(context.offlineClusters().peers(), started));
+        String exception = down.isEmpty() ? "" : Messages.format(", except %s", down);
+        return sequence.draft("verify", new VerifyCluster(lostSite, down))
                 .requires(context.cluster().hasMetaGroup() ? List.of(new MetaLeaderElected()) : List.of())
                 .manually("there is one meta leader, and every peer is online" + exception, commands.jetStreamReport());
     }

@@ -38,7 +38,7 @@ final class CommonWarnings {
             warnAboutServersOfConnectedClusters();
         }
         warnAboutObservationGaps(
-                Lists.concat(Lists.concat(context.allNamesInSite(), expectedToBeDown), findFormerMembers()));
+                Lists.concat(Lists.concat(context.allNamesInSite(), expectedToBeDown), Lists.concat(findFormerMembers(), context.offlineClusters().servers())));
         warnAboutMissingCredentials();
     }
 

@@ -95,8 +95,9 @@ final class PlanAssembler {
         Map<StepId, MemoryLosses> inMemory = MemoryLosses.ofSteps(sequence.steps(), context.snapshot());
         List<Step> steps = completeIrreversibleSteps(inMemory.keySet());
         var damagedStreams = new DamagedStreams(context, scenario, steps);
+        var offlineStreams = new OfflineStreams(context, scenario, steps);
         List<Refusal> refusals =
-                Lists.concat(damagedStreams.findRefusals(), StepLimits.findRefusals(context, scenario, steps));
+                Lists.concat(offlineStreams.findRefusals(), Lists.concat(damagedStreams.findRefusals(), StepLimits.findRefusals(context, scenario, steps)));
         if (!refusals.isEmpty()) {
             return new PlanResult.Refused(refusals);
         }
@@ -106,7 +107,10 @@ final class PlanAssembler {
                 .map(Step::id)
                 .findFirst()
                 .orElse(null);
-        List<PlanWarning> warnings = collectWarnings();
+        List<PlanWarning> warnings = Lists.concat(offlineStreams.findWarnings(), collectWarnings());
+        offlineStreams
+                .findLosses(findings.losses().stream().map(LossEntry::id).collect(Collectors.toSet()))
+                .forEach(findings::addLoss);
         List<LossEntry> losses = buildLossReport(damagedStreams, inMemory.values());
         var interestStreams = new InterestStreams(context, scenario, projected);
         List<ConsumerLoss> consumers = Stream.of(

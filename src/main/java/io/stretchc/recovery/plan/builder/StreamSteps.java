@@ -1,5 +1,8 @@
 package io.stretchc.recovery.plan.builder;
 
+import io.stretchc.recovery.steps.ParkStream;
+import io.stretchc.recovery.steps.StreamParked;
+import io.stretchc.recovery.steps.ServerCondition.Unreachable;
 import com.google.errorprone.annotations.CheckReturnValue;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.snapshot.StreamState.Replica;
@@ -393,6 +396,19 @@ public final class StreamSteps {
                 .targets(state)
                 .irreversible()
                 .manually("the stream no longer exists", commands.forStream(stream, "rm -f"));
+    }
+
+    /** Takes the subjects of a stream away while all these servers are offline. */
+    public StepDraft park(StreamId stream, List<ServerName> offlineServers) {
+        var action = new ParkStream(stream);
+        return draft("park", action)
+                .requires(new MetaLeaderElected(), new Unreachable(offlineServers), new ReportedOffline(offlineServers))
+                .ensures(new StreamParked(stream))
+                .irreversible()
+                .manually(Messages.format("""
+                        in account `%s`, take the stream's `config` from the response to `nats request '$JS.API.STREAM.LIST' ''`,
+                        set its `subjects` to only `%s`, and send it to `$JS.API.STREAM.UPDATE.%s`; that request times out, but
+                        takes effect""", stream.account(), action.subject(), stream.name()));
     }
 
     /** Deletes a stream that has no messages on any reachable server, and creates it empty. */

@@ -93,7 +93,7 @@ final class MetaGroupPreconditions {
     }
 
     private boolean isDown(Site site) {
-        return !context.declaredVoters(site).isEmpty()
+        return !context.offlineClusters().servers().containsAll(context.declaredVoters(site))
                 && context.reachableServers().keySet().stream()
                         .noneMatch(server -> context.failureScopeOf(server)
                                 .equals(site.name().text()));
@@ -219,10 +219,14 @@ final class MetaGroupPreconditions {
         int votesLeft = context.countVotes(context.reachableMembers()) - (stopsNoServer ? 0 : 1);
         boolean keepsQuorum = Quorum.isReached(votesLeft, context.countVotes(context.metaMembers()));
         boolean toleratesUndeclared = purpose == Purpose.UPGRADE || context.sharesMetaGroup();
-        return new TreeSet<>(
+        var required = new TreeSet<>(
                 toleratesUndeclared && keepsQuorum
                         ? Lists.without(context.declaredVoters(), context.absentServers())
                         : context.metaMembers());
+        if (keepsQuorum || purpose == Purpose.RETURN) {
+            context.offlineClusters().servers().forEach(required::remove);
+        }
+        return required;
     }
 
     List<Refusal> checkQuorumCanBeRestored() {

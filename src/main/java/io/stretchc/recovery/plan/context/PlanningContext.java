@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan.context;
 
+import io.stretchc.cluster.status.OfflineClusters;
 import io.stretchc.cluster.snapshot.Census;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConnectedStream;
@@ -74,6 +75,7 @@ public final class PlanningContext {
     private final boolean sharesMetaGroup;
     private final ConnectedClusters connectedClusters;
 
+    private final OfflineClusters offlineClusters;
     private final StreamClusters streamClusters;
     private final ClusterSnapshot snapshot;
     private final Topology topology;
@@ -106,9 +108,11 @@ public final class PlanningContext {
         snapshot = connectedClusters
                 .ownSnapshot(stream -> input.backups().containsKey(StreamId.of(stream)))
                 .withMemberNames(input.topology().everyName());
+        offlineClusters = OfflineClusters.of(input.topology(), snapshot);
         streamClusters = new StreamClusters(
                 input.topology(),
                 snapshot,
+                offlineClusters.names(),
                 changesStream.and(stream -> !input.accountsWithoutCredentials().contains(stream.account())));
         sharesMetaGroup = new MembershipView(cluster(), snapshot).sharesMetaGroup();
         version = snapshot.oldestVersion()
@@ -262,7 +266,7 @@ public final class PlanningContext {
 
     /** Returns the site's members of the meta group that still must be removed, or get a stand-in. */
     public List<ServerName> lostMembers() {
-        return metaMembers.stream().filter(this::isLost).toList();
+        return Lists.without(metaMembers.stream().filter(this::isLost).toList(), keptMembers());
     }
 
     public List<ServerName> declaredVotersInSite() {
@@ -596,6 +600,15 @@ public final class PlanningContext {
         return sharesMetaGroup;
     }
 
+    public OfflineClusters offlineClusters() {
+        return offlineClusters;
+    }
+
+    /** Returns the members in the site that a failover keeps, because their whole cluster is offline. */
+    public List<ServerName> keptMembers() {
+        return offlineClusters.peers().stream().filter(this::isInSite).toList();
+    }
+
     public StreamClusters streamClusters() {
         return streamClusters;
     }
@@ -709,13 +722,42 @@ public final class PlanningContext {
      * another cluster can have lost counts if the plan can restore it. One that may be intact there never does.
      */
     public List<StreamSpec> possiblyLostStreams() {
-        if (connectedClusters.hasUnobservedPeers()) {
+        if (connectedClusters.hasUnobservedPeers() || !offlineClusters.isEmpty()) {
             return List.of();
         }
         return declaredStreams.findPossiblyLost(snapshot).stream()
                 .filter(spec -> !connectedClusters.isOnlyOtherClusterInScope()
                         || input.backups().containsKey(StreamId.of(spec)))
                 .toList();
+    }
+
+    /**
+     * Returns the streams that may be in an offline cluster: those that the meta leader lists without a replica and, where
+     * it lists nothing, the declared streams and the origins of mirrors that no server reports, and what an earlier
+     * snapshot has there.
+     */
+    public SortedSet<StreamId> offlineStreams() {
+        var offline = new TreeSet<StreamId>();
+        if (offlineClusters.isEmpty()) {
+            return offline;
+        }
+        snapshot.connectedStreams().stream()
+                .filter(stream -> !stream.hasReachableReplica())
+                .forEach(stream -> offline.add(new StreamId(stream.account(), stream.name())));
+        declaredStreams.findPossiblyLost(snapshot).forEach(spec -> offline.add(StreamId.of(spec)));
+        Stream<StreamId> origins = snapshot.streams().stream()
+                .filter(stream -> stream.live().listed() == null)
+                .flatMap(stream -> stream.live().origins().stream()
+                        .filter(origin -> !stream.config().parsed().isExternalOrigin(origin.name()))
+                        .map(origin -> new StreamId(stream.account(), origin.name())));
+        Stream<StreamId> earlier = Stream.ofNullable(input.earlierSnapshot())
+                .flatMap(before -> before.streams().stream()
+                        .filter(stream -> before.clusterOf(stream).filter(offlineClusters.names()::contains).isPresent()))
+                .map(StreamId::of);
+        Stream.concat(origins, earlier)
+                .filter(id -> !snapshot.knowsStream(id.account(), id.name()))
+                .forEach(offline::add);
+        return offline;
     }
 
     /** Returns the {@link #missingStreams} that are known not to exist, origins before their mirrors. */

@@ -32,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>The best technique of the oldest version is used. Stand-ins replace new servers if too few are declared.
  * </ol>
  *
+ * <p>The peers of an offline cluster are never removed, and get no stand-ins, which would bring its streams back empty.
+ * If the others are no quorum, they need {@link #findStayingArbiters arbiters that stay}.
+ *
  * @param standbys the servers that the technique starts
  * @param refusal why no technique works; if it is set, the other components have no meaning
  */
@@ -76,6 +79,24 @@ public record QuorumChoice(
     /** Returns whether a version can restore the quorum without stand-ins, which take the names of the absent servers. */
     public static boolean hasTemporaryFailover(ServerVersion version) {
         return Technique.bestOn(version) != Technique.STAND_INS;
+    }
+
+    /** Returns how many arbiters must join after the technique, so that the quorum lasts while offline peers stay. */
+    public int countStayingArbiters(PlanningContext context) {
+        if (context.keptMembers().isEmpty()) {
+            return 0;
+        }
+        int size = context.countVotes(context.metaMembers()) - context.lostMembers().size() + standbys.size();
+        return Quorum.countMissingMembers(context.countVotes(context.reachableMembers()) + standbys.size(), size);
+    }
+
+    /** Returns the arbiters for {@link #countStayingArbiters}; fewer if the surviving sites do not have enough. */
+    public List<ServerModel> findStayingArbiters(PlanningContext context) {
+        return new TechniqueSelector(context, context.version(), 0, 0)
+                .findStandbys(Role.ARBITER)
+                .filter(arbiter -> !context.metaMembers().contains(arbiter.name()) && !standbys.contains(arbiter))
+                .limit(countStayingArbiters(context))
+                .toList();
     }
 
     public boolean uses(Technique technique) {
@@ -213,6 +234,7 @@ public record QuorumChoice(
         /** Returns the standbys outside lost sites, those of sites with survivors first. */
         private Stream<ServerModel> findStandbys(Role role) {
             return context.cluster().standbys(role).stream()
+                    .filter(standby -> standby.role() != Role.ARBITER || !context.offlineClusters().names().contains(standby.cluster()))
                     .filter(standby -> !context.isSite(standby.site()) && !wasLostEarlier(standby.site()))
                     .sorted(Comparator.comparing(standby -> !hasSurvivorIn(standby.site())));
         }
@@ -227,6 +249,14 @@ public record QuorumChoice(
         }
 
         QuorumChoice tryStandIns() {
+            if (!context.offlineClusters().isEmpty()) {
+                return refused(Refusal.of(Reason.TECHNIQUE, """
+                        The meta quorum cannot be restored without %s. nats-server %s would need stand-ins for its
+                        servers, which bring its streams back empty. The streams of the other clusters keep working.
+                        Start %s with [its store|their stores], on other machines if necessary. To prevent this, add a
+                        third cluster, or upgrade to nats-server 2.15.""",
+                        context.offlineClusters().describe(), version, context.offlineClusters().peers()));
+            }
             List<ServerName> unreachable = context.unreachableMembersOutsideSite();
             if (!unreachable.isEmpty()) {
                 return refused(Refusal.of(

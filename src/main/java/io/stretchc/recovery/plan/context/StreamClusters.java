@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan.context;
 
+import java.util.List;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
@@ -16,9 +17,10 @@ import org.jspecify.annotations.Nullable;
  * In a super-cluster, the cluster in which each stream has its replicas, and the one in which a plan leaves them.
  * nats-server never mixes clusters in one stream. Elsewhere, all answers are null.
  *
+ * @param offline the clusters that take no stream until they return
  * @param mayMove selects the streams that the plan may move to the cluster that the topology declares
  */
-public record StreamClusters(ResolvedTopology topology, ClusterSnapshot snapshot, Predicate<StreamId> mayMove) {
+public record StreamClusters(ResolvedTopology topology, ClusterSnapshot snapshot, List<String> offline, Predicate<StreamId> mayMove) {
 
     /** Returns the cluster of a server, as it reports it or else as it is declared. */
     public @Nullable String ofServer(ServerName server) {
@@ -64,7 +66,8 @@ public record StreamClusters(ResolvedTopology topology, ClusterSnapshot snapshot
         }
         StreamSpec spec = declared.get();
         boolean stays = topology.source().placementCluster(spec).isEmpty() && topology.canHold(current, spec);
-        return stays ? current : ofNewStream(spec);
+        String declaredCluster = ofNewStream(spec);
+        return stays || offline.contains(String.valueOf(declaredCluster)) ? current : declaredCluster;
     }
 
     /** Returns whether the topology wants a stream in another cluster than the one in which the plan leaves it. */
@@ -80,6 +83,6 @@ public record StreamClusters(ResolvedTopology topology, ClusterSnapshot snapshot
 
     /** Returns the cluster in which a stream is created. */
     public @Nullable String ofNewStream(StreamSpec spec) {
-        return topology.source().namesClusters() ? topology.findClusterFor(spec) : null;
+        return topology.source().namesClusters() ? topology.findClusterFor(spec, offline) : null;
     }
 }

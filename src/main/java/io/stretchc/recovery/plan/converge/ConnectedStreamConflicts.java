@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan.converge;
 
+import java.util.Set;
 import io.stretchc.cluster.snapshot.ConnectedStream;
 import io.stretchc.cluster.status.ConnectedClusterAdvice;
 import io.stretchc.cluster.status.ConnectedClusters;
@@ -63,8 +64,9 @@ final class ConnectedStreamConflicts {
         return new CliCommands(context.cluster()).forStream(StreamId.of(declared), "edit -f", options);
     }
 
-    Optional<Refusal> refuseSubjects(StreamId stream, List<String> subjects) {
+    Optional<Refusal> refuseSubjects(StreamId stream, List<String> subjects, Set<StreamId> parked) {
         return context.snapshot().connectedStreams().stream()
+ .filter(other -> !parked.contains(new StreamId(other.account(), other.name())))
                 .filter(other -> other.account().equals(stream.account()))
                 .filter(other -> !Collections.disjoint(other.overlappingSubjects(), subjects))
                 .findFirst()
@@ -80,6 +82,12 @@ final class ConnectedStreamConflicts {
                     %s in cluster `%s`.
 
                     Choose other subjects, or first remove them from that stream with the topology of its cluster.""", problem, holder.cluster());
+        }
+        if (!context.offlineClusters().isEmpty()) {
+            return Refusal.ofLiteral(Reason.UNSUPPORTED_CHANGE, """
+                    %s, which is offline with %s.
+                    Only its mirror can replace it, or a new stream that has the mirror among its `sources`. Otherwise
+                    choose other subjects until that cluster is back.""", problem, context.offlineClusters().describe());
         }
         if (!clusters.unobservedPeers().isEmpty()) {
             return Refusal.of(

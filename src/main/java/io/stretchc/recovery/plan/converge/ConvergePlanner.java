@@ -91,6 +91,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
     private final Scenario.Converge change;
     private final StreamTargets targets;
     private final HostReboots reboots;
+    private final OriginReplacements replacedOrigins;
     private final List<ServerModel> joiningMembers;
     private final List<ServerName> leavingMembers;
     private final List<StreamAssessment> deletedStreams;
@@ -111,6 +112,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         change = scenario;
         deletedStreams = streamsToDelete;
         reboots = new HostReboots(context, scenario.reboot());
+        replacedOrigins = new OriginReplacements(context, scenario::changes);
         targets = new StreamTargets(context, placements, scenario.lostServers());
         joiningMembers = context.cluster().voters().stream()
                 .filter(model -> change.changes(model.name()) && !context.isReachable(model.name()))
@@ -172,7 +174,9 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
 
     /** Returns the declared streams that this plan creates, origins before their mirrors. */
     private List<StreamSpec> findMissingStreams() {
+        Set<StreamId> offline = context.offlineStreams();
         return context.missingStreams().stream()
+                .filter(spec -> !offline.contains(StreamId.of(spec)))
                 .filter(spec -> change.changes(StreamId.of(spec))
                         && targets.findTags(spec).isPresent())
                 .sorted(Comparator.comparing(spec -> !spec.config().origins().isEmpty()))
@@ -199,7 +203,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         context.declaredStreams().all().stream()
                 .filter(spec -> change.changes(StreamId.of(spec)))
                 .forEach(spec -> connected.refuseName(spec).ifPresent(findings::addRefusal));
-        new SubjectClaims(context, streamEdits)
+        new SubjectClaims(context, streamEdits, replacedOrigins.origins())
                 .findRefusals(findMissingStreams())
                 .forEach(findings::addRefusal);
         findMissingStreams()
@@ -375,6 +379,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
                 .addPreflightCheck(
                         Lists.without(context.reachableServers().keySet(), leavingMembers),
                         Lists.without(change.lostServers(), context.runningStandIns()));
+        replacedOrigins.addAttestations(steps);
         findFailedJoins().forEach(this::restartToJoin);
         awaitMovesUnderWay();
         deletedStreams.forEach(this::deleteStream);
@@ -390,6 +395,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
                 findServersOfNewClusters(),
                 "The server's cluster is new, and the others have their gateways to it by now. Servers join one at a"
                         + " time, because each raises the quorum.");
+        replacedOrigins.addSteps(steps, findings);
         consumerChanges.forEach(consumers -> consumers.addEarlySteps(steps, findings));
         streamEdits.stream().filter(StreamEditPlanner::releasesSubjects).forEach(edit -> edit.addStep(steps, findings));
         List<StreamSpec> missingStreams = findMissingStreams();
@@ -614,10 +620,11 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
 
     /**
      * Returns the arbiters that an evacuation left behind, the unreachable ones first. A partial change keeps them, and
-     * so does the only survivor of a failover, which could commit nothing alone.
+     * so do the only survivor of a failover, which could commit nothing alone, and the survivors of an offline cluster.
      */
     private List<ServerName> arbitersToRemove() {
         if (change.partial()
+ || !context.offlineClusters().isEmpty()
                 || (!change.lostServers().isEmpty() && context.survivors().size() == 1)) {
             return List.of();
         }

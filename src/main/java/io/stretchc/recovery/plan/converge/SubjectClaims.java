@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan.converge;
 
+import java.util.Set;
 import io.stretchc.language.jetstream.SubjectTrie;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.plan.Refusal;
@@ -21,9 +22,12 @@ import java.util.stream.Stream;
 public final class SubjectClaims {
     private final PlanningContext context;
     private final List<StreamEditPlanner> edits;
+    private final Set<StreamId> parked;
     private final Map<StreamId, List<String>> editedSubjects = new HashMap<>();
 
-    SubjectClaims(PlanningContext context, List<StreamEditPlanner> edits) {
+    /** Finds the conflicts of a plan with these edits, which parks the given offline streams before them. */
+    SubjectClaims(PlanningContext context, List<StreamEditPlanner> edits, Set<StreamId> parked) {
+        this.parked = parked;
         this.context = context;
         this.edits = edits;
         edits.forEach(edit -> edit.newSubjects().ifPresent(subjects -> editedSubjects.put(edit.streamId(), subjects)));
@@ -31,7 +35,7 @@ public final class SubjectClaims {
 
     /** Returns whether a stream can be created without an edit of another one. */
     public static boolean areFree(PlanningContext context, StreamSpec created) {
-        return new SubjectClaims(context, List.of())
+        return new SubjectClaims(context, List.of(), Set.of())
                 .findRefusals(List.of(created))
                 .isEmpty();
     }
@@ -46,7 +50,7 @@ public final class SubjectClaims {
         }
         var connected = new ConnectedStreamConflicts(context);
         claims.forEach(
-                (stream, subjects) -> connected.refuseSubjects(stream, subjects).ifPresent(refusals::add));
+                (stream, subjects) -> connected.refuseSubjects(stream, subjects, parked).ifPresent(refusals::add));
         var unedited = new Holders(stream -> !editedSubjects.containsKey(stream));
         claims.forEach((stream, subjects) -> unedited.findOther(stream, subjects)
                 .ifPresent(holder -> refusals.add(Refusal.of(Refusal.Reason.UNSUPPORTED_CHANGE, """

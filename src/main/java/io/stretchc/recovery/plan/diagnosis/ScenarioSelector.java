@@ -1,5 +1,7 @@
 package io.stretchc.recovery.plan.diagnosis;
 
+import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.cluster.status.OfflineClusters;
 import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.cluster.status.ReplacementResolver;
 import io.stretchc.cluster.status.ServerPhrase;
@@ -59,6 +61,8 @@ import java.util.stream.Stream;
  * UNMET_PRECONDITION   something rules out every plan              refuse
  * STALE_STREAM_LEADER  a replica is ahead of its leader            refill
  * REPLACEMENT_RUNS     the replacement of a dead peer runs         replace
+ * CLUSTER_OFFLINE      only whole clusters are down, and there is  try the repair, change or upgrade without them;
+ *                      a meta leader                               else return, if they were evidently lost
  * SERVER_UNREACHABLE   peers are down, but no site or meta leader  try fallback
  * PEERS_UNREACHABLE    peers are down                              ask: lost (replace, recover), or not (bridge,
  *                                                                  return)?
@@ -138,6 +142,7 @@ public final class ScenarioSelector {
                         DecisionRule.REPLACEMENT_RUNS,
                         () -> !diagnosis.replacedPeers().isEmpty(),
                         () -> Optional.of(finishReplacement())),
+                new Row(DecisionRule.CLUSTER_OFFLINE, this::areOnlyClustersOffline, this::tryWithoutOfflineClusters),
                 new Row(DecisionRule.SERVER_UNREACHABLE, this::areOnlySingleServersDown, this::tryMovingReplicasAway),
                 new Row(
                         DecisionRule.PEERS_UNREACHABLE,
@@ -202,9 +207,12 @@ public final class ScenarioSelector {
         throw new IllegalStateException("the last row of the decision table always answers");
     }
 
-    /** Returns the declared servers that a failover has removed, as far as the diagnosis and the decision show. */
+    /** Returns the declared servers that a failover has removed or left offline, as far as the diagnosis and the decision show. */
     public List<ServerName> removedServers(Decision decision) {
-        return decision.rule() == DecisionRule.SERVERS_ABSENT ? diagnosis.absentServers() : diagnosis.removedServers();
+        OfflineClusters offline = context.offlineClusters();
+        return Lists.concat(
+                decision.rule() == DecisionRule.SERVERS_ABSENT ? diagnosis.absentServers() : diagnosis.removedServers(),
+                offline.areEvidentlyLost() ? offline.peers() : List.of());
     }
 
     /**
@@ -230,7 +238,10 @@ public final class ScenarioSelector {
         if (failover instanceof PlanResult.NothingToDo complete && change instanceof PlanResult.NothingToDo unchanged) {
             return new PlanResult.NothingToDo(complete.why() + " " + unchanged.why());
         }
-        return change instanceof PlanResult.Planned || failover instanceof PlanResult.NothingToDo ? change : failover;
+        // A lost cluster may need no step at all, so its failover must not hide why a replacement is refused.
+        boolean isReplacementRefused =
+                !context.offlineClusters().isEmpty() && isRefusedFor(change, Set.of(Reason.UNSUPPORTED_CHANGE));
+        return change instanceof PlanResult.Planned || isReplacementRefused || failover instanceof PlanResult.NothingToDo ? change : failover;
     }
 
     /** Returns whether a failover only waits, moves leaders and creates new streams, which a change does too. */
@@ -244,6 +255,7 @@ public final class ScenarioSelector {
         return plan.steps().stream()
                 .map(Step::action)
                 .filter(action -> !action.is(Trait.WAITS) && !action.is(Trait.MOVES_LEADER))
+.filter(action -> !action.is(Trait.ONLY_INFORMS))
                 .filter(action -> action.completionEvidence() != Action.CompletionEvidence.OPERATOR_CONFIRMATION
                         && action.completionEvidence() != Action.CompletionEvidence.INVARIANTS);
     }
@@ -251,6 +263,7 @@ public final class ScenarioSelector {
     private List<ServerName> findLostServers(SiteName scope) {
         List<String> named = FailureScope.decode(scope);
         var lost = new TreeSet<>(diagnosis.removedServers());
+        lost.addAll(context.offlineClusters().servers());
         context.absentServers().stream()
                 .filter(server -> named.contains(server.text()) || named.contains(context.declaredSiteOf(server)))
                 .forEach(lost::add);
@@ -303,7 +316,18 @@ public final class ScenarioSelector {
 
     /** Plans for servers and sites that the operator expects to return with their disks. */
     public PlanResult planTemporaryLoss(SiteName scope) {
-        return plan(diagnosis.hasMetaLeader() ? new Scenario.Return(scope) : new Scenario.Bridge(scope));
+        return plan(diagnosis.hasMetaLeader() ? new Scenario.Return(narrowToOfflinePeers(scope)) : new Scenario.Bridge(scope));
+    }
+
+    /** An offline cluster returns first. A failover may have removed the other servers of its site, which need a rebuild. */
+    private SiteName narrowToOfflinePeers(SiteName scope) {
+        List<String> named = FailureScope.decode(scope);
+        List<ServerName> inScope = context.declaredVoters().stream()
+                .filter(server -> named.contains(server.text()) || named.contains(context.declaredSiteOf(server)))
+                .toList();
+        List<ServerName> peers = inScope.stream().filter(context::isMetaMember).toList();
+        boolean hasOfflinePeer = peers.stream().anyMatch(context.offlineClusters().peers()::contains);
+        return hasOfflinePeer && peers.size() < inScope.size() ? scopeOf(peers) : scope;
     }
 
     private PlanResult replaceOrRecover(SiteName scope) {
@@ -311,7 +335,8 @@ public final class ScenarioSelector {
                         context.declaredVoters().stream(),
                         ServerModel.names(input.topology().backbone().voters()).stream())
                 .anyMatch(server -> server.text().equals(scope.text()));
-        if (isOneServer && diagnosis.hasMetaLeader()) {
+        boolean isWholeCluster = context.offlineClusters().servers().stream().anyMatch(server -> server.text().equals(scope.text()));
+        if (isOneServer && !isWholeCluster && diagnosis.hasMetaLeader()) {
             PlanResult replacement = plan(new Scenario.Replace(new ServerName(scope.text()), null));
             boolean isReplaced = replacement instanceof PlanResult.NothingToDo;
             boolean wasRemovedWithoutReplacement = context.absentServers().contains(new ServerName(scope.text()));
@@ -324,8 +349,15 @@ public final class ScenarioSelector {
 
     // Conditions that need more than one query of the diagnosis.
 
+    private boolean areOnlyClustersOffline() {
+        return !context.offlineClusters().isEmpty()
+                && diagnosis.hasMetaLeader()
+                && context.offlineClusters().peers().containsAll(diagnosis.unreachablePeers());
+    }
+
     private boolean areOnlySingleServersDown() {
         return !diagnosis.unreachablePeers().isEmpty()
+                && !areOnlyClustersOffline()
                 && diagnosis.hasMetaLeader()
                 && diagnosis.unreachableSites().isEmpty();
     }
@@ -428,6 +460,35 @@ public final class ScenarioSelector {
                 "A server replacement is unfinished: %s is running, but `%s` is still a peer.",
                 context.reachableReplacements(server), server);
         return propose(reason, new Scenario.Replace(server, null));
+    }
+
+    private Optional<Recommendation> tryWithoutOfflineClusters() {
+        OfflineClusters offline = context.offlineClusters();
+        SiteName scope = scopeOf(offline.peers());
+        if (needsRepair() && plan(new Scenario.Refill()) instanceof PlanResult.Planned) {
+            return tryRepair();
+        }
+        PlanResult change = planChangeOrUpgrade(findLostServers(scope));
+        if (change instanceof PlanResult.Planned planned && changingActions(planned.plan()).findAny().isPresent()) {
+            return Optional.of(new Proposal(TOPOLOGY_DIFFERS + " This plan leaves out " + offline.describe() + ".", planned));
+        }
+        if (isRefusedFor(change, Set.of(Reason.UNSUPPORTED_CHANGE))) {
+            return Optional.of(change);
+        }
+        if (!offline.areEvidentlyLost() || planPermanentLoss(scope) instanceof PlanResult.Planned) {
+            return Optional.empty();
+        }
+        boolean areHostsAway = offline.peers().stream()
+                .flatMap(server -> context.model(server).stream())
+                .anyMatch(model -> unreachableHosts.contains(model.host()));
+        if (areHostsAway) {
+            return Optional.of(new PlanResult.NothingToDo(Messages.format(
+                    "The return of %s is deferred until all its %s are reachable.",
+                    offline.describe(), HostWording.of(context.topology()).places())));
+        }
+        return Optional.of(propose(
+                "When the machines of " + offline.describe() + " are back, start its servers with their stores.",
+                new Scenario.Return(scope)));
     }
 
     private Optional<Recommendation> tryMovingReplicasAway() {

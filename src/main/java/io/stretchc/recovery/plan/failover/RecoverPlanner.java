@@ -1,5 +1,9 @@
 package io.stretchc.recovery.plan.failover;
 
+import io.stretchc.recovery.steps.MetaCondition.MetaLeaderElected;
+import io.stretchc.recovery.plan.builder.ServerSteps.Readiness;
+import io.stretchc.recovery.plan.builder.ServerSteps.Store;
+import io.stretchc.recovery.steps.ServerCondition.Unreachable;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
@@ -56,6 +60,9 @@ import java.util.stream.Stream;
  *   <li>Move leaders to their preferred sites, and verify the cluster without the site.
  * </ol>
  *
+ * <p>In a super-cluster, the servers of a cluster that is lost as a whole stay peers, and its streams stay offline. If
+ * the other peers are no quorum, arbiters stay until it returns.
+ *
  * <p>The cluster may be in any state that these steps pass through. Stand-ins that run are not lost servers, and the
  * plan has only the steps that are left.
  */
@@ -77,7 +84,11 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
     @Override
     protected void decide() {
         decisions.decide();
-        checkQuorumAfterRemovals();
+        if (context.keptMembers().isEmpty()) {
+            checkQuorumAfterRemovals();
+        } else {
+            checkArbitersCanStay();
+        }
         var capacity = new MoveCapacity(context, placements);
         decisions
                 .moves()
@@ -87,12 +98,45 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
     private boolean isAlreadyRecovered() {
         return context.hasMetaLeader()
                 && context.lostMembers().isEmpty()
+                && (context.keptMembers().isEmpty() || isFailedOverFromCluster())
                 && arbitersToRemove().isEmpty()
                 && !decisions.changesStreams()
                 && decisions.restarts().isEmpty()
                 && decisions.streamsRepairedInPlace().isEmpty()
                 && context.streams().stream().noneMatch(this::isStillRecovering)
                 && context.standInsForSite().stream().noneMatch(standIn -> standIn.equals(context.metaLeader()));
+    }
+
+    /** Without arbiters or a parked stream, nothing in the cluster shows that a failover has taken place. */
+    private boolean isFailedOverFromCluster() {
+        return context.offlineClusters().areEvidentlyLost() && quorumChoice.countStayingArbiters(context) == 0;
+    }
+
+    private void checkArbitersCanStay() {
+        int needed = quorumChoice.countStayingArbiters(context);
+        int missing = needed - quorumChoice.findStayingArbiters(context).size();
+        if (missing > 0) {
+            findings.refuse(Reason.STANDBYS_MISSING, """
+                    The meta group would not keep its quorum. The servers of %s stay peers, so that they can
+                    return with their streams, and the others need the votes of %s more [server|servers].
+                    Add %s under `arbiters` of a surviving site, then run this command again.""",
+                    context.offlineClusters().describe(), needed, missing);
+        }
+    }
+
+    private void keepQuorumWithoutOfflineClusters() {
+        for (ServerModel arbiter : quorumChoice.findStayingArbiters(context)) {
+            steps.servers()
+                    .start(arbiter, Store.EMPTY, Readiness.CURRENT_MEMBER)
+                    .requires(new MetaLeaderElected(), new Unreachable(context.lostNames()))
+                    .addWithReason("The lost servers stay peers, so the meta group needs the arbiter's vote until they return.");
+        }
+        if (!context.keptMembers().isEmpty()) {
+            steps.cluster()
+                    .reportOffline(context.keptMembers())
+                    .addWithReason("Publishes the shutdown event that these servers could not send. Otherwise requests"
+                            + " for their streams time out for up to four minutes, instead of failing at once.");
+        }
     }
 
     /** A stream that the failover leaves as it is, such as one without a surviving replica, is not. */
@@ -142,7 +186,10 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
         }
         steps.cluster().addSiteLossChecks("permanently down, or fenced so that they cannot restart or reconnect");
         copyLastReplicas();
-        restoreMetaQuorum("It expires after five minutes, and is not needed once the lost peers are removed.");
+        restoreMetaQuorum(context.keptMembers().isEmpty()
+                ? "It expires after five minutes, and is not needed once the lost peers are removed."
+                : "It expires after five minutes, and is not needed once the arbiters have joined.");
+        keepQuorumWithoutOfflineClusters();
         uncordonEvacuatedSurvivors();
         switch (order) {
             case STAND_INS -> recoverWithStandIns();
@@ -171,6 +218,9 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
     }
 
     private String describeLostServers() {
+        if (!context.keptMembers().isEmpty()) {
+            return "the servers of " + context.offlineClusters().describe() + " stay peers until they return";
+        }
         return context.standInsForSite().isEmpty()
                 ? "no lost server is still a peer"
                 : "stand-ins have taken the place of " + Messages.quoteAll(context.standInsForSite());
@@ -529,6 +579,9 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
     }
 
     private Set<ServerName> arbitersToRemove() {
+        if (!context.offlineClusters().isEmpty()) {
+            return Set.of(); // The return of those clusters removes them.
+        }
         Set<ServerName> arbiters = temporaryArbiters();
         findRemainingArbiter().ifPresent(arbiters::remove);
         return arbiters;
@@ -580,7 +633,7 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
         new StalledCopies(context).leaveToOwners(findings);
         findRemainingArbiter().map(FollowUpWarning.ArbiterStays::new).ifPresent(findings::warn);
         addCommonWarnings();
-        if (!context.hasMetaLeader() && order != RecoveryOrder.STAND_INS) {
+        if (!context.hasMetaLeader() && order != RecoveryOrder.STAND_INS && (context.keptMembers().isEmpty() || !context.lostMembers().isEmpty())) {
             findings.warn(new ObservationWarning.StreamsUnlisted());
         }
         for (String unusableBackup : context.input().unusableBackupReasons()) {

@@ -557,7 +557,7 @@ final class StreamRecoveryDecisions {
 
     /** A server that the meta leader does not list was removed by an earlier failover, or has never joined. */
     private boolean mayOtherServersReturn() {
-        return !(context.hasMetaLeader() ? context.unreachableMembersOutsideSite() : context.unreachableOutsideSite())
+        return !context.offlineClusters().isEmpty() || !(context.hasMetaLeader() ? context.unreachableMembersOutsideSite() : context.unreachableOutsideSite())
                 .isEmpty();
     }
 
