@@ -60,7 +60,7 @@ public record DrillRun(
 
     /** Runs the random drills of consecutive seeds, each in a subdirectory of the given directory. */
     public List<DrillReport> runRandom(long firstSeed, int count, Path directory) {
-        ResolvedTopology topology = TopologyLoader.read(console, topologyFile, requestedVersion);
+        ResolvedTopology topology = readSupported(topologyFile, requestedVersion);
         if (topology.isMirrored()) {
             throw new CommandExitException(ExitCode.USAGE, """
                     random drills are for one cluster, but the topology has mirrored clusters
@@ -80,7 +80,7 @@ public record DrillRun(
 
     private DrillReport run(String scenario, DrillScript script, @Nullable Path directory) {
         var shell = new DrillShell(console, program, new DrillProgress(console, options.verbose()));
-        ResolvedTopology topology = TopologyLoader.read(console, topologyFile, requestedVersion);
+        ResolvedTopology topology = readSupported(topologyFile, requestedVersion);
         ServerVersion version = topology.backbone().version();
         if (version == null) {
             throw new CommandExitException(
@@ -111,6 +111,18 @@ public record DrillRun(
         } catch (IOException e) {
             throw CommandExitException.cannotWrite(outputDirectory, e);
         }
+    }
+
+    /** Reads a topology, and refuses a super-cluster: every scenario expects that streams survive the loss of a site. */
+    private ResolvedTopology readSupported(String file, @Nullable ServerVersion version) {
+        ResolvedTopology topology = TopologyLoader.read(console, file, version);
+        if (topology.backbone().isSuperCluster()) {
+            throw new CommandExitException(ExitCode.USAGE, """
+                    drills are for one cluster or for mirrored clusters, but the topology has a super-cluster
+
+                    To rehearse a change or the loss of a cluster, start a lab: stretchc lab up\s""" + DisplayedArgument.quote(file));
+        }
+        return topology;
     }
 
     private DrillTarget chooseTarget(ResolvedTopology topology) {
@@ -206,8 +218,7 @@ public record DrillRun(
     }
 
     private void warnIfVersionDiffers(String targetTopology, ServerVersion running) {
-        ServerVersion declared =
-                TopologyLoader.read(console, targetTopology, null).backbone().version();
+        ServerVersion declared = readSupported(targetTopology, null).backbone().version();
         if (declared != null && !declared.equals(running)) {
             console.say(Messages.format(
                     "Warning: all servers stay on nats-server %s in this drill, although `%s` declares %s.",

@@ -94,10 +94,7 @@ public record DeclaredStreams(Console console, LabState lab, ResolvedTopology to
 
     private Optional<JetStreamApiError> requestCreation(ClusterQuery account, StreamSpec stream) throws QueryFault {
         String name = stream.name().text();
-        Optional<JetStreamApiError> error = request(
-                account,
-                "$JS.API.STREAM.CREATE." + name,
-                StreamRequest.of(stream, topology.source().placementTags(stream)));
+        Optional<JetStreamApiError> error = request(account, "$JS.API.STREAM.CREATE." + name, creationRequest(stream));
         for (ConsumerSpec consumer : stream.presentConsumers()) {
             if (error.isEmpty()) {
                 String config = JsonText.toLine(ConsumerRequests.configuration(consumer));
@@ -108,6 +105,12 @@ public record DeclaredStreams(Console console, LabState lab, ResolvedTopology to
             }
         }
         return error;
+    }
+
+    /** Without a cluster in the request, nats-server prefers the cluster to which this command happens to be connected. */
+    private String creationRequest(StreamSpec stream) {
+        String cluster = topology.source().namesClusters() ? topology.findClusterFor(stream) : null;
+        return StreamRequest.of(stream, topology.source().placementTags(stream), cluster);
     }
 
     private static Optional<JetStreamApiError> request(ClusterQuery account, String subject, String body)

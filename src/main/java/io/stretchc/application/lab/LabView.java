@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.driver.process.LocalServer;
 import io.stretchc.driver.process.Processes;
+import io.stretchc.lab.process.Lab;
 import io.stretchc.lab.process.LabOperator;
 import io.stretchc.lab.process.LabState;
 import io.stretchc.lab.process.WanProfile;
@@ -74,6 +75,13 @@ public final class LabView {
                     tenantNames(operator, LabOperator.Account::managed),
                     tenantNames(operator, tenant -> !tenant.managed()));
             text.append(screen.wrapLines(tenants + "\n"));
+        }
+        for (String cluster : lab.memberClustersOf(lab.backbone())) {
+            List<ServerName> members = Lab.members(lab).stream()
+                    .filter(server -> cluster.equals(server.memberCluster()))
+                    .map(LocalServer::name)
+                    .toList();
+            text.append(screen.wrapLines(Messages.format("Cluster `%s`: %s", cluster, members) + "\n"));
         }
         TextTable table = screen.newTable().addRow("SERVER", "ROLE", "SITE", "VERSION", "STATE", "PID", "ADDRESS");
         for (LocalServer server : listedServers(lab.servers(), running.keySet())) {
@@ -160,7 +168,7 @@ public final class LabView {
         return new ServerJson(
                 server.name(),
                 server.role().title(),
-                server.cluster(),
+                server.reportedCluster(),
                 Optional.ofNullable(server.site()),
                 server.version().toString(),
                 process != null,

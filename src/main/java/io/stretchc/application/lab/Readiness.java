@@ -32,14 +32,17 @@ import java.time.Instant;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Waits until the clusters of a lab are ready. A cluster is ready when its servers have all their routes, its meta group has
  * one leader and counts each of them as a current peer, and every stream has a leader and current replicas. In a lab
- * with tenants, each server must also have enabled JetStream for them.
+ * with tenants, each server must also have enabled JetStream for them. The clusters of a super-cluster become ready
+ * together, when each server also has its gateways to the others.
  */
 public final class Readiness {
     static final Duration POLL_INTERVAL = Duration.ofMillis(150);
@@ -194,10 +197,9 @@ public final class Readiness {
                 return observation;
             }
             try (var system = JnatsQuery.connect(settings.system())) {
-                if (scope == Scope.ALL_RUNNING
-                        && names.size() > 1
-                        && !RouteMesh.read(system, timeouts).connectsAll(names)) {
-                    return new Observation(snapshot, "all routes between the servers are connected", null);
+                String missingLink = scope == Scope.ALL_RUNNING ? findMissingLink(system, snapshot, servers) : "";
+                if (!missingLink.isEmpty()) {
+                    return new Observation(snapshot, missingLink, null);
                 }
                 if (operator == null) {
                     return observation;
@@ -208,6 +210,32 @@ public final class Readiness {
         } catch (QueryFault e) {
             return new Observation(null, "a server accepts connections", null);
         }
+    }
+
+    /** Returns the unmet condition on the routes and gateways between the servers; empty if all are connected. */
+    private String findMissingLink(JnatsQuery system, ClusterSnapshot snapshot, List<LocalServer> servers)
+            throws QueryFault {
+        if (servers.size() < 2) {
+            return "";
+        }
+        Map<String, List<ServerName>> byCluster = servers.stream()
+                .collect(Collectors.groupingBy(
+                        LocalServer::reportedCluster, Collectors.mapping(LocalServer::name, Collectors.toList())));
+        RouteMesh routes = RouteMesh.read(system, timeouts);
+        if (!byCluster.values().stream().allMatch(routes::connectsAll)) {
+            return "all routes between the servers are connected";
+        }
+        boolean hasAllGateways = byCluster.size() == 1
+                || snapshot.ownClusterServers().stream().allMatch(server -> hasGatewaysTo(server, byCluster.keySet()));
+        return hasAllGateways ? "" : "all gateways between the clusters are connected";
+    }
+
+    private static boolean hasGatewaysTo(ServerState server, Set<String> clusters) {
+        var links = server.live().links();
+        return links != null
+                && clusters.stream()
+                        .allMatch(cluster -> cluster.equals(server.cluster())
+                                || links.gateways().contains(cluster));
     }
 
     private static List<ServerState> withJetStream(ClusterSnapshot snapshot, List<ServerName> names) {
@@ -227,12 +255,16 @@ public final class Readiness {
         }
     }
 
-    private static ExpectedCluster expected(LabState.Cluster cluster, List<LocalServer> servers) {
+    private ExpectedCluster expected(LabState.Cluster cluster, List<LocalServer> servers) {
         var sites = new TreeMap<ServerName, SiteName>();
         for (LocalServer server : servers) {
             sites.put(server.name(), server.site() == null ? new SiteName(cluster.name()) : server.site());
         }
-        return new ExpectedCluster(null, sites);
+        List<String> members = lab.state().memberClustersOf(cluster);
+        return members.isEmpty()
+                ? new ExpectedCluster(null, sites)
+                : new ExpectedCluster(
+                        cluster.name(), sites, Map.of(), new ExpectedCluster.SuperCluster(members, gatewayClusters));
     }
 
     /** Checks the conditions in the order in which a starting cluster meets them. */

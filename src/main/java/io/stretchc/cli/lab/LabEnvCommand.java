@@ -9,6 +9,7 @@ import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.lab.process.Lab;
 import io.stretchc.lab.process.LabOperator;
 import io.stretchc.lab.process.LabState;
+import io.stretchc.lab.process.ServerSelector;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
 import java.util.List;
@@ -51,7 +52,8 @@ final class LabEnvCommand extends AbstractCommand {
     @Option(
             names = "--in-site",
             paramLabel = "SITE",
-            description = "With mirrored clusters: site to connect to (default: the current primary).")
+            description = "With mirrored clusters: site to connect to (default: the current primary). In a"
+                    + " super-cluster: site or cluster to connect to (default: all).")
     private @Nullable String site;
 
     @Mixin
@@ -89,6 +91,9 @@ final class LabEnvCommand extends AbstractCommand {
     }
 
     private LabState selectSite(LabState lab) throws LocalServerException {
+        if (site != null && !lab.memberClustersOf(lab.backbone()).isEmpty()) {
+            return lab.withServers(new ServerSelector(lab).servers(List.of(site)));
+        }
         if (site != null) {
             return new LabSites(lab).select(new SiteName(site));
         }

@@ -1,6 +1,7 @@
 package io.stretchc.cli.lab;
 
 import io.stretchc.application.lab.LoadSites;
+import io.stretchc.application.lab.LoadStreams;
 import io.stretchc.application.lab.MirroredLoadStreams;
 import io.stretchc.application.session.CommandExitException;
 import io.stretchc.application.session.Console;
@@ -36,7 +37,6 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -71,7 +71,6 @@ final class LabLoadCommand extends AbstractCommand {
     private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(60);
 
     private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(30);
-    private static final int MAX_REPLICAS = 3;
 
     @Mixin
     private final LoadTargetOptions target = new LoadTargetOptions();
@@ -158,12 +157,12 @@ final class LabLoadCommand extends AbstractCommand {
         OptionChecks.requireInRange("--rate", rate, 1, 100_000);
         OptionChecks.requireInRange("--writers", writers, 1, 200);
         for (String kind : builtInStreams) {
-            if (!List.of("r1", "r3", "kv", "wq", "none").contains(kind)) {
+            if (!LoadStreams.KINDS.contains(kind) && !kind.equals("none")) {
                 throw new UsageException(
                         "invalid value " + Messages.quote(kind) + " for --streams: expected r1, r3, kv, wq or none");
             }
         }
-        if (chooseStreams(MAX_REPLICAS).isEmpty()) {
+        if (chooseStreams(null).isEmpty()) {
             throw new UsageException("no stream to publish to: pass --streams or --stream");
         }
     }
@@ -172,13 +171,8 @@ final class LabLoadCommand extends AbstractCommand {
             throws StretchcException, IOException {
         LoadTargetOptions.Account account = target.chooseAccount(console, topology, null);
         Optional<LabState> lab = target.findLab(console, topology);
-        int servers =
-                topology == null ? MAX_REPLICAS : topology.backbone().voters().size();
         LoadSettings plan = settings(
-                runId,
-                account.name(),
-                LoadSites.of(lab, topology, account.settings()),
-                chooseStreams(Math.max(1, Math.min(MAX_REPLICAS, servers))));
+                runId, account.name(), LoadSites.of(lab, topology, account.settings()), chooseStreams(topology));
         return runLoad(console, plan, JnatsLoadTransport.connect(account.settings(), runId), file);
     }
 
@@ -284,26 +278,22 @@ final class LabLoadCommand extends AbstractCommand {
     /**
      * Returns the built-in streams that {@code --streams} selects, then the existing ones that {@code --stream} names.
      */
-    private List<StreamSetup> chooseStreams(int replicas) {
-        var builtIn = new LinkedHashMap<String, StreamSetup>();
-        builtIn.put("r1", builtInStream("LOAD_R1", StreamKind.LOG, "load.r1.*", 1));
-        builtIn.put("r3", builtInStream("LOAD_R3", StreamKind.LOG, "load.r3.*", replicas));
-        builtIn.put("kv", builtInStream("KV_LOAD", StreamKind.LATEST, "$KV.LOAD.>", replicas));
-        builtIn.put("wq", builtInStream("LOAD_WQ", StreamKind.QUEUE, "load.wq.*", replicas));
-        builtIn.keySet().retainAll(builtInStreams);
+    private List<StreamSetup> chooseStreams(@Nullable ResolvedTopology topology) {
         return Stream.concat(
-                        builtIn.values().stream(),
+                        new LoadStreams(builtInStreams, tags).in(topology).stream(),
                         existingStreams.stream().distinct().map(LabLoadCommand::existingStream))
                 .toList();
     }
 
     private static StreamSetup existingStream(String name) {
         return new StreamSetup(
-                name, StreamKind.LOG, List.of(), 0, List.of(), /* createIfMissing= */ false, /* hasConsumer= */ true);
-    }
-
-    private StreamSetup builtInStream(String name, StreamKind kind, String subject, int replicas) {
-        boolean hasConsumer = kind != StreamKind.LATEST;
-        return new StreamSetup(name, kind, List.of(subject), replicas, tags, /* createIfMissing= */ true, hasConsumer);
+                name,
+                StreamKind.LOG,
+                List.of(),
+                0,
+                List.of(),
+                null,
+                /* createIfMissing= */ false,
+                /* hasConsumer= */ true);
     }
 }

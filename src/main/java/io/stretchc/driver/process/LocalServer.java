@@ -5,21 +5,24 @@ import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.platform.json.Stored;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A nats-server that runs, or can run, as a process on this machine. A stand-in has the name of its original; only the
  * configuration tells them apart.
  *
- * @param cluster the name of its cluster
+ * @param cluster the name of its cluster; in a super-cluster, the name that the topology gives the whole
  * @param site null in a leaf cluster
  * @param binary the nats-server executable
  * @param configuration an absolute path, which identifies the process
  * @param client the client port
  * @param ports all ports that it listens on
  * @param namespace its network namespace; null if it uses the loopback interface
+ * @param memberCluster its cluster in a lab of a super-cluster; otherwise null
  */
 public record LocalServer(
         @JsonProperty("name") ServerName name,
@@ -34,7 +37,47 @@ public record LocalServer(
         @JsonProperty("host") String host,
         @JsonProperty("client") int client,
         @JsonProperty("ports") List<Integer> ports,
-        @JsonProperty("namespace") @Nullable String namespace) {
+        @JsonProperty("namespace") @Nullable String namespace,
+
+        @JsonProperty("member_cluster") @Stored(optional = true) @Nullable
+        String memberCluster) {
+
+    /** Creates a server without a member cluster. */
+    public LocalServer(
+            ServerName name,
+            Role role,
+            String cluster,
+            @Nullable SiteName site,
+            ServerVersion version,
+            Path binary,
+            Path configuration,
+            Path store,
+            Path log,
+            String host,
+            int client,
+            List<Integer> ports,
+            @Nullable String namespace) {
+        this(
+                name,
+                role,
+                cluster,
+                site,
+                version,
+                binary,
+                configuration,
+                store,
+                log,
+                host,
+                client,
+                ports,
+                namespace,
+                null);
+    }
+
+    /** Returns the name of the cluster that the server reports. */
+    public String reportedCluster() {
+        return Objects.requireNonNullElse(memberCluster, cluster);
+    }
     /** Returns the command line of the server's process. No other process has exactly these arguments. */
     List<String> command() {
         return List.of(binary.toString(), "-c", configuration.toString());
@@ -78,12 +121,26 @@ public record LocalServer(
                 host,
                 client,
                 ports,
-                namespace);
+                namespace,
+                memberCluster);
     }
 
     /** Returns this server with another configuration file. */
     public LocalServer withConfiguration(Path file) {
         return new LocalServer(
-                name, role, cluster, site, version, binary, file, store, log, host, client, ports, namespace);
+                name,
+                role,
+                cluster,
+                site,
+                version,
+                binary,
+                file,
+                store,
+                log,
+                host,
+                client,
+                ports,
+                namespace,
+                memberCluster);
     }
 }

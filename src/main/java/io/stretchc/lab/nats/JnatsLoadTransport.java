@@ -88,8 +88,11 @@ public record JnatsLoadTransport(
                 .subjects(setup.subjects())
                 .storageType(StorageType.File)
                 .replicas(setup.replicas());
-        if (!setup.tags().isEmpty()) {
-            stream.placement(Placement.builder().tags(setup.tags()).build());
+        if (!setup.tags().isEmpty() || setup.cluster() != null) {
+            stream.placement(Placement.builder()
+                    .cluster(setup.cluster())
+                    .tags(setup.tags())
+                    .build());
         }
         switch (setup.kind()) {
             case LOG -> {}

@@ -231,7 +231,8 @@ public record LabSpec(
                     server.host(),
                     server.ports().client(),
                     List.copyOf(server.ports().byPurpose().values()),
-                    networking == Networking.NAMESPACES ? Namespaces.namespaceOf(server.host()) : null);
+                    networking == Networking.NAMESPACES ? Namespaces.namespaceOf(server.host()) : null,
+                    topology.source().namesClusters() && server.site() != null ? server.cluster() : null);
         } catch (IOException e) {
             throw LocalServerException.unreachable("nats-server binary " + binary.executable() + " not found");
         }

@@ -128,6 +128,14 @@ public record LabState(
                 .map(cluster -> withClusters(List.of(cluster)).withServers(serversOf(cluster)));
     }
 
+    /** Returns the clusters of a super-cluster, in the order of the topology; none for any other cluster. */
+    public List<String> memberClustersOf(Cluster cluster) {
+        return serversOf(cluster).stream()
+                .flatMap(server -> Stream.ofNullable(server.memberCluster()))
+                .distinct()
+                .toList();
+    }
+
     List<LocalServer> serversOf(Cluster cluster) {
         return servers.stream()
                 .filter(server -> server.cluster().equals(cluster.name()))
@@ -184,7 +192,8 @@ public record LabState(
                 newPartitions);
     }
 
-    LabState withServers(List<LocalServer> newServers) {
+    /** Returns the same lab with other servers. */
+    public LabState withServers(List<LocalServer> newServers) {
         return new LabState(
                 name,
                 topology,

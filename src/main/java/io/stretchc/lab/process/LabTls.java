@@ -1,5 +1,6 @@
 package io.stretchc.lab.process;
 
+import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.Tls;
 import io.stretchc.language.topology.TlsBlock;
@@ -9,12 +10,12 @@ import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Decides which TLS settings a lab keeps: only those of routes, and only if their certificates are on this machine and
+ * Decides which TLS settings a lab keeps: only those of routes and of the gateways of a super-cluster, and only if their certificates are on this machine and
  * valid for the lab's addresses.
  */
 final class LabTls {
@@ -22,13 +23,19 @@ final class LabTls {
 
     private LabTls() {}
 
-    static Tls retained(Tls tls, List<ServerModel> servers, Function<ServerModel, String> address) {
-        TlsBlock routes = tls.forKind("cluster");
-        boolean kept = routes != null
-                && servers.stream()
-                        .allMatch(s -> routes.certFiles().stream()
-                                .allMatch(file -> isValidFor(s.expandPlaceholders(file), address.apply(s))));
-        return kept ? new Tls(Map.of("cluster", routes)) : Tls.NONE;
+    static Tls retained(ClusterModel cluster, List<ServerModel> servers, Function<ServerModel, String> address) {
+        var kept = new LinkedHashMap<String, TlsBlock>();
+        for (String kind : cluster.isSuperCluster() ? List.of("cluster", "gateway") : List.of("cluster")) {
+            TlsBlock block = cluster.tls().forKind(kind);
+            if (block != null && servers.stream().allMatch(server -> isUsable(block, server, address.apply(server)))) {
+                kept.put(kind, block);
+            }
+        }
+        return new Tls(kept);
+    }
+
+    private static boolean isUsable(TlsBlock block, ServerModel server, String address) {
+        return block.certFiles().stream().allMatch(file -> isValidFor(server.expandPlaceholders(file), address));
     }
 
     private static boolean isValidFor(String file, String address) {

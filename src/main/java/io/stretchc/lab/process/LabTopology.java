@@ -41,12 +41,14 @@ import org.jspecify.annotations.Nullable;
  *   <li>Every server listens only on an address of this machine, and keeps its store in the lab's directory.
  *   <li>Every account gets a lab user. The lab's password replaces every password that is not a hash, and is written to
  *       no file except the lab's state.
- *   <li>TLS is omitted, except for routes whose certificates are on this machine and valid for the lab's addresses.
- *   <li>Gateways are omitted, unless they lead to this machine without TLS, as to the cluster of another lab.
+ *   <li>TLS is omitted, except for routes and a super-cluster's gateways whose certificates are on this machine and
+ *       valid for the lab's addresses.
+ *   <li>The gateways between the clusters of the topology lead to the lab's addresses. Others are omitted, unless they
+ *       lead to this machine without TLS, as to the cluster of another lab.
  *   <li>The topology's operator and its resolver, log files and process id files are omitted.
  *   <li>With tenants, the backbone has the lab's {@link LabOperator} instead of its accounts and users, and no
- *       gateways.
- *   <li>MQTT, route authorization, auth callouts and leaf connections to external clusters are omitted.
+ *       gateways to other topologies.
+ *   <li>MQTT, route and gateway authorization, auth callouts and leaf connections to external clusters are omitted.
  *   <li>Leaf nodes that authenticate with an nkey or a creds file use an nkey of the lab.
  * </ul>
  */
@@ -92,19 +94,12 @@ record LabTopology(
     /** Returns what the lab of a topology omits. */
     static List<LabOmission> findOmissions(
             ResolvedTopology topology, Networking networking, @Nullable LabOperator operator) {
-        boolean useNamespaces = networking == Networking.NAMESPACES;
         var omissions = new ArrayList<LabOmission>();
         List<ClusterModel> clusters = topology.clusters();
         if (clusters.stream().anyMatch(LabTopology::losesTls)) {
             omissions.add(LabOmission.TLS);
         }
-        if (operator != null && topology.backbone().gateway() != null) {
-            omissions.add(LabOmission.GATEWAYS_WITH_TENANTS);
-        } else if (useNamespaces && clusters.stream().anyMatch(c -> c.gateway() != null)) {
-            omissions.add(LabOmission.GATEWAYS_IN_NAMESPACES);
-        } else if (clusters.stream().anyMatch(c -> c.gateway() != null && localGateway(c) == null)) {
-            omissions.add(LabOmission.REMOTE_GATEWAYS);
-        }
+        findGatewayOmission(topology.backbone(), networking, operator).ifPresent(omissions::add);
         if (operator != null) {
             omissions.add(LabOmission.ACCOUNT_SETTINGS);
         } else if (topology.backbone().access().operator() != null) {
@@ -122,11 +117,37 @@ record LabTopology(
         if (servers.stream().anyMatch(s -> RouteAuthorization.of(s) != null)) {
             omissions.add(LabOmission.ROUTE_LOGIN);
         }
+        if (topology.backbone().isSuperCluster()
+                && servers.stream().anyMatch(s -> RouteAuthorization.requiresUser(s, "gateway"))) {
+            omissions.add(LabOmission.GATEWAY_LOGIN);
+        }
         if (clusters.stream().anyMatch(c -> !c.access().hubs().isEmpty())
                 || servers.stream().anyMatch(LabTopology::hasExtraLeafRemotes)) {
             omissions.add(LabOmission.LEAF_REMOTES);
         }
         return omissions;
+    }
+
+    /** Returns why the gateways to the clusters of other topologies are omitted; empty if they are kept. */
+    private static Optional<LabOmission> findGatewayOmission(
+            ClusterModel cluster, Networking networking, @Nullable LabOperator operator) {
+        if (cluster.gateway() == null) {
+            return Optional.empty();
+        }
+        if (cluster.isSuperCluster()) {
+            boolean reachesOtherLabs =
+                    operator == null && networking == Networking.LOOPBACK && localGateway(cluster) != null;
+            return reachesOtherLabs || cluster.externalGateways().isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(LabOmission.EXTERNAL_GATEWAYS);
+        }
+        if (operator != null) {
+            return Optional.of(LabOmission.GATEWAYS_WITH_TENANTS);
+        }
+        if (networking == Networking.NAMESPACES) {
+            return Optional.of(LabOmission.GATEWAYS_IN_NAMESPACES);
+        }
+        return localGateway(cluster) == null ? Optional.of(LabOmission.REMOTE_GATEWAYS) : Optional.empty();
     }
 
     private static Setting.Block retainedSettings(Setting.Block extra) {
@@ -138,6 +159,7 @@ record LabTopology(
         kept = withoutSetting(kept, "cluster", "authorization");
         kept = withoutSetting(kept, "gateway", "authorization");
         kept = withoutSetting(kept, "cluster", "port");
+        kept = withoutSetting(kept, "gateway", "advertise");
         kept = withoutSetting(kept, "leafnodes", "remotes");
         for (String listener : List.of("cluster", "gateway", "leafnodes", "mqtt", "websocket")) {
             kept = withoutSetting(kept, listener, "host");
@@ -208,7 +230,7 @@ record LabTopology(
         List<ServerModel> standbys = cluster.standbys().stream()
                 .map(s -> adaptServer(cluster, s, ownOperator))
                 .toList();
-        boolean keepsGateway =
+        boolean reachesOtherLabs =
                 operator == null && servers.stream().allMatch(s -> s.host().equals(Layout.LOOPBACK));
         List<MemberCluster> members = cluster.memberClusters().stream()
                 .map(member -> adaptMember(member, servers, addresses))
@@ -228,8 +250,8 @@ record LabTopology(
                 members,
                 ownOperator == null ? adaptAccess(cluster, topology) : ownOperator.access(),
                 ownOperator == null ? cluster.leafAccount() : null,
-                keepsGateway ? localGateway(cluster) : null,
-                LabTls.retained(cluster.tls(), servers, ServerModel::host),
+                adaptGateway(cluster, reachesOtherLabs ? localGateway(cluster) : null),
+                LabTls.retained(cluster, servers, ServerModel::host),
                 remotes,
                 cluster.path());
     }
@@ -239,22 +261,44 @@ record LabTopology(
         MemberCluster fullMesh = MemberCluster.ofSeeds(
                 member.name(),
                 servers.stream().filter(s -> s.cluster().equals(member.name())).toList());
-        if (!member.routes().stream().allMatch(addresses::containsKey)) {
-            return fullMesh;
-        }
-        List<HostPort> routes = member.routes().stream()
-                .map(route -> Objects.requireNonNull(addresses.get(route)))
-                .toList();
-        return new MemberCluster(member.name(), routes, fullMesh.gateways());
+        return new MemberCluster(
+                member.name(),
+                translate(member.routes(), addresses).orElse(fullMesh.routes()),
+                translate(member.gateways(), addresses).orElse(fullMesh.gateways()));
     }
 
-    /** Returns the gateways of a cluster if all lead to this machine without TLS; otherwise null. */
+    /** Returns the lab's addresses for declared ones; empty if one of them is not that of a server. */
+    private static Optional<List<HostPort>> translate(List<HostPort> declared, Map<HostPort, HostPort> addresses) {
+        return declared.stream().allMatch(addresses::containsKey)
+                ? Optional.of(declared.stream()
+                        .map(address -> Objects.requireNonNull(addresses.get(address)))
+                        .toList())
+                : Optional.empty();
+    }
+
+    /**
+     * The clusters of a super-cluster always keep their gateways. Declared addresses of these clusters, such as those of
+     * load balancers, give way to the derived ones.
+     *
+     * @param toOtherLabs the declared gateways, if those to other topologies are kept
+     */
+    private static @Nullable GatewaySpec adaptGateway(ClusterModel cluster, @Nullable GatewaySpec toOtherLabs) {
+        GatewaySpec declared = cluster.gateway();
+        if (declared == null || !cluster.isSuperCluster()) {
+            return toOtherLabs;
+        }
+        return new GatewaySpec(
+                declared.rejectUnknownCluster(), null, toOtherLabs == null ? List.of() : cluster.externalGateways());
+    }
+
+    /** Returns the gateways of a cluster if all those to other topologies lead to this machine without TLS; otherwise null. */
     static @Nullable GatewaySpec localGateway(ClusterModel cluster) {
         GatewaySpec gateway = cluster.gateway();
         if (gateway == null || cluster.tls().forKind("gateway") != null) {
             return null;
         }
-        return gateway.clusters().stream().allMatch(LabTopology::isLocalWithoutTls) ? gateway : null;
+        List<GatewaySpec.Remote> kept = cluster.isSuperCluster() ? cluster.externalGateways() : gateway.clusters();
+        return kept.stream().allMatch(LabTopology::isLocalWithoutTls) ? gateway : null;
     }
 
     private static boolean isLocalWithoutTls(GatewaySpec.Remote remote) {
@@ -403,7 +447,7 @@ record LabTopology(
     }
 
     private static boolean losesTls(ClusterModel cluster) {
-        return !cluster.tls().equals(LabTls.retained(cluster.tls(), cluster.servers(), server -> Layout.LOOPBACK));
+        return !cluster.tls().equals(LabTls.retained(cluster, cluster.servers(), server -> Layout.LOOPBACK));
     }
 
     private static boolean hasExtraLeafRemotes(ServerModel server) {

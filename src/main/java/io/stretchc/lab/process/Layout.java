@@ -199,11 +199,20 @@ record Layout(Map<String, Endpoint> endpoints) {
             if (usesDeclaredPorts) {
                 return server.ports();
             }
-            if (old != null && old.ports().size() == server.ports().byPurpose().size()) {
-                Iterator<Integer> oldPorts = old.ports().iterator();
-                return server.ports().mapNumbers(port -> oldPorts.next());
+            Iterator<Integer> kept = portsToKeep(server, old).iterator();
+            return server.ports().mapNumbers(port -> kept.hasNext() ? kept.next() : nextPort++);
+        }
+
+        /** A server that gains or loses a listener, such as a gateway, keeps the ports for clients and routes. */
+        private static List<Integer> portsToKeep(ServerModel server, @Nullable LocalServer old) {
+            if (old == null) {
+                return List.of();
             }
-            return server.ports().mapNumbers(port -> nextPort++);
+            return old.ports().size() == server.ports().byPurpose().size()
+                    ? old.ports()
+                    : old.ports().stream()
+                            .limit(Ports.DEFAULT.byPurpose().size())
+                            .toList();
         }
     }
 

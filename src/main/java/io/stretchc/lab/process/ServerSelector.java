@@ -75,8 +75,9 @@ public record ServerSelector(LabState state) {
             throw LocalServerException.invalid(
                     Messages.quote(name) + " is both a server and a site\n\nList the servers by name instead.");
         }
-        List<LocalServer> byCluster = filter(server -> server.cluster().equals(name));
-        return Stream.of(byName, bySite, byCluster)
+        List<LocalServer> byCluster = filter(server -> server.reportedCluster().equals(name));
+        List<LocalServer> bySuperCluster = filter(server -> server.cluster().equals(name));
+        return Stream.of(byName, bySite, byCluster, bySuperCluster)
                 .filter(matches -> !matches.isEmpty())
                 .findFirst()
                 .orElseThrow(() -> unknownName(name));
@@ -85,6 +86,9 @@ public record ServerSelector(LabState state) {
     private LocalServerException unknownName(String name) {
         var known = new TreeSet<String>();
         state.servers().forEach(s -> known.addAll(List.of(s.location(), s.name().text())));
+        state.servers().stream()
+                .flatMap(s -> Stream.ofNullable(s.memberCluster()))
+                .forEach(known::add);
         return LocalServerException.invalid(
                 Messages.format("lab `%s` has no server or site `%s`\n\nValid names: %s.", state.name(), name, known));
     }

@@ -170,7 +170,7 @@ class LoadTest {
                 "run1",
                 "acc1",
                 List.of(new LoadSite("emea", List.of()), new LoadSite("us", List.of())),
-                List.of(new StreamSetup("LOAD", kind, List.of("load.*"), 3, List.of(), true, true)),
+                List.of(new StreamSetup("LOAD", kind, List.of("load.*"), 3, List.of(), null, true, true)),
                 1,
                 400,
                 length,

@@ -54,7 +54,11 @@ class LabTopologyTest {
             assertThat(cluster.routes()).allMatch(r -> r.host().equals("127.0.0.1") && r.port() >= 20_000);
             assertThat(cluster.remotes().stream().flatMap(r -> r.addresses().stream()))
                     .allMatch(a -> a.host().equals("127.0.0.1") && a.port() >= 20_000);
-            assertThat(cluster.gateway()).isNull();
+            assertThat(cluster.gateway() != null).isEqualTo(cluster.isSuperCluster());
+            assertThat(cluster.all()
+                            .flatMap(s -> cluster.gatewaysOf(s).stream())
+                            .flatMap(g -> g.hosts().stream()))
+                    .allMatch(address -> address.startsWith("127.0.0.1:20"));
             assertThat(cluster.tls()).isEqualTo(Tls.NONE);
         }
         assertThat(new ConfigCompiler(Topologies.templates())
