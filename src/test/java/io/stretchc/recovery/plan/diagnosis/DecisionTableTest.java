@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan.diagnosis;
 
+import io.stretchc.recovery.plan.SmallSuperCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -76,6 +77,13 @@ class DecisionTableTest {
                         decide(ClusterFixture.healthy().killed("us_2").joined("us_2.1"), "replace"),
                         "replace us_2",
                         Kind.REPLACED_PEERS);
+            case CLUSTER_OFFLINE -> {
+                SmallSuperCluster shape = SmallSuperCluster.of("2.15.4", 3, 3, 3);
+                yield example(
+                        decide(shape.topology(), shape.observe(shape.clusterServers("a")), refusal(Reason.UNSUPPORTED_CHANGE)),
+                        "UNSUPPORTED_CHANGE",
+                        Kind.UNREACHABLE_SITES);
+            }
             case SERVER_UNREACHABLE ->
                 example(
                         decide(ClusterFixture.healthy().killed("us_2"), "fallback"),

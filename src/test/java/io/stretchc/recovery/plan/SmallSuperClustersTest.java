@@ -1,0 +1,285 @@
+package io.stretchc.recovery.plan;
+
+import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.simulate.ActionEffects;
+import io.stretchc.recovery.steps.ClusterAction;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ConnectedStream;
+import io.stretchc.recovery.steps.DeleteStream;
+import io.stretchc.compiler.resolve.FailureScope;
+import java.util.List;
+import io.stretchc.recovery.plan.context.Lists;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.stretchc.recovery.steps.ParkStream;
+import io.stretchc.recovery.steps.Peer;
+import io.stretchc.recovery.plan.warning.PlacementWarning;
+import io.stretchc.release.Quorum;
+import java.util.Random;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.compiler.resolve.Role;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.simulate.SnapshotProjection;
+import io.stretchc.recovery.steps.Step;
+import java.util.stream.Stream;
+import io.stretchc.recovery.steps.StreamAction;
+import io.stretchc.cluster.snapshot.StreamConfig;
+import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.release.Technique;
+import org.junit.jupiter.api.Test;
+import io.stretchc.recovery.steps.Trait;
+import io.stretchc.recovery.simulate.World;
+import static org.assertj.core.api.Assertions.assertThat;
+import io.stretchc.recovery.plan.SmallSuperCluster.Placed;
+import org.junit.jupiter.api.Tag;
+/** Plans and verifies the loss, the return, the moves and the retirement of every {@link SmallSuperCluster}. */
+final class SmallSuperClustersTest {
+    private static final SiteName LOST = new SiteName("a");
+    private static final Scenario.Converge CHANGE = LostSite.change(List.of(), List.of());
+    private static final List<String> VERSIONS = List.of("2.10.27", "2.11.17", "2.12.8", "2.12.15", "2.14.11", "2.15.4");
+    private static final int SHAPES_PER_SAMPLE = 12;
+
+    static Stream<SmallSuperCluster> everyShape() {
+        return VERSIONS.stream().flatMap(version -> SmallSuperCluster.all(version).stream());
+    }
+
+    static Stream<SmallSuperCluster> sample() {
+        var random = new Random(1);
+        return everyShape().filter(shape -> random.nextInt(SHAPES_PER_SAMPLE) == 0);
+    }
+
+    @ParameterizedTest
+    @MethodSource("sample")
+    void aSampleOfSuperClustersKeepsItsStreams(SmallSuperCluster shape) {
+        checkAllOperations(shape);
+    }
+
+    @Tag("exhaustive")
+    @ParameterizedTest
+    @MethodSource("everyShape")
+    void everySuperClusterKeepsItsStreams(SmallSuperCluster shape) {
+        checkAllOperations(shape);
+    }
+
+    private static void checkAllOperations(SmallSuperCluster shape) {
+        checkLossAndReturn(shape);
+        checkMoves(shape);
+    }
+
+    private static void checkLossAndReturn(SmallSuperCluster shape) {
+        ResolvedTopology topology = shape.topology();
+        ClusterSnapshot lost = shape.observe(shape.siteServers("a"));
+
+        PlanResult result = SmallSuperCluster.plan(topology, lost, new Scenario.Recover(LOST));
+
+        boolean needsStandIns = Technique.bestOn(ServerVersion.parse(shape.version()).orElseThrow()) == Technique.STAND_INS;
+        if (needsStandIns && lost.meta().live().leader() == null) {
+            assertThat(reasonsOf(result)).containsExactly(Refusal.Reason.TECHNIQUE);
+            return;
+        }
+        Plan failover = LostSite.planned(result);
+        assertThat(actionsOf(failover))
+                .noneMatch(action -> action.is(Trait.CREATES_STREAM) || action.is(Trait.DELETES_STREAM))
+                .noneMatch(action -> action.role() == Role.STAND_IN);
+        assertThat(failover.losses())
+                .extracting(LossEntry::id)
+                .containsAll(shape.streams().stream()
+                        .filter(stream -> stream.cluster().equals("A"))
+                        .map(Placed::id)
+                        .toList());
+
+        World end = simulate(World.of(lost, topology), failover);
+        List<ServerName> kept = names(shape.clusterServers("a"));
+        assertThat(end.meta().peers()).containsAll(kept);
+        assertThat(end.reachableServers().size()).isGreaterThanOrEqualTo(Quorum.of(end.meta().size()));
+
+        SiteName returning = shape.isStretched() ? FailureScope.encode(kept) : LOST;
+        Plan back = LostSite.planned(
+                SmallSuperCluster.plan(topology, SnapshotProjection.of(end, "WORLD"), new Scenario.Return(returning)));
+        assertThat(actionsOf(back))
+                .noneMatch(action -> action.is(Trait.EMPTIES_STORE))
+                .extracting(Action::startedServer)
+                .containsAll(kept);
+    }
+
+    private static void checkMoves(SmallSuperCluster shape) {
+        ClusterSnapshot healthy = shape.observe(List.of());
+        assertThat(SmallSuperCluster.plan(shape.topology(), healthy, CHANGE)).isInstanceOf(PlanResult.NothingToDo.class);
+
+        List<Placed> moved = shape.streams().stream()
+                .filter(stream -> stream.cluster().equals("A"))
+                .filter(stream -> stream.servers().size() <= shape.clusterServers("b").size())
+                .toList();
+        List<String> streams = shape.streams().stream()
+                .map(stream -> stream.declaration(moved.contains(stream) ? "B" : stream.cluster()))
+                .toList();
+        Plan plan = LostSite.planned(SmallSuperCluster.plan(shape.topology(shape.sites(), streams), healthy, CHANGE));
+
+        assertThat(actionsOf(plan).stream().filter(action -> action.is(Trait.CHANGES_REPLICAS)))
+                .containsExactlyElementsOf(moved.stream()
+                        .map(stream -> new StreamAction.MoveStream(stream.id(), List.of(), "B"))
+                        .toList());
+    }
+
+    @Test
+    void aMoveNamesTheBytesOfAllNewReplicas() {
+        SmallSuperCluster shape = SmallSuperCluster.of("2.15.4", 3, 3, 3);
+        var three = new Placed("three-a", "A", shape.clusterServers("a"));
+
+        PlanResult result = SmallSuperCluster.plan(
+                shape.topology(shape.sites(), List.of(three.declaration("C"))), shape.observe(List.of()), CHANGE);
+
+        assertThat(((PlanResult.Planned) result).warnings())
+                .contains(new PlacementWarning.GatewayTransfer(List.of(three.id()), "A", "C", 150));
+    }
+
+    @Test
+    void aRetiredClusterLeavesBeforeTheOthersLoseTheirGateways() {
+        SmallSuperCluster shape = SmallSuperCluster.of("2.12.15", 3, 3, 3);
+        List<String> streams = shape.streams().stream().map(stream -> stream.declaration("B")).toList();
+        var change = LostSite.change(List.of(), names(Lists.concat(shape.clusterServers("b"), shape.clusterServers("c"))));
+
+        List<Action> actions = actionsOf(LostSite.planned(
+                SmallSuperCluster.plan(shape.topology(List.of("b", "c"), streams), shape.observe(List.of()), change)));
+
+        assertThat(actions.stream()
+                        .filter(action -> action.is(Trait.STOPS_SERVER) || action.is(Trait.CONFIGURES_SERVER))
+                        .map(action -> action.is(Trait.STOPS_SERVER) ? "stop" : "restart"))
+                .containsExactly("stop", "stop", "stop", "restart", "restart", "restart", "restart", "restart", "restart");
+    }
+
+    @Test
+    void aClusterWithAnUndeclaredStreamIsNotRetired() {
+        SmallSuperCluster shape = SmallSuperCluster.of("2.12.15", 3, 3, 3);
+
+        PlanResult result =
+                SmallSuperCluster.plan(shape.topology(List.of("b", "c"), List.of()), shape.observe(List.of()), CHANGE);
+
+        assertThat(reasonsOf(result)).containsOnly(Refusal.Reason.TOO_FEW_SERVERS);
+    }
+
+    @Test
+    void aNewClusterJoinsAfterTheOthersHaveTheirGatewaysToIt() {
+        SmallSuperCluster running = SmallSuperCluster.of("2.12.15", 3, 3);
+        SmallSuperCluster wanted = SmallSuperCluster.of("2.12.15", 3, 3, 1);
+        var change = LostSite.change(List.of(), names(Lists.concat(running.clusterServers("a"), running.clusterServers("b"))));
+        ClusterSnapshot snapshot = running.observe(List.of()).withMemberClusters(List.of("A", "B", "C"));
+
+        List<Action> actions = actionsOf(LostSite.planned(SmallSuperCluster.plan(wanted.topology(), snapshot, change)));
+
+        assertThat(actions.stream()
+                        .filter(action -> action.is(Trait.STARTS_SERVER) || action.is(Trait.CONFIGURES_SERVER)))
+                .hasSize(7)
+                .last()
+                .extracting(Action::startedServer)
+                .isEqualTo(new ServerName("c_1"));
+    }
+
+    @Test
+    void anOfflineStreamIsNeitherMovedNorDeletedNorCreatedAgain() {
+        SmallSuperCluster shape = SmallSuperCluster.of("2.15.4", 3, 3, 3);
+        List<String> streams = List.of(
+                new Placed("three-a", "A", shape.clusterServers("a")).declaration("B"),
+                "{ name: one-a, account: APP, state: absent }",
+                "{ name: new, account: APP, subjects: [new], replicas: 3 }");
+
+        Plan plan = LostSite.planned(SmallSuperCluster.plan(
+                shape.topology(shape.sites(), streams),
+                shape.observe(shape.clusterServers("a")),
+                CHANGE.withLostServers(names(shape.clusterServers("a")))));
+
+        assertThat(actionsOf(plan).stream().filter(action -> action.stream() != null))
+                .containsExactly(new StreamAction.CreateStream(new StreamId("APP", "new"), 3, List.of(), "B"));
+    }
+
+    @Test
+    void theOnlyServerOfAClusterIsNotReplacedByAnEmptyOne() {
+        SmallSuperCluster shape = SmallSuperCluster.of("2.15.4", 1, 3, 3);
+
+        PlanResult result = SmallSuperCluster.plan(
+                shape.topology(), shape.observe(List.of("a_1")), new Scenario.Replace(new ServerName("a_1"), null));
+
+        assertThat(result).isInstanceOf(PlanResult.Refused.class);
+    }
+
+    @Test
+    void aClusterWithoutStoresLeavesOnceTheTopologyOmitsIt() {
+        SmallSuperCluster shape = SmallSuperCluster.of("2.15.4", 3, 3, 3);
+
+        Plan plan = LostSite.planned(SmallSuperCluster.plan(
+                shape.topology(List.of("b", "c"), List.of()), shape.observe(shape.clusterServers("a")), new Scenario.Purge()));
+
+        assertThat(actionsOf(plan))
+                .extracting(Action::removedMetaPeer)
+                .containsAll(names(shape.clusterServers("a")).stream().map(Peer::of).toList());
+        assertThat(plan.warnings()).anyMatch(warning -> warning.contains("APP/three-a"));
+    }
+
+    @Test
+    void aMirrorGetsTheSubjectsOfItsOfflineOriginAfterAttestationAndParking() {
+        SmallSuperCluster shape = SmallSuperCluster.of("2.12.15", 3, 3, 3);
+        var origin = new StreamId("APP", "three-a");
+
+        Plan plan = LostSite.planned(planTakingSubjects(shape, origin, "three-a"));
+
+        assertThat(actionsOf(plan).stream().filter(action -> !action.is(Trait.WAITS)).map(Object::getClass))
+                .containsSubsequence(
+                        ClusterAction.AttestLost.class, ParkStream.class, StreamAction.EditStream.class)
+                .doesNotContain(DeleteStream.class);
+        assertThat(plan.losses()).extracting(LossEntry::id).containsExactly(origin);
+    }
+
+    @Test
+    void theMirrorOfAnotherStreamDoesNotGetTheSubjectsOfAnOfflineOne() {
+        PlanResult result =
+                planTakingSubjects(SmallSuperCluster.of("2.12.15", 3, 3, 3), new StreamId("APP", "three-a"), "three-c");
+
+        assertThat(reasonsOf(result)).containsExactly(Refusal.Reason.UNSUPPORTED_CHANGE);
+    }
+
+    /** Plans the promotion of {@code three-b}, a mirror of the given stream, with the subject of an offline one. */
+    private static PlanResult planTakingSubjects(SmallSuperCluster shape, StreamId offline, String mirrored) {
+        ClusterSnapshot lost = shape.observe(shape.clusterServers("a"));
+        String json = """
+                {"name":"three-b","num_replicas":3,"retention":"limits","storage":"file","discard":"old",\
+                "mirror":{"name":"%s"}}""".formatted(mirrored);
+        var config = new StreamConfig(3, null, List.of(), List.of(), "file", "limits", json);
+        List<StreamState> streams = lost.streams().stream()
+                .map(stream -> stream.name().equals("three-b")
+                        ? new StreamState("APP", "three-b", config, stream.members(), List.of(), stream.live())
+                        : stream)
+                .toList();
+        ClusterSnapshot snapshot = lost.with(lost.servers(), lost.meta(), streams)
+                .withConnectedStreams(List.of(ConnectedStream.withoutReplica("APP", offline.name())
+                        .withOverlappingSubjects(List.of(offline.name()))));
+        String promoted = "{ name: three-b, account: APP, subjects: [%s], replicas: 3, placement: B }".formatted(offline.name());
+        return SmallSuperCluster.plan(
+                shape.topology(shape.sites(), List.of(promoted)),
+                snapshot,
+                CHANGE.withLostServers(names(shape.clusterServers("a"))));
+    }
+
+    private static World simulate(World start, Plan plan) {
+        World world = start;
+        for (Action action : actionsOf(plan)) {
+            world = ActionEffects.apply(action, world).world();
+        }
+        return world;
+    }
+
+    private static List<Action> actionsOf(Plan plan) {
+        return plan.steps().stream().map(Step::action).toList();
+    }
+
+    private static List<Refusal.Reason> reasonsOf(PlanResult result) {
+        assertThat(result).isInstanceOf(PlanResult.Refused.class);
+        return ((PlanResult.Refused) result).reasons().stream().map(Refusal::reason).toList();
+    }
+
+    private static List<ServerName> names(List<String> servers) {
+        return servers.stream().map(ServerName::new).toList();
+    }
+}
