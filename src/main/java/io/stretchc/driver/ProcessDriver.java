@@ -1,8 +1,6 @@
 package io.stretchc.driver;
 
-import org.jspecify.annotations.Nullable;
 import io.stretchc.compiler.compile.PeerUrls;
-import java.util.function.UnaryOperator;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -31,7 +29,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs servers as processes on this machine, from the compiled configurations. It never empties a store, since that may

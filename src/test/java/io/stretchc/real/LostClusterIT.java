@@ -1,34 +1,36 @@
 package io.stretchc.real;
 
-import org.junit.jupiter.api.AfterEach;
-import java.util.ArrayList;
-import java.time.Duration;
-import org.junit.jupiter.api.extension.ExtendWith;
-import java.nio.file.Files;
-import java.io.IOException;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import io.stretchc.recovery.plan.context.Lists;
-import java.util.Locale;
-import java.util.regex.Matcher;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.StandardOpenOption;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import java.util.TreeMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.function.Executable;
-import org.junit.jupiter.api.io.CleanupMode;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nats.client.Message;
 import io.nats.client.Options;
 import io.stretchc.driver.process.Processes;
+import io.stretchc.recovery.plan.context.Lists;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
 /** Loses a whole cluster of a super-cluster whose servers run from compiled files, and lets it return. */
 @ExtendWith(FixedPorts.class)
 final class LostClusterIT {
@@ -38,12 +40,15 @@ final class LostClusterIT {
     private static final Pattern PLAN_ID = Pattern.compile("--approve (\\w+)");
     private static final List<String> SERVERS = List.of("e1", "e2", "e3", "w1", "w2", "w3", "xe", "xw", "xs");
 
-    private static final String ORDERS = "{ name: ORDERS, account: APP, subjects: [orders], replicas: 3, placement: east }";
+    private static final String ORDERS =
+            "{ name: ORDERS, account: APP, subjects: [orders], replicas: 3, placement: east }";
     private static final String MIRROR =
             "{ name: ORDERS_DR, account: APP, mirror: { name: ORDERS }, replicas: 3, placement: west }";
-    private static final String PROMOTED = "{ name: ORDERS_DR, account: APP, subjects: [orders], replicas: 3, placement: west }";
+    private static final String PROMOTED =
+            "{ name: ORDERS_DR, account: APP, subjects: [orders], replicas: 3, placement: west }";
     private static final String KEPT = "{ name: KEPT, account: APP, subjects: [kept], replicas: 3, placement: east }";
-    private static final String SHARED = "{ name: SHARED, account: APP, subjects: [shared], replicas: 3, placement: global }";
+    private static final String SHARED =
+            "{ name: SHARED, account: APP, subjects: [shared], replicas: 3, placement: global }";
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path home = Path.of("");
@@ -75,7 +80,8 @@ final class LostClusterIT {
     @Test
     @Tag("long")
     void aSiteIsLostWithItsClusterAndAServerOfAStretchedOne() throws Exception {
-        String sites = site("east", "e1", "e2", "e3", "xe") + site("west", "w1", "w2", "w3", "xw") + site("south", "xs");
+        String sites =
+                site("east", "e1", "e2", "e3", "xe") + site("west", "w1", "w2", "w3", "xw") + site("south", "xs");
         declare("2.12.15", sites, ORDERS, MIRROR, KEPT, SHARED);
         try (RealCluster servers = boot("2.12.15")) {
             writeFirstMessages();
@@ -90,7 +96,8 @@ final class LostClusterIT {
             planAndApply();
 
             assertAcknowledged("shared", "SHARED", 3);
-            assertThat(request("$JS.API.STREAM.INFO.SHARED", "").at("/cluster/replicas")).hasSize(2);
+            assertThat(request("$JS.API.STREAM.INFO.SHARED", "").at("/cluster/replicas"))
+                    .hasSize(2);
         }
     }
 
@@ -98,8 +105,12 @@ final class LostClusterIT {
         await().untilAsserted(() -> assertThat(plan().code()).isZero());
         planAndApply();
         // A setting that the topology does not declare, and that no update may take away.
-        ObjectNode config = (ObjectNode) request("$JS.API.STREAM.INFO.ORDERS", "").path("config");
-        assertThat(request("$JS.API.STREAM.UPDATE.ORDERS", config.put("deny_purge", true).toString()).has("error"))
+        ObjectNode config =
+                (ObjectNode) request("$JS.API.STREAM.INFO.ORDERS", "").path("config");
+        assertThat(request(
+                                "$JS.API.STREAM.UPDATE.ORDERS",
+                                config.put("deny_purge", true).toString())
+                        .has("error"))
                 .isFalse();
         assertAcknowledged("orders", "ORDERS", 1);
         assertAcknowledged("kept", "KEPT", 1);
@@ -126,7 +137,12 @@ final class LostClusterIT {
     private static String site(String name, String... servers) {
         List<String> entries = Stream.of(servers)
                 .map(server -> "{ name: %s, cluster: %s, ports: { client: %d, cluster: %d, gateway: %d } }"
-                        .formatted(server, server.startsWith("x") ? "GLOBAL" : name.toUpperCase(Locale.ROOT), port(server), port(server) + 20, port(server) + 40))
+                        .formatted(
+                                server,
+                                server.startsWith("x") ? "GLOBAL" : name.toUpperCase(Locale.ROOT),
+                                port(server),
+                                port(server) + 20,
+                                port(server) + 40))
                 .toList();
         return "  - { name: %s, replacements: 1, servers: %s }\n".formatted(name, entries);
     }
@@ -137,7 +153,9 @@ final class LostClusterIT {
 
     private void declare(String version, String sites, String... streams) throws IOException {
         String global = sites.contains("GLOBAL") ? ", { name: global, cluster: GLOBAL }" : "";
-        Files.writeString(Path.of(topologyFile()), """
+        Files.writeString(
+                Path.of(topologyFile()),
+                """
                 format: 1
                 cluster: { name: WORLD, server_version: %1$s }
                 defaults: { host: 127.0.0.1, listen: 127.0.0.1, store_dir: "%2$s/{server}" }
@@ -152,7 +170,8 @@ final class LostClusterIT {
                 streams: %5$s
                 sites:
                 """.formatted(version, home.resolve("data"), global, PASSWORD_HASH, List.of(streams)) + sites);
-        CommandRun compiled = stretchc("compile", topologyFile(), "--out", home.resolve("out").toString());
+        CommandRun compiled =
+                stretchc("compile", topologyFile(), "--out", home.resolve("out").toString());
         assertThat(compiled.code()).as("%s", compiled).isZero();
     }
 
@@ -162,14 +181,16 @@ final class LostClusterIT {
     }
 
     private CommandRun plan(String... options) {
-        return stretchc(Lists.concat(List.of("plan", topologyFile(), "-o", planFile()), List.of(options)).toArray(String[]::new));
+        return stretchc(Lists.concat(List.of("plan", topologyFile(), "-o", planFile()), List.of(options))
+                .toArray(String[]::new));
     }
 
     /** Returns the text of the plan. */
     private String planAndApply(String... options) {
         CommandRun plan = plan(options);
         assertThat(plan.code()).as("%s", plan).isZero();
-        var arguments = new ArrayList<>(List.of("apply", planFile(), "--out", home.resolve("out").toString()));
+        var arguments = new ArrayList<>(
+                List.of("apply", planFile(), "--out", home.resolve("out").toString()));
         Matcher id = PLAN_ID.matcher(plan.unwrappedOut());
         arguments.addAll(id.find() ? List.of("--approve", id.group(1)) : List.of("--yes"));
         if (options.length > 0) {
@@ -199,14 +220,19 @@ final class LostClusterIT {
     }
 
     private int countMessages(String stream) throws InterruptedException {
-        return request("$JS.API.STREAM.INFO." + stream, "").at("/state/messages").asInt(-1);
+        return request("$JS.API.STREAM.INFO." + stream, "")
+                .at("/state/messages")
+                .asInt(-1);
     }
 
     /** Returns the response that a client in the west gets, or an empty object if there is none. */
     private JsonNode request(String subject, String body) throws InterruptedException {
-        Options options = RealCluster.clientOptions("nats://127.0.0.1:" + port("w1")).userInfo("app", PASSWORD).build();
+        Options options = RealCluster.clientOptions("nats://127.0.0.1:" + port("w1"))
+                .userInfo("app", PASSWORD)
+                .build();
         try (var client = TestClient.connect(options)) {
-            Message reply = client.connection().request(subject, body.getBytes(StandardCharsets.UTF_8), Duration.ofSeconds(5));
+            Message reply =
+                    client.connection().request(subject, body.getBytes(StandardCharsets.UTF_8), Duration.ofSeconds(5));
             return SystemView.parseJson(reply == null ? "{}" : new String(reply.getData(), StandardCharsets.UTF_8));
         }
     }

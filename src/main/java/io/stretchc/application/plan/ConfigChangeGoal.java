@@ -1,7 +1,6 @@
 package io.stretchc.application.plan;
 
-import io.stretchc.recovery.plan.context.Lists;
-import io.stretchc.cluster.status.OfflineClusters;
+import java.util.stream.Stream;
 import io.stretchc.application.importer.ConfFiles;
 import io.stretchc.application.importer.ReportedServers;
 import io.stretchc.application.session.CommandExitException;
@@ -18,6 +17,7 @@ import io.stretchc.change.baseline.ChangeScope;
 import io.stretchc.change.baseline.InstalledState;
 import io.stretchc.change.baseline.PreviousConfiguration;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.status.OfflineClusters;
 import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.importer.ServerConf;
@@ -67,8 +67,9 @@ public record ConfigChangeGoal(Console console, @Nullable String from, List<Stri
     /** Plans the change. Servers that the cluster has failed over from stay away. */
     @Override
     public PlanResult plan(LiveTopology topology, PlanInput input) {
-        List<ServerName> offline = OfflineClusters.of(topology.topology(), input.snapshot()).servers();
-        return plan(topology, input, (planner, previous) -> Lists.concat(planner.findLostServers(previous), offline));
+        List<ServerName> offline =
+                OfflineClusters.of(topology.topology(), input.snapshot()).servers();
+        return plan(topology, input, (planner, previous) -> Stream.concat(planner.findLostServers(previous).stream(), offline.stream()).toList());
     }
 
     /** Plans the change for a cluster that has failed over from exactly these servers. */

@@ -1,6 +1,5 @@
 package io.stretchc.application.session;
 
-import java.util.Collection;
 import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.platform.system.Threads;
 import io.stretchc.recovery.run.Clock;
@@ -14,6 +13,7 @@ import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;

@@ -1,7 +1,7 @@
 package io.stretchc.application.session;
 
-import io.stretchc.compiler.compile.PeerUrls;
 import io.stretchc.compiler.check.CheckedTopology;
+import io.stretchc.compiler.compile.PeerUrls;
 import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.compiler.resolve.ResolvedTopology;

@@ -1,14 +1,14 @@
 package io.stretchc.change.baseline;
 
-import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.change.diff.GatewayLists;
-import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.change.diff.ServerChange;
 import io.stretchc.change.diff.ServerChange.ReloadGap;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.conf.ConfBlock;
+import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.AccountSpec;
+import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.warning.PlanWarning;
@@ -57,7 +57,8 @@ final class InsufficientReloads {
                 .forEach(setting ->
                         reasons.put(setting.change().name(), setting.verdict().basis()));
         if (change.effect() == ServerChange.Effect.RELOAD && listsGatewaysDifferently(change.name())) {
-            reasons.put("gateway.gateways", "nats-server does not reload a list of gateways that is written differently");
+            reasons.put(
+                    "gateway.gateways", "nats-server does not reload a list of gateways that is written differently");
         }
         reasons.forEach((setting, reason) ->
                 settingsByReason.computeIfAbsent(reason, key -> new TreeSet<>()).add(setting));

@@ -1,9 +1,5 @@
 package io.stretchc.change.diff;
 
-import io.stretchc.recovery.plan.context.Lists;
-import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.topology.Setting;
-import java.util.stream.Stream;
 import io.stretchc.change.diff.ServerChange.ClassifiedChange;
 import io.stretchc.change.diff.ServerChange.Effect;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
@@ -12,9 +8,12 @@ import io.stretchc.compiler.compile.StreamUpdateRules;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.RouteAuthorization;
+import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.language.topology.Setting;
 import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.release.KnownVersions;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -27,6 +26,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the warnings that a reviewer must read before a change is applied. */
@@ -278,7 +278,8 @@ final class ChangeWarnings {
     private static List<String> findSharedGatewaySettings(ServerChange change, ServerModel server) {
         var settings = new ArrayList<String>();
         boolean changesPasswordValue =
-                server.extra().block("gateway").block("authorization").get("password") instanceof Setting.Variable password
+                server.extra().block("gateway").block("authorization").get("password")
+                                instanceof Setting.Variable password
                         && change.changesSetting(SettingChange.nameOfVariable(password.name()));
         if (changesPasswordValue
                 || Stream.of("", ".user", ".password")

@@ -1,21 +1,21 @@
 package io.stretchc.change.diff;
 
-import java.util.ArrayList;
-import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.compiler.compile.SettingChange;
+import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.GatewaySpec;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.recovery.plan.context.Lists;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import io.stretchc.recovery.plan.context.Lists;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.topology.ServerName;
-import io.stretchc.cluster.snapshot.ServerState;
 import java.util.Set;
-import io.stretchc.compiler.compile.SettingChange;
 import java.util.stream.Stream;
 
 /** Finds the clusters that a change renames, adds to a super-cluster, retires, or takes over from another topology. */
@@ -84,7 +84,8 @@ public final class ClusterChanges {
     public static List<Warning> findReassignedServers(ClusterSnapshot snapshot, ResolvedTopology after) {
         var clusters = new LinkedHashMap<ServerName, String>();
         snapshot.servers().stream()
-                .filter(server -> after.source().namesClusters() && !server.cluster().isEmpty())
+                .filter(server ->
+                        after.source().namesClusters() && !server.cluster().isEmpty())
                 .filter(server -> Objects.equals(server.domain(), snapshot.domain()))
                 .forEach(server -> clusters.put(server.name(), server.cluster()));
         return findReassignedServers(clusters, after.backbone());

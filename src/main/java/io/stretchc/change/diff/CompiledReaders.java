@@ -1,14 +1,14 @@
 package io.stretchc.change.diff;
 
-import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.conf.ConfReader;
+import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.RouteAuthorization;
+import io.stretchc.compiler.resolve.ServerModel;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import io.stretchc.compiler.resolve.RouteAuthorization;
-import io.stretchc.compiler.resolve.ServerModel;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the compiled configurations of servers with the environment variables of this machine. */
 final class CompiledReaders {

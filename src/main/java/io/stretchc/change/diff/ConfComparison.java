@@ -6,7 +6,6 @@ import io.stretchc.compiler.compile.ConfigCompiler;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.SettingChanges;
 import io.stretchc.compiler.conf.ConfBlock;
-import io.stretchc.compiler.conf.ConfReader;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
@@ -134,8 +133,8 @@ public final class ConfComparison {
                     changes.add(ServerChange.membershipChange(server.name(), cluster.name(), Effect.NEW));
                     continue;
                 }
-                ServerChange change =
-                        compareServer(conf, TargetConfiguration.parse(readers.readerOf(server), cluster, server, text), routes);
+                ServerChange change = compareServer(
+                        conf, TargetConfiguration.parse(readers.readerOf(server), cluster, server, text), routes);
                 changes.add(includeRequirements ? withRequirements(change, conf, text, accounts) : change);
             }
             variableWarnings.addAll(readers.variableWarnings());

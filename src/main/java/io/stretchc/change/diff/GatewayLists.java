@@ -1,24 +1,24 @@
 package io.stretchc.change.diff;
 
-import java.util.ArrayList;
-import io.stretchc.compiler.resolve.ClusterModel;
-import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import java.util.stream.Collectors;
-import io.stretchc.compiler.conf.ConfBlock;
-import io.stretchc.language.topology.GatewaySpec;
-import io.stretchc.compiler.resolve.HostPort;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.compiler.compile.SettingChange;
+import io.stretchc.compiler.conf.ConfBlock;
+import io.stretchc.compiler.conf.ConfBlock.UnresolvedVariable;
+import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.HostPort;
+import io.stretchc.compiler.resolve.MemberCluster;
+import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.language.topology.GatewaySpec;
 import io.stretchc.platform.json.JsonText;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import io.stretchc.compiler.resolve.MemberCluster;
 import java.util.Objects;
-import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.cluster.snapshot.ServerState;
 import java.util.Set;
-import io.stretchc.compiler.compile.SettingChange;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import io.stretchc.compiler.conf.ConfBlock.UnresolvedVariable;
 
 /** Compares the lists of gateways between the clusters of a topology. A server cannot reload another list. */
 public final class GatewayLists {
@@ -103,7 +103,8 @@ public final class GatewayLists {
         return snapshot.servers().stream()
                 .filter(server -> server.cluster().equals(member.name()))
                 .flatMap(server -> Stream.ofNullable(server.live().settings()))
-                .flatMap(settings -> JsonText.texts(JsonText.parseOrMissing(settings).at("/cluster/routes")).stream())
+                .flatMap(settings ->
+                        JsonText.texts(JsonText.parseOrMissing(settings).at("/cluster/routes")).stream())
                 .map(url -> url.replaceFirst("^.*://", ""))
                 .filter(route -> !wanted.contains(route))
                 .map(HostPort::parseHost)
@@ -115,8 +116,8 @@ public final class GatewayLists {
      * cluster. That means the same, but nats-server refuses to reload it (2.9 to 2.15).
      */
     public static boolean isListedDifferently(ServerState running, ServerModel server, ClusterModel cluster) {
-        JsonNode settings =
-                JsonText.parseOrMissing(Objects.requireNonNullElse(running.live().settings(), "{}"));
+        JsonNode settings = JsonText.parseOrMissing(
+                Objects.requireNonNullElse(running.live().settings(), "{}"));
         List<String> reported = settings.at("/gateway/gateways").findValuesAsText("name");
         List<String> compiled = cluster.gatewaysOf(server).stream()
                 .map(GatewaySpec.Remote::name)

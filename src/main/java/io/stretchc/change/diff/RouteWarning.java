@@ -1,8 +1,8 @@
 package io.stretchc.change.diff;
 
-import java.util.List;
 import io.stretchc.change.diff.Warning.Kind;
 import io.stretchc.platform.text.Messages;
+import java.util.List;
 
 /** A change of the routes that would partition the servers. */
 public sealed interface RouteWarning extends Warning {

@@ -1,16 +1,14 @@
 package io.stretchc.change.diff;
 
-import io.stretchc.compiler.compile.PeerUrls;
-import java.util.function.UnaryOperator;
 import io.stretchc.change.diff.ServerChange.ClassifiedChange;
 import io.stretchc.change.diff.ServerChange.Effect;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.compile.ConfigDigest;
+import io.stretchc.compiler.compile.PeerUrls;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.conf.ConfBlock;
-import io.stretchc.compiler.conf.ConfReader;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
@@ -27,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +47,8 @@ final class SnapshotComparison {
 
     /** What a server reads when it loads its compiled configuration. */
     private record Source(String text, String accounts, UnaryOperator<@Nullable String> environment) {
-        @Nullable String digest() {
+        @Nullable
+        String digest() {
             return ConfigDigest.of(text, accounts, environment).orElse(null);
         }
 
@@ -151,14 +151,14 @@ final class SnapshotComparison {
     private boolean isConfirmedByDigest(ServerState state, Source source) {
         String runningDigest = state.live().configDigest();
         return runningDigest != null
-                && (LiveMatch.matchesWithClaimLimit(after, state, source.text(), source.accounts(), source.environment())
+                && (LiveMatch.matchesWithClaimLimit(
+                                after, state, source.text(), source.accounts(), source.environment())
                         || runningDigest.equals(source.digest())
                         || isDigestOfChart(state.name(), runningDigest));
     }
 
     /** Returns the changes of the reported settings or, if there are none, what else explains a different digest. */
-    private List<ClassifiedChange> compareSettings(
-            ServerState state, TargetConfiguration compiled, Source source) {
+    private List<ClassifiedChange> compareSettings(ServerState state, TargetConfiguration compiled, Source source) {
         ServerConf reported = reportedConfiguration(state, compiled.settings());
         ReloadClassifier classifier = compiled.classifierFor(reported, state.version(), comparison.reloads());
         var changes = new ArrayList<>(compiled.changesFrom(reported, RouteLists.Match.SUBSET));
@@ -173,7 +173,8 @@ final class SnapshotComparison {
         List<String> routes = missingRoutes(reported, compiled.settings());
         if (runningDigest == null || digest == null || !settings.isEmpty()) {
             partiallyCompared.add(state.name());
-        } else if (runningDigest.equals(source.withText(withoutRoutes(routes, source.text())).digest())) {
+        } else if (runningDigest.equals(
+                source.withText(withoutRoutes(routes, source.text())).digest())) {
             SettingChange change = SettingChange.changed("cluster.routes", "", String.join(", ", routes));
             settings.add(ClassifiedChange.classify(change, comparison.reloads(), state.version()));
         } else {

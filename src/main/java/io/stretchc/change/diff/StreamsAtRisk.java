@@ -1,12 +1,10 @@
 package io.stretchc.change.diff;
 
-import io.stretchc.compiler.resolve.ClusterModel;
-import java.util.stream.Collectors;
-import java.util.Set;
 import io.stretchc.change.diff.DestructiveChange.AffectedServers;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.AccountName;
@@ -18,8 +16,10 @@ import io.stretchc.language.topology.Topology;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -88,7 +88,8 @@ public record StreamsAtRisk(DestructiveChange change, List<String> affected) {
         return after.voters().stream()
                 .filter(server -> after.isSuperCluster() && added.contains(server.cluster()))
                 .map(ServerModel::name)
-                .filter(name -> snapshot.server(name).isPresent() && !snapshot.meta().mayHaveMember(name))
+                .filter(name ->
+                        snapshot.server(name).isPresent() && !snapshot.meta().mayHaveMember(name))
                 .map(ServerName::text)
                 .toList();
     }
@@ -96,7 +97,9 @@ public record StreamsAtRisk(DestructiveChange change, List<String> affected) {
     /** A plan lets the servers of the topology's own clusters join empty, so gateways to those are safe. */
     private static boolean connectsOnlyOwnClusters(ServerChange change, ResolvedTopology after) {
         return after.source().namesClusters()
-                && after.backbone().clusterNames().containsAll(ClusterChanges.findNewGateways(change, after.backbone()));
+                && after.backbone()
+                        .clusterNames()
+                        .containsAll(ClusterChanges.findNewGateways(change, after.backbone()));
     }
 
     private static List<StreamsAtRisk> of(

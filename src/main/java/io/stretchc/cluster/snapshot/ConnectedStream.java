@@ -1,7 +1,7 @@
 package io.stretchc.cluster.snapshot;
 
-import io.stretchc.compiler.mirroring.StreamForms;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.stretchc.compiler.mirroring.StreamForms;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

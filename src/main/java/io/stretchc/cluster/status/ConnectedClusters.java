@@ -147,7 +147,9 @@ public final class ConnectedClusters {
                         snapshot.stream(stream.account(), stream.name()).isEmpty())
                 .toList());
         for (StreamState stream : snapshot.streams()) {
-            if (offline.mayHold(stream) || mayBeIntact(stream) || (mayBelongToOtherCluster(stream) && !isTakenOver.test(stream))) {
+            if (offline.mayHold(stream)
+                    || mayBeIntact(stream)
+                    || (mayBelongToOtherCluster(stream) && !isTakenOver.test(stream))) {
                 connected.add(snapshot.connectedStream(stream.account(), stream.name())
                         .orElseGet(() -> ConnectedStream.withoutReplica(stream.account(), stream.name())));
             } else {

@@ -47,7 +47,8 @@ public enum Expectation {
     /** Every server runs, and leaders are in their preferred sites; streams may still be where a plan moved them. */
     STREAMS_ANYWHERE(i -> i.isEstablishedByPlans() && i != IV205 && i != IV207),
     /** Servers of a super-cluster are back with their stores. The changes that they missed are left to the next plan. */
-    RETURNED_TO_SUPER_CLUSTER(i -> i.isEstablishedByPlans() && !EnumSet.of(IV107, IV109, IV205, IV207).contains(i)),
+    RETURNED_TO_SUPER_CLUSTER(i ->
+            i.isEstablishedByPlans() && !EnumSet.of(IV107, IV109, IV205, IV207).contains(i)),
     /** A site is permanently lost, and its peers are removed. */
     SITE_REMOVED(EnumSet.of(IV101, IV103, IV104, IV105, IV202, IV203, IV204, IV206, IV209, IV210)::contains),
     /** A site is permanently lost, and stand-ins are members under its names until it is rebuilt. */

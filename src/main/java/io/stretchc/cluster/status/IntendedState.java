@@ -54,10 +54,11 @@ record IntendedState(CheckContext context, List<ServerName> lost, List<ServerNam
         return switch (problem.kind()) {
             case SERVER_UNREACHABLE, SERVER_LEFT_OUT ->
                 !problem.servers().isEmpty() && lost.containsAll(problem.servers());
-            case NO_REACHABLE_REPLICA -> context.snapshot()
-                    .connectedStream(problem.account(), problem.stream())
-                    .filter(ConnectedStream::isParked)
-                    .isPresent();
+            case NO_REACHABLE_REPLICA ->
+                context.snapshot()
+                        .connectedStream(problem.account(), problem.stream())
+                        .filter(ConnectedStream::isParked)
+                        .isPresent();
             case DRAINED -> drained.containsAll(problem.servers());
             case WRONG_PLACEMENT -> !problem.servers().isEmpty() && standIns.containsAll(problem.servers());
             case META_LEADER_MISPLACED, LEADER_MISPLACED, ON_FALLBACK, ON_TEMPORARY_TAGS -> true;
@@ -140,8 +141,9 @@ record IntendedState(CheckContext context, List<ServerName> lost, List<ServerNam
         if (offline.peers().stream().anyMatch(lost::contains)) {
             sentences.add("The servers of " + offline.describe() + " stay peers of the meta group until they return.");
         }
-        List<ServerName> removed =
-                lost.stream().filter(server -> !standIns.contains(server) && !offline.peers().contains(server)).toList();
+        List<ServerName> removed = lost.stream()
+                .filter(server -> !standIns.contains(server) && !offline.peers().contains(server))
+                .toList();
         if (!removed.isEmpty()) {
             sentences.add("The meta group no longer includes " + phrase(removed).text() + ".");
         }

@@ -1,16 +1,16 @@
 package io.stretchc.cluster.status;
 
-import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConnectedStream;
-import java.util.List;
-import io.stretchc.platform.text.Messages;
+import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.compiler.mirroring.StreamForms;
+import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.compiler.mirroring.StreamForms;
-import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.platform.text.Messages;
+import java.util.List;
 
 /**
  * The clusters of a super-cluster of which no server responds, although they are peers of the meta group.
@@ -67,8 +67,7 @@ public record OfflineClusters(ResolvedTopology topology, ClusterSnapshot snapsho
     public boolean areEvidentlyLost() {
         boolean hasArbiter = topology.backbone().standbys(Role.ARBITER).stream()
                 .anyMatch(arbiter -> snapshot.server(arbiter.name()).isPresent());
-        return !isEmpty()
-                && (hasArbiter || snapshot.connectedStreams().stream().anyMatch(ConnectedStream::isParked));
+        return !isEmpty() && (hasArbiter || snapshot.connectedStreams().stream().anyMatch(ConnectedStream::isParked));
     }
 
     /** Returns whether a stream of a super-cluster is back, after a failover has given its subjects to a mirror. */
@@ -86,15 +85,18 @@ public record OfflineClusters(ResolvedTopology topology, ClusterSnapshot snapsho
         Finding.Subject subject = finding.about();
         if (!subject.stream().isEmpty()) {
             return snapshot.stream(subject.account(), subject.stream())
-                    .map(stream -> mayHold(stream) || (finding.invariant() == Invariant.IV211 && copiesOfflineStream(stream)))
+                    .map(stream ->
+                            mayHold(stream) || (finding.invariant() == Invariant.IV211 && copiesOfflineStream(stream)))
                     .orElse(true);
         }
         if (problem == null) {
             return false;
         }
         return switch (problem.kind()) {
-            case SERVER_UNREACHABLE, SERVER_LEFT_OUT -> !problem.servers().isEmpty() && servers().containsAll(problem.servers());
-            case STANDBY_RUNNING -> ServerModel.names(topology.backbone().standbys(Role.ARBITER)).containsAll(problem.servers());
+            case SERVER_UNREACHABLE, SERVER_LEFT_OUT ->
+                !problem.servers().isEmpty() && servers().containsAll(problem.servers());
+            case STANDBY_RUNNING ->
+                ServerModel.names(topology.backbone().standbys(Role.ARBITER)).containsAll(problem.servers());
             case QUORUM_LOWERED, META_LEADER_MISPLACED -> true;
             default -> false;
         };

@@ -1,11 +1,11 @@
 package io.stretchc.cluster.status;
 
-import java.util.ArrayList;
-import io.stretchc.language.jetstream.Subjects;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.language.jetstream.Subjects;
 import io.stretchc.platform.text.Messages;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -29,7 +29,9 @@ record PartitionComparison(StandbyClassifier standbys, List<Partition> partition
         boolean failedOver =
                 partitions.stream().anyMatch(p -> disjointFrom(p).stream().anyMatch(o -> hasReplacedServers(p, o)));
         if (streams.isEmpty() && metaLeaders < 2 && !failedOver) {
-            return replaced.isEmpty() ? Optional.empty() : Optional.of(new SplitBrain(sides(), replaced, /* keepsMessages= */ true));
+            return replaced.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(new SplitBrain(sides(), replaced, /* keepsMessages= */ true));
         }
         return Optional.of(new SplitBrain(sides(), streams));
     }
@@ -40,11 +42,13 @@ record PartitionComparison(StandbyClassifier standbys, List<Partition> partition
 
     /** Returns the streams that accept writes in a lost cluster, although a survivor has taken their subjects. */
     private static List<String> findReplacedStreams(Partition survivor, Partition lost) {
-        if (survivor.metaLeader().isEmpty() || survivor.snapshot().memberClusters().isEmpty()) {
+        if (survivor.metaLeader().isEmpty()
+                || survivor.snapshot().memberClusters().isEmpty()) {
             return List.of();
         }
         return lost.writableStreams().stream()
-                .filter(stream -> survivor.writableStreams().stream().anyMatch(other -> hasTakenSubjects(other, stream)))
+                .filter(stream ->
+                        survivor.writableStreams().stream().anyMatch(other -> hasTakenSubjects(other, stream)))
                 .map(PartitionComparison::pathOf)
                 .toList();
     }
@@ -69,8 +73,13 @@ record PartitionComparison(StandbyClassifier standbys, List<Partition> partition
                         """
                         Cluster %s is running behind a partition, without a meta leader, and still accepts writes to %s.
                         Do not replace these streams while it runs. They keep their messages when the gateways reconnect.""",
-                        partition.servers().stream().map(ServerState::cluster).distinct().toList(),
-                        DisplayedNames.list(partition.writableStreams().stream().map(PartitionComparison::pathOf).toList())));
+                        partition.servers().stream()
+                                .map(ServerState::cluster)
+                                .distinct()
+                                .toList(),
+                        DisplayedNames.list(partition.writableStreams().stream()
+                                .map(PartitionComparison::pathOf)
+                                .toList())));
             }
         }
         return sentences;
@@ -87,7 +96,9 @@ record PartitionComparison(StandbyClassifier standbys, List<Partition> partition
     }
 
     private boolean hasFailedOver(Partition survivor, Partition lost) {
-        return hasReplacedServers(survivor, lost) || hasForcedQuorum(survivor) || !findReplacedStreams(survivor, lost).isEmpty();
+        return hasReplacedServers(survivor, lost)
+                || hasForcedQuorum(survivor)
+                || !findReplacedStreams(survivor, lost).isEmpty();
     }
 
     /** Returns whether the survivor runs a stand-in for a server of the other partition, or has removed that peer. */

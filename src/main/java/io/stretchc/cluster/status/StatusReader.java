@@ -1,6 +1,5 @@
 package io.stretchc.cluster.status;
 
-import io.stretchc.platform.text.StreamPath;
 import io.stretchc.cluster.host.StoreInventory;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.DisplayedGaps;
@@ -16,6 +15,7 @@ import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Site;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.platform.text.StreamPath;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -84,7 +84,8 @@ public final class StatusReader {
                 inputs.problems().stream()
                         .filter(t -> t.kind().isClusterScoped())
                         .toList(),
-                Stream.concat(describeSuperCluster(inputs, survey), collectWarnings(inputs).stream()).toList(),
+                Stream.concat(describeSuperCluster(inputs, survey), collectWarnings(inputs).stream())
+                        .toList(),
                 collectNextSteps(inputs, survey, commandSuffix, guidance),
                 inputs.splitBrain(),
                 AccountStatus.of(context),

@@ -141,7 +141,8 @@ final class StreamChecks {
                     IV201, PARTIALLY_OBSERVED, stream.account(), stream.name(), unobserved, text("""
                     The leader may be on %s, which did not report [its|their] streams.""", unobserved));
         } else if (offline.mayHold(stream)) {
-            findings.addStreamProblem(IV201, NO_REACHABLE_REPLICA, stream, members, "%s", describeOffline(context, offline, stream));
+            findings.addStreamProblem(
+                    IV201, NO_REACHABLE_REPLICA, stream, members, "%s", describeOffline(context, offline, stream));
         } else if (connected.mayBeIntact(stream)) {
             findings.addStreamProblem(IV201, PARTIALLY_OBSERVED, stream, members, """
                     No reachable server has a replica. The stream may be intact in a connected cluster that is

@@ -1,12 +1,12 @@
 package io.stretchc.cluster.status;
 
-import java.util.Comparator;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -68,7 +68,8 @@ public record Survey(
         ClusterSnapshot main = partitions.stream()
                 .filter(p -> !comparison.wasDeclaredLost(p))
                 // In a super-cluster, only the side with the meta leader knows all streams.
-                .min(Comparator.comparing(p -> !p.snapshot().memberClusters().isEmpty() && p.metaLeader().isEmpty()))
+                .min(Comparator.comparing(p -> !p.snapshot().memberClusters().isEmpty()
+                        && p.metaLeader().isEmpty()))
                 .orElse(partitions.get(0))
                 .snapshot();
         var byId = new LinkedHashMap<String, ServerState>();

@@ -1,9 +1,5 @@
 package io.stretchc.compiler.check;
 
-import io.stretchc.language.topology.GatewaySpec;
-import java.util.List;
-import io.stretchc.recovery.plan.context.Lists;
-import java.util.Objects;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
@@ -14,13 +10,17 @@ import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.syntax.Diagnostics.Link;
 import io.stretchc.language.topology.AccountName;
 import io.stretchc.language.topology.ConsumerSpec;
+import io.stretchc.language.topology.GatewaySpec;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Topology;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.release.ServerFact;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.stretchc.compiler.check;
 
-import io.stretchc.language.syntax.Diagnostics;
-import io.stretchc.language.diag.Path;
 import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.language.diag.Path;
+import io.stretchc.language.syntax.Diagnostics;
 
 /** Checks the clusters that sites, servers and placements name. */
 final class SuperClusterRules {

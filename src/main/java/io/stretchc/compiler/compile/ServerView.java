@@ -15,7 +15,6 @@ import io.stretchc.language.topology.Setting;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.TlsBlock;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +37,7 @@ final class ServerView {
     private final Map<SiteName, String> accountsBySite;
 
     /** The routes of each cluster, which are the same for all its servers. */
-    private final Map<String, String> routeLines = new HashMap<>();
+    private final Map<String, String> routeLines = new LinkedHashMap<>();
 
     /**
      * Creates the view for the servers of one cluster.

@@ -1,6 +1,5 @@
 package io.stretchc.compiler.resolve;
 
-import java.util.Comparator;
 import io.stretchc.language.diag.Path;
 import io.stretchc.language.topology.Access;
 import io.stretchc.language.topology.ServerName;
@@ -11,6 +10,7 @@ import io.stretchc.language.topology.Tag;
 import io.stretchc.language.topology.Topology;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;

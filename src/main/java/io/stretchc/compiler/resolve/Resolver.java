@@ -16,7 +16,6 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.Topology;
 import io.stretchc.language.topology.UniqueTag;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -224,7 +223,7 @@ public record Resolver(Topology topology, Doubts doubts) {
     private static List<MemberCluster> selectSeeds(String defaultName, List<ServerModel> servers, RouteSeeds seeds) {
         record Group(String cluster, @Nullable SiteName site) {}
         int limit = Objects.requireNonNullElse(seeds.perSite(), servers.size());
-        var counts = new HashMap<Group, Integer>();
+        var counts = new LinkedHashMap<Group, Integer>();
         var seedsByCluster = new LinkedHashMap<String, List<ServerModel>>();
         for (ServerModel server : servers) {
             List<ServerModel> selected = seedsByCluster.computeIfAbsent(server.cluster(), name -> new ArrayList<>());

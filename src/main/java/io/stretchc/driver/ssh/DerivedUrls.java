@@ -51,16 +51,18 @@ record DerivedUrls(SshHosts hosts, CompiledServer server) {
         return urls.passwordVariable()
                 .flatMap(name -> installed
                         .findDigest(SecretTransfer.Kind.VARIABLE, name)
-                        .flatMap(digest -> hosts.secrets().findVariable(name).filter(local -> !local.digest()
-                                .equals(digest))))
+                        .flatMap(digest -> hosts.secrets()
+                                .findVariable(name)
+                                .filter(local -> !local.digest().equals(digest))))
                 .isPresent();
     }
 
     /** A server need not list the route to itself. */
     private boolean hasSamePeers(PeerUrls urls, ServerInspection installed) {
         String own = server.model().routeAddress().toString();
-        List<String> others =
-                urls.addresses().stream().filter(address -> !address.equals(own)).toList();
+        List<String> others = urls.addresses().stream()
+                .filter(address -> !address.equals(own))
+                .toList();
         Optional<String> user = urls.findUser(this::readVariable);
         return Stream.of(urls.addresses(), others)
                 .map(addresses -> digestOfPeers(user, addresses))
@@ -70,7 +72,8 @@ record DerivedUrls(SshHosts hosts, CompiledServer server) {
     /** Returns the digest of what the shell function {@code list_peers} prints. */
     private static String digestOfPeers(Optional<String> user, List<String> addresses) {
         return Sha256.hex(user.stream()
-                .flatMap(name -> addresses.stream().map(address -> name + "@" + address.replaceAll("[\\[\\]]", "") + "\n"))
+                .flatMap(name ->
+                        addresses.stream().map(address -> name + "@" + address.replaceAll("[\\[\\]]", "") + "\n"))
                 .distinct()
                 .sorted()
                 .collect(Collectors.joining()));

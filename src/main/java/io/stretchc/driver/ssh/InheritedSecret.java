@@ -1,7 +1,7 @@
 package io.stretchc.driver.ssh;
 
-import io.stretchc.compiler.resolve.RouteAuthorization;
 import io.stretchc.cluster.host.ServerLocation;
+import io.stretchc.compiler.resolve.RouteAuthorization;
 import io.stretchc.driver.CompiledServer;
 import io.stretchc.driver.ssh.SurvivorCredentials.Survivor;
 import java.util.List;
@@ -23,7 +23,8 @@ record InheritedSecret(SecretTransfer.Kind kind, String name, ServerLocation sou
                 .toList();
         var urls = new DerivedUrls(hosts, server);
         return server.variables().stream()
-                .filter(name -> !installed.containsKey(name) && urls.findValue(name).isEmpty())
+                .filter(name ->
+                        !installed.containsKey(name) && urls.findValue(name).isEmpty())
                 .flatMap(name -> findVariable(hosts, server, running, name).stream())
                 .toList();
     }

@@ -1,9 +1,9 @@
 package io.stretchc.driver.ssh;
 
-import io.stretchc.compiler.resolve.HostPort;
-import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.conf.ConfReader;
+import io.stretchc.compiler.resolve.HostPort;
+import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.driver.CompiledServer;
 import io.stretchc.driver.HostProblem;
 import io.stretchc.driver.HostProblem.Kind;

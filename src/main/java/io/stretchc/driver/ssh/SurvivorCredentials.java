@@ -1,10 +1,10 @@
 package io.stretchc.driver.ssh;
 
-import java.util.Optional;
 import io.stretchc.driver.CompiledServer;
 import io.stretchc.language.topology.Password;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The credentials of the running servers, for a standby server that starts beside them. This machine, the topology and
@@ -43,7 +43,8 @@ record SurvivorCredentials(SshHosts hosts, List<Survivor> survivors) {
     List<InheritedSecret> findInherited(CompiledServer standby) {
         var inherited = new ArrayList<InheritedSecret>();
         for (String name : standby.variables()) {
-            InheritedSecret.findVariable(hosts, standby, findNeighbours(standby), name).ifPresent(inherited::add);
+            InheritedSecret.findVariable(hosts, standby, findNeighbours(standby), name)
+                    .ifPresent(inherited::add);
         }
         for (String path : standby.includes()) {
             findNeighbours(standby).stream()

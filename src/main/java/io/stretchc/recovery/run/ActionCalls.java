@@ -1,6 +1,5 @@
 package io.stretchc.recovery.run;
 
-import io.stretchc.recovery.steps.ParkStream;
 import static io.stretchc.recovery.run.JetStreamApi.SYSTEM_ACCOUNT;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -48,6 +47,7 @@ import io.stretchc.recovery.steps.HostAction.FenceServers;
 import io.stretchc.recovery.steps.HostAction.PrepareServers;
 import io.stretchc.recovery.steps.MoveConsumerLeaders;
 import io.stretchc.recovery.steps.MoveReplica;
+import io.stretchc.recovery.steps.ParkStream;
 import io.stretchc.recovery.steps.RebootHost;
 import io.stretchc.recovery.steps.RestartServer;
 import io.stretchc.recovery.steps.RetagServer;

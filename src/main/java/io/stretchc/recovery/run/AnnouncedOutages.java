@@ -1,12 +1,12 @@
 package io.stretchc.recovery.run;
 
-import io.stretchc.cluster.status.OfflineClusters;
-import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.status.Finding;
+import io.stretchc.cluster.status.OfflineClusters;
 import io.stretchc.cluster.status.Problem;
 import io.stretchc.cluster.status.ProblemKind;
+import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.steps.StreamId;
@@ -39,8 +39,10 @@ record AnnouncedOutages(Plan plan, ResolvedTopology topology, ClusterSnapshot sn
                 .toList();
         Set<StreamId> unlisted = Set.copyOf(new RecreatedStreams(plan).findUnlisted(snapshot));
         OfflineClusters offline = OfflineClusters.of(topology, snapshot);
-        Predicate<Finding> followsFromOfflineCluster = down.containsAll(offline.peers()) ? offline::explains : finding -> false;
-        return followsFromOfflineCluster.or(finding -> snapshot.stream(finding.about().account(), finding.about().stream())
+        Predicate<Finding> followsFromOfflineCluster =
+                down.containsAll(offline.peers()) ? offline::explains : finding -> false;
+        return followsFromOfflineCluster.or(finding -> snapshot.stream(
+                        finding.about().account(), finding.about().stream())
                 .map(stream -> (down.stream().anyMatch(stream::hasMember) || unlisted.contains(StreamId.of(stream)))
                         && followsFromMissingPeers(finding.problem(), stream))
                 .orElseGet(() -> namesOnly(down, finding.problem())));

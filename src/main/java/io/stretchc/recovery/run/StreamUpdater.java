@@ -1,8 +1,7 @@
 package io.stretchc.recovery.run;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.stretchc.recovery.steps.ParkStream;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
@@ -14,6 +13,7 @@ import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.Call.Reply;
 import io.stretchc.recovery.run.JetStreamApi.Response;
+import io.stretchc.recovery.steps.ParkStream;
 import io.stretchc.recovery.steps.StreamAction.EditStream;
 import io.stretchc.recovery.steps.StreamCondition.StreamCurrent;
 import io.stretchc.recovery.steps.StreamId;
@@ -106,7 +106,8 @@ record StreamUpdater(JetStreamApi api, ClusterSnapshot snapshot) {
     private Optional<ObjectNode> findOfflineConfig(StreamId stream) throws QueryFault {
         long offset = 0;
         while (true) {
-            JsonNode page = api.request(stream.account(), "$JS.API.STREAM.LIST", "{\"offset\":" + offset + "}", UPDATE_TIMEOUT)
+            JsonNode page = api.request(
+                            stream.account(), "$JS.API.STREAM.LIST", "{\"offset\":" + offset + "}", UPDATE_TIMEOUT)
                     .reply()
                     .tree();
             if (JsonText.texts(page.path("missing")).contains(stream.name())) {

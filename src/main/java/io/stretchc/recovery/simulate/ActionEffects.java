@@ -1,6 +1,5 @@
 package io.stretchc.recovery.simulate;
 
-import io.stretchc.recovery.steps.ParkStream;
 import static io.stretchc.recovery.steps.Trait.CREATES_STREAM;
 
 import io.stretchc.cluster.host.ServerLocation;
@@ -38,6 +37,7 @@ import io.stretchc.recovery.steps.HostAction.FenceServers;
 import io.stretchc.recovery.steps.HostAction.PrepareServers;
 import io.stretchc.recovery.steps.MoveConsumerLeaders;
 import io.stretchc.recovery.steps.MoveReplica;
+import io.stretchc.recovery.steps.ParkStream;
 import io.stretchc.recovery.steps.RebootHost;
 import io.stretchc.recovery.steps.RestartServer;
 import io.stretchc.recovery.steps.RetagServer;
@@ -69,7 +69,10 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
     /** Applies an action to a world, and lets leaders step down and be elected as they would by themselves. */
     public static Outcome apply(Action action, World world) {
         StreamId stream = action.stream();
-        boolean needsStream = !action.is(CREATES_STREAM) && !action.is(Trait.DELETES_STREAM);
+        // A world does not have the streams of an offline cluster, which only overriding its servers can change.
+        boolean needsStream = !action.is(CREATES_STREAM)
+                && !action.is(Trait.DELETES_STREAM)
+                && !action.is(Trait.OVERRIDES_UNREACHABLE);
         if (stream != null && needsStream && !world.streams().containsKey(stream)) {
             return new Refused(world, ViolationCause.STREAM_MISSING, stream + " does not exist");
         }
@@ -303,7 +306,8 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
     @Override
     public Outcome parkStream(ParkStream action) {
         return world.meta().leader() == null
-                ? refused(ViolationCause.NO_META_LEADER, "the meta group has no leader, so the update fails (503/10008)")
+                ? refused(
+                        ViolationCause.NO_META_LEADER, "the meta group has no leader, so the update fails (503/10008)")
                 : new Done(world);
     }
 

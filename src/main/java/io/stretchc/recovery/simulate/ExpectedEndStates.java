@@ -140,8 +140,9 @@ public final class ExpectedEndStates implements Scenario.Visitor<ExpectedEndStat
 
     @Override
     public ExpectedEndState bringBack(Scenario.Return back) {
-        Expectation invariants =
-                start.declared().clusters().isEmpty() ? Expectation.STREAMS_ANYWHERE : Expectation.RETURNED_TO_SUPER_CLUSTER;
+        Expectation invariants = start.declared().clusters().isEmpty()
+                ? Expectation.STREAMS_ANYWHERE
+                : Expectation.RETURNED_TO_SUPER_CLUSTER;
         return expectPeers(ServerGoal.RUNS).endState(NO_STANDBY, FullyReplicated.ALL, invariants);
     }
 
@@ -272,7 +273,11 @@ public final class ExpectedEndStates implements Scenario.Visitor<ExpectedEndStat
             if (reachable.contains(peer)) {
                 servers.put(peer, ServerGoal.RUNS);
             } else {
-                servers.put(peer, start.declared().servers().contains(peer) && !offline.contains(peer) ? unreachableGoal : ServerGoal.STAYS);
+                servers.put(
+                        peer,
+                        start.declared().servers().contains(peer) && !offline.contains(peer)
+                                ? unreachableGoal
+                                : ServerGoal.STAYS);
             }
         }
         return this;

@@ -1,7 +1,5 @@
 package io.stretchc.recovery.simulate;
 
-import java.util.Optional;
-import java.util.stream.Stream;
 import static io.stretchc.recovery.steps.Trait.ADDS_VOTES;
 import static io.stretchc.recovery.steps.Trait.CHANGES_MEMBERS;
 import static io.stretchc.recovery.steps.Trait.CHANGES_REPLICAS;
@@ -22,7 +20,9 @@ import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Peer;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the safety rules about the order of steps. */

@@ -1,7 +1,5 @@
 package io.stretchc.recovery.simulate;
 
-import java.util.stream.Collectors;
-import java.util.Map;
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.resolve.ClusterModel;
@@ -16,6 +14,7 @@ import io.stretchc.release.KnownVersions;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -24,6 +23,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -132,7 +132,8 @@ public record World(
                 .flatMap(node -> Stream.ofNullable(clusters.get(node.name())))
                 .collect(Collectors.toSet());
         return meta.peers().stream()
-                .filter(peer -> !running.isEmpty() && clusters.containsKey(peer) && !running.contains(clusters.get(peer)))
+                .filter(peer ->
+                        !running.isEmpty() && clusters.containsKey(peer) && !running.contains(clusters.get(peer)))
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 

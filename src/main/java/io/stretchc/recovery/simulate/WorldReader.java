@@ -1,6 +1,5 @@
 package io.stretchc.recovery.simulate;
 
-import io.stretchc.cluster.status.OfflineClusters;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.ServerState;
@@ -9,6 +8,7 @@ import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.status.ConnectedClusters;
 import io.stretchc.cluster.status.DeclaredStreamIndex;
 import io.stretchc.cluster.status.MembershipView;
+import io.stretchc.cluster.status.OfflineClusters;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -91,7 +91,8 @@ final class WorldReader {
                 unreachableSites.add(site);
             }
         }
-        if (!unreachableSites.isEmpty() && OfflineClusters.of(topology, snapshot).isEmpty()) {
+        if (!unreachableSites.isEmpty()
+                && OfflineClusters.of(topology, snapshot).isEmpty()) {
             addUnreportedStreams(streams);
         }
         var declaredServers = new TreeSet<ServerName>();

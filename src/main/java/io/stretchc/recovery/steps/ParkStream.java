@@ -1,13 +1,13 @@
 package io.stretchc.recovery.steps;
 
-import java.util.EnumSet;
 import com.fasterxml.jackson.annotation.JsonTypeName;
-import java.util.List;
-import io.stretchc.platform.text.Messages;
-import io.stretchc.drill.random.InjectedFault.Phase;
-import java.util.Set;
-import io.stretchc.compiler.mirroring.StreamForms;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.compiler.mirroring.StreamForms;
+import io.stretchc.drill.random.InjectedFault.Phase;
+import io.stretchc.platform.text.Messages;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
 
 /**
  * Replaces the subjects of an offline stream with one that no client uses ({@code STREAM.UPDATE}), so that another stream

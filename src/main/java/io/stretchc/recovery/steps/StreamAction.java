@@ -45,7 +45,7 @@ public sealed interface StreamAction extends Action
                 MoveReplica,
                 MoveConsumerLeaders,
                 DeleteStream,
-ParkStream,
+                ParkStream,
                 ConsumerAction {
     @Override
     StreamId stream();

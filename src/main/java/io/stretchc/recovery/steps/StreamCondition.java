@@ -36,7 +36,7 @@ public sealed interface StreamCondition extends Condition
                 StreamCondition.StreamLeaderAmong,
                 StreamCondition.StreamWithoutPeer,
                 StreamAbsent,
-StreamParked,
+                StreamParked,
                 ConsumerCondition {
     @Override
     StreamId stream();

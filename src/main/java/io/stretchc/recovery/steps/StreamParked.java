@@ -1,13 +1,13 @@
 package io.stretchc.recovery.steps;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.stretchc.cluster.snapshot.CheckResult;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConnectedStream;
 import io.stretchc.cluster.snapshot.Evidence;
-import com.fasterxml.jackson.annotation.JsonTypeName;
-import java.util.function.LongUnaryOperator;
-import io.stretchc.platform.text.Messages;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.platform.text.Messages;
+import java.util.function.LongUnaryOperator;
 
 /** The meta leader lists an offline stream under the subject of parked streams. */
 @JsonTypeName("stream_parked")
@@ -18,7 +18,9 @@ public record StreamParked(StreamId stream) implements StreamCondition {
         boolean isParked = snapshot.connectedStream(stream.account(), stream.name())
                 .filter(ConnectedStream::isParked)
                 .isPresent();
-        return isParked ? CheckResult.of(true) : new Evidence(snapshot).ofListings(stream.account()::equals).then(() -> false);
+        return isParked
+                ? CheckResult.of(true)
+                : new Evidence(snapshot).ofListings(stream.account()::equals).then(() -> false);
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.stretchc.render.plan;
 
-import io.stretchc.recovery.steps.ParkStream;
 import io.stretchc.cluster.host.KeptStore;
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.compile.SettingChange;
@@ -40,6 +39,7 @@ import io.stretchc.recovery.steps.HostAction.PrepareServers;
 import io.stretchc.recovery.steps.MoveConsumerLeaders;
 import io.stretchc.recovery.steps.MoveReplica;
 import io.stretchc.recovery.steps.NameLists;
+import io.stretchc.recovery.steps.ParkStream;
 import io.stretchc.recovery.steps.RebootHost;
 import io.stretchc.recovery.steps.RestartServer;
 import io.stretchc.recovery.steps.RetagServer;

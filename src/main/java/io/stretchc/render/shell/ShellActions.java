@@ -1,6 +1,5 @@
 package io.stretchc.render.shell;
 
-import io.stretchc.recovery.steps.ParkStream;
 import static io.stretchc.render.shell.ShellText.quoteMessage;
 import static io.stretchc.render.shell.ShellText.quoteName;
 
@@ -32,6 +31,7 @@ import io.stretchc.recovery.steps.MoveConsumerLeaders;
 import io.stretchc.recovery.steps.MoveReplica;
 import io.stretchc.recovery.steps.NameLists;
 import io.stretchc.recovery.steps.NatsCommand;
+import io.stretchc.recovery.steps.ParkStream;
 import io.stretchc.recovery.steps.RebootHost;
 import io.stretchc.recovery.steps.RestartServer;
 import io.stretchc.recovery.steps.RetagServer;

@@ -1,13 +1,12 @@
 package io.stretchc.render.shell;
 
-import io.stretchc.cluster.snapshot.ConnectedStream;
-import io.stretchc.recovery.steps.StreamParked;
 import static io.stretchc.render.shell.ShellCheck.automatic;
 import static io.stretchc.render.shell.ShellCheck.manual;
 import static io.stretchc.render.shell.ShellCheck.partial;
 import static io.stretchc.render.shell.ShellText.quoteName;
 import static io.stretchc.render.shell.ShellText.quoteNames;
 
+import io.stretchc.cluster.snapshot.ConnectedStream;
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.Plan;
@@ -19,6 +18,7 @@ import io.stretchc.recovery.steps.ServerCondition;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.StreamAbsent;
 import io.stretchc.recovery.steps.StreamCondition;
+import io.stretchc.recovery.steps.StreamParked;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -234,7 +234,8 @@ public record ShellChecks(Plan plan, ShellContexts contexts) implements Conditio
 
     @Override
     public ShellCheck streamParked(StreamParked condition) {
-        return manual("`nats stream ls --names --subject '" + ConnectedStream.PARKED_SUBJECTS + "'` must list the stream.");
+        return manual(
+                "`nats stream ls --names --subject '" + ConnectedStream.PARKED_SUBJECTS + "'` must list the stream.");
     }
 
     @Override

@@ -1,31 +1,31 @@
 package io.stretchc.recovery.plan;
 
-import java.util.ArrayList;
+import io.stretchc.Topologies;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import java.util.Collection;
-import io.stretchc.cluster.status.DeclaredStreamIndex;
-import java.time.Duration;
-import java.util.stream.IntStream;
-import java.util.List;
-import io.stretchc.recovery.plan.context.Lists;
-import java.util.Locale;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.MetaGroup;
-import org.jspecify.annotations.Nullable;
-import io.stretchc.recovery.simulate.PlanVerifier;
-import io.stretchc.release.Quorum;
+import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.cluster.snapshot.StreamConfig;
+import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.cluster.status.DeclaredStreamIndex;
+import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.language.topology.ServerVersion;
-import java.util.stream.Stream;
-import io.stretchc.cluster.snapshot.StreamConfig;
-import io.stretchc.recovery.steps.StreamId;
-import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.language.topology.StreamSpec;
-import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.Topologies;
+import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.recovery.simulate.PlanVerifier;
+import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.release.Quorum;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A super-cluster with a cluster in each of the sites a, b and c, and what is seen of it while some servers are dead.
@@ -100,14 +100,21 @@ public record SmallSuperCluster(String version, List<Integer> sizes, boolean isS
             }
         }
         if (isStretched && sites().size() == 3) {
-            streams.add(new Placed("stretched", STRETCHED, sites().stream().map(site -> site + "_g").toList()));
+            streams.add(new Placed(
+                    "stretched",
+                    STRETCHED,
+                    sites().stream().map(site -> site + "_g").toList()));
         }
         return streams;
     }
 
     /** Returns the topology that declares each stream where it is. */
     public ResolvedTopology topology() {
-        return topology(sites(), streams().stream().map(stream -> stream.declaration(stream.cluster())).toList());
+        return topology(
+                sites(),
+                streams().stream()
+                        .map(stream -> stream.declaration(stream.cluster()))
+                        .toList());
     }
 
     /** Returns the topology of some of the sites, with these declarations of streams. */
@@ -124,7 +131,8 @@ public record SmallSuperCluster(String version, List<Integer> sizes, boolean isS
         for (String site : declaredSites) {
             List<String> servers = siteServers(site).stream()
                     .map(name -> "{ name: %1$s, host: %2$s%3$s }"
-                            .formatted(name, name.replace('_', '-'), name.endsWith("_g") ? ", cluster: " + STRETCHED : ""))
+                            .formatted(
+                                    name, name.replace('_', '-'), name.endsWith("_g") ? ", cluster: " + STRETCHED : ""))
                     .toList();
             List<String> arbiters = IntStream.rangeClosed(1, ARBITERS_PER_SITE)
                     .mapToObj(number -> "{ name: %1$s_x%2$d, host: %1$s-x%2$d }".formatted(site, number))
@@ -143,9 +151,11 @@ public record SmallSuperCluster(String version, List<Integer> sizes, boolean isS
     public ClusterSnapshot observe(Collection<String> dead) {
         ResolvedTopology topology = topology();
         List<ServerModel> voters = topology.backbone().voters();
-        List<ServerModel> alive =
-                voters.stream().filter(server -> !dead.contains(server.name().text())).toList();
-        ServerName leader = Quorum.isReached(alive.size(), voters.size()) ? alive.get(0).name() : null;
+        List<ServerModel> alive = voters.stream()
+                .filter(server -> !dead.contains(server.name().text()))
+                .toList();
+        ServerName leader =
+                Quorum.isReached(alive.size(), voters.size()) ? alive.get(0).name() : null;
         var view = new ServerState.MetaView(leader, voters.size(), 0, false);
         List<ServerState> servers = alive.stream()
                 .map(server -> new ServerState(
@@ -161,7 +171,9 @@ public record SmallSuperCluster(String version, List<Integer> sizes, boolean isS
                 .toList();
         var meta = new MetaGroup(
                 voters.size(),
-                voters.stream().map(server -> member(server.name().text(), dead)).toList(),
+                voters.stream()
+                        .map(server -> member(server.name().text(), dead))
+                        .toList(),
                 new MetaGroup.Live(leader, Stream.ofNullable(leader).toList()));
         List<StreamState> streams = streams().stream()
                 .filter(stream -> leader != null || !dead.containsAll(stream.servers()))
@@ -173,24 +185,29 @@ public record SmallSuperCluster(String version, List<Integer> sizes, boolean isS
 
     private static StreamState observe(
             Placed stream, ResolvedTopology topology, Collection<String> dead, @Nullable Boolean listed) {
-        List<ServerName> holders =
-                Lists.without(stream.servers(), dead).stream().map(ServerName::new).toList();
+        List<ServerName> holders = Lists.without(stream.servers(), dead).stream()
+                .map(ServerName::new)
+                .toList();
         if (holders.isEmpty()) {
             var live = new StreamState.Live(listed, null, List.of(), null, List.of());
             return new StreamState("APP", stream.name(), StreamConfig.UNKNOWN, List.of(), List.of(), live);
         }
-        StreamSpec spec = new DeclaredStreamIndex(topology).find("APP", stream.name()).orElseThrow();
+        StreamSpec spec =
+                new DeclaredStreamIndex(topology).find("APP", stream.name()).orElseThrow();
         String json = StreamRequest.of(spec, List.of());
         return new StreamState(
                 "APP",
                 stream.name(),
-                new StreamConfig(stream.servers().size(), null, List.of(), List.of(stream.name()), "file", "limits", json),
+                new StreamConfig(
+                        stream.servers().size(), null, List.of(), List.of(stream.name()), "file", "limits", json),
                 stream.servers().stream().map(server -> member(server, dead)).toList(),
                 List.of(),
                 new StreamState.Live(
                         listed,
                         Quorum.isReached(holders.size(), stream.servers().size()) ? holders.get(0) : null,
-                        holders.stream().map(holder -> new StreamState.Replica(holder, 5, 50, 1, 5)).toList(),
+                        holders.stream()
+                                .map(holder -> new StreamState.Replica(holder, 5, 50, 1, 5))
+                                .toList(),
                         null,
                         List.of()));
     }

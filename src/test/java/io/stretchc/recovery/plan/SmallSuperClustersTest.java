@@ -1,45 +1,48 @@
 package io.stretchc.recovery.plan;
 
-import io.stretchc.recovery.steps.Action;
-import io.stretchc.recovery.simulate.ActionEffects;
-import io.stretchc.recovery.steps.ClusterAction;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConnectedStream;
-import io.stretchc.recovery.steps.DeleteStream;
+import io.stretchc.cluster.snapshot.StreamConfig;
+import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.resolve.FailureScope;
-import java.util.List;
-import io.stretchc.recovery.plan.context.Lists;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.stretchc.recovery.steps.ParkStream;
-import io.stretchc.recovery.steps.Peer;
-import io.stretchc.recovery.plan.warning.PlacementWarning;
-import io.stretchc.release.Quorum;
-import java.util.Random;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
-import io.stretchc.recovery.simulate.SnapshotProjection;
-import io.stretchc.recovery.steps.Step;
-import java.util.stream.Stream;
-import io.stretchc.recovery.steps.StreamAction;
-import io.stretchc.cluster.snapshot.StreamConfig;
-import io.stretchc.recovery.steps.StreamId;
-import io.stretchc.cluster.snapshot.StreamState;
-import io.stretchc.release.Technique;
-import org.junit.jupiter.api.Test;
-import io.stretchc.recovery.steps.Trait;
-import io.stretchc.recovery.simulate.World;
-import static org.assertj.core.api.Assertions.assertThat;
 import io.stretchc.recovery.plan.SmallSuperCluster.Placed;
+import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.recovery.plan.warning.PlacementWarning;
+import io.stretchc.recovery.simulate.ActionEffects;
+import io.stretchc.recovery.simulate.SnapshotProjection;
+import io.stretchc.recovery.simulate.World;
+import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.ClusterAction;
+import io.stretchc.recovery.steps.DeleteStream;
+import io.stretchc.recovery.steps.ParkStream;
+import io.stretchc.recovery.steps.Peer;
+import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StreamAction;
+import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.recovery.steps.Trait;
+import io.stretchc.release.Quorum;
+import io.stretchc.release.Technique;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
 /** Plans and verifies the loss, the return, the moves and the retirement of every {@link SmallSuperCluster}. */
 final class SmallSuperClustersTest {
     private static final SiteName LOST = new SiteName("a");
     private static final Scenario.Converge CHANGE = LostSite.change(List.of(), List.of());
-    private static final List<String> VERSIONS = List.of("2.10.27", "2.11.17", "2.12.8", "2.12.15", "2.14.11", "2.15.4");
+    private static final List<String> VERSIONS =
+            List.of("2.10.27", "2.11.17", "2.12.8", "2.12.15", "2.14.11", "2.15.4");
     private static final int SHAPES_PER_SAMPLE = 12;
 
     static Stream<SmallSuperCluster> everyShape() {
@@ -75,7 +78,8 @@ final class SmallSuperClustersTest {
 
         PlanResult result = SmallSuperCluster.plan(topology, lost, new Scenario.Recover(LOST));
 
-        boolean needsStandIns = Technique.bestOn(ServerVersion.parse(shape.version()).orElseThrow()) == Technique.STAND_INS;
+        boolean needsStandIns =
+                Technique.bestOn(ServerVersion.parse(shape.version()).orElseThrow()) == Technique.STAND_INS;
         if (needsStandIns && lost.meta().live().leader() == null) {
             assertThat(reasonsOf(result)).containsExactly(Refusal.Reason.TECHNIQUE);
             return;
@@ -94,7 +98,8 @@ final class SmallSuperClustersTest {
         World end = simulate(World.of(lost, topology), failover);
         List<ServerName> kept = names(shape.clusterServers("a"));
         assertThat(end.meta().peers()).containsAll(kept);
-        assertThat(end.reachableServers().size()).isGreaterThanOrEqualTo(Quorum.of(end.meta().size()));
+        assertThat(end.reachableServers().size())
+                .isGreaterThanOrEqualTo(Quorum.of(end.meta().size()));
 
         SiteName returning = shape.isStretched() ? FailureScope.encode(kept) : LOST;
         Plan back = LostSite.planned(
@@ -107,11 +112,13 @@ final class SmallSuperClustersTest {
 
     private static void checkMoves(SmallSuperCluster shape) {
         ClusterSnapshot healthy = shape.observe(List.of());
-        assertThat(SmallSuperCluster.plan(shape.topology(), healthy, CHANGE)).isInstanceOf(PlanResult.NothingToDo.class);
+        assertThat(SmallSuperCluster.plan(shape.topology(), healthy, CHANGE))
+                .isInstanceOf(PlanResult.NothingToDo.class);
 
         List<Placed> moved = shape.streams().stream()
                 .filter(stream -> stream.cluster().equals("A"))
-                .filter(stream -> stream.servers().size() <= shape.clusterServers("b").size())
+                .filter(stream ->
+                        stream.servers().size() <= shape.clusterServers("b").size())
                 .toList();
         List<String> streams = shape.streams().stream()
                 .map(stream -> stream.declaration(moved.contains(stream) ? "B" : stream.cluster()))
@@ -139,8 +146,10 @@ final class SmallSuperClustersTest {
     @Test
     void aRetiredClusterLeavesBeforeTheOthersLoseTheirGateways() {
         SmallSuperCluster shape = SmallSuperCluster.of("2.12.15", 3, 3, 3);
-        List<String> streams = shape.streams().stream().map(stream -> stream.declaration("B")).toList();
-        var change = LostSite.change(List.of(), names(Lists.concat(shape.clusterServers("b"), shape.clusterServers("c"))));
+        List<String> streams =
+                shape.streams().stream().map(stream -> stream.declaration("B")).toList();
+        var change =
+                LostSite.change(List.of(), names(Lists.concat(shape.clusterServers("b"), shape.clusterServers("c"))));
 
         List<Action> actions = actionsOf(LostSite.planned(
                 SmallSuperCluster.plan(shape.topology(List.of("b", "c"), streams), shape.observe(List.of()), change)));
@@ -148,7 +157,8 @@ final class SmallSuperClustersTest {
         assertThat(actions.stream()
                         .filter(action -> action.is(Trait.STOPS_SERVER) || action.is(Trait.CONFIGURES_SERVER))
                         .map(action -> action.is(Trait.STOPS_SERVER) ? "stop" : "restart"))
-                .containsExactly("stop", "stop", "stop", "restart", "restart", "restart", "restart", "restart", "restart");
+                .containsExactly(
+                        "stop", "stop", "stop", "restart", "restart", "restart", "restart", "restart", "restart");
     }
 
     @Test
@@ -165,7 +175,8 @@ final class SmallSuperClustersTest {
     void aNewClusterJoinsAfterTheOthersHaveTheirGatewaysToIt() {
         SmallSuperCluster running = SmallSuperCluster.of("2.12.15", 3, 3);
         SmallSuperCluster wanted = SmallSuperCluster.of("2.12.15", 3, 3, 1);
-        var change = LostSite.change(List.of(), names(Lists.concat(running.clusterServers("a"), running.clusterServers("b"))));
+        var change = LostSite.change(
+                List.of(), names(Lists.concat(running.clusterServers("a"), running.clusterServers("b"))));
         ClusterSnapshot snapshot = running.observe(List.of()).withMemberClusters(List.of("A", "B", "C"));
 
         List<Action> actions = actionsOf(LostSite.planned(SmallSuperCluster.plan(wanted.topology(), snapshot, change)));
@@ -209,13 +220,19 @@ final class SmallSuperClustersTest {
     void aClusterWithoutStoresLeavesOnceTheTopologyOmitsIt() {
         SmallSuperCluster shape = SmallSuperCluster.of("2.15.4", 3, 3, 3);
 
+        List<String> lost = shape.clusterServers("a");
+        var three = new Placed("three-a", "A", lost);
+
         Plan plan = LostSite.planned(SmallSuperCluster.plan(
-                shape.topology(List.of("b", "c"), List.of()), shape.observe(shape.clusterServers("a")), new Scenario.Purge()));
+                shape.topology(List.of("b", "c"), List.of(three.declaration("B"))),
+                shape.observe(lost),
+                new Scenario.Recover(FailureScope.encode(lost))));
 
         assertThat(actionsOf(plan))
+                .contains(new StreamAction.RecreateStream(three.id(), List.of(), "B"))
                 .extracting(Action::removedMetaPeer)
-                .containsAll(names(shape.clusterServers("a")).stream().map(Peer::of).toList());
-        assertThat(plan.warnings()).anyMatch(warning -> warning.contains("APP/three-a"));
+                .containsAll(names(lost).stream().map(Peer::of).toList());
+        assertThat(plan.losses()).extracting(LossEntry::stream).containsExactlyInAnyOrder("one-a", "three-a");
     }
 
     @Test
@@ -225,9 +242,10 @@ final class SmallSuperClustersTest {
 
         Plan plan = LostSite.planned(planTakingSubjects(shape, origin, "three-a"));
 
-        assertThat(actionsOf(plan).stream().filter(action -> !action.is(Trait.WAITS)).map(Object::getClass))
-                .containsSubsequence(
-                        ClusterAction.AttestLost.class, ParkStream.class, StreamAction.EditStream.class)
+        assertThat(actionsOf(plan).stream()
+                        .filter(action -> !action.is(Trait.WAITS))
+                        .map(Object::getClass))
+                .containsSubsequence(ClusterAction.AttestLost.class, ParkStream.class, StreamAction.EditStream.class)
                 .doesNotContain(DeleteStream.class);
         assertThat(plan.losses()).extracting(LossEntry::id).containsExactly(origin);
     }
@@ -255,7 +273,8 @@ final class SmallSuperClustersTest {
         ClusterSnapshot snapshot = lost.with(lost.servers(), lost.meta(), streams)
                 .withConnectedStreams(List.of(ConnectedStream.withoutReplica("APP", offline.name())
                         .withOverlappingSubjects(List.of(offline.name()))));
-        String promoted = "{ name: three-b, account: APP, subjects: [%s], replicas: 3, placement: B }".formatted(offline.name());
+        String promoted =
+                "{ name: three-b, account: APP, subjects: [%s], replicas: 3, placement: B }".formatted(offline.name());
         return SmallSuperCluster.plan(
                 shape.topology(shape.sites(), List.of(promoted)),
                 snapshot,
@@ -276,7 +295,8 @@ final class SmallSuperClustersTest {
 
     private static List<Refusal.Reason> reasonsOf(PlanResult result) {
         assertThat(result).isInstanceOf(PlanResult.Refused.class);
-        return ((PlanResult.Refused) result).reasons().stream().map(Refusal::reason).toList();
+        return ((PlanResult.Refused) result)
+                .reasons().stream().map(Refusal::reason).toList();
     }
 
     private static List<ServerName> names(List<String> servers) {

@@ -1,6 +1,5 @@
 package io.stretchc.recovery.plan.builder;
 
-import java.util.stream.Stream;
 import com.google.errorprone.annotations.CheckReturnValue;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
@@ -36,6 +35,7 @@ import io.stretchc.recovery.steps.ServerCondition.Unreachable;
 import io.stretchc.release.ServerFact;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the steps that check the entire cluster or change its meta group. */
@@ -240,8 +240,8 @@ public final class ClusterSteps {
         List<ServerName> started = sequence.steps().stream()
                 .flatMap(step -> Stream.ofNullable(step.action().startedServer()))
                 .toList();
-        List<ServerName> down =
-                Lists.concat(unreachableMembers, Lists.without(context.offlineClusters().peers(), started));
+        List<ServerName> down = Lists.concat(
+                unreachableMembers, Lists.without(context.offlineClusters().peers(), started));
         String exception = down.isEmpty() ? "" : Messages.format(", except %s", down);
         return sequence.draft("verify", new VerifyCluster(lostSite, down))
                 .requires(context.cluster().hasMetaGroup() ? List.of(new MetaLeaderElected()) : List.of())

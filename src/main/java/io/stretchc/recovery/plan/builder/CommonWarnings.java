@@ -37,8 +37,9 @@ final class CommonWarnings {
         if (context.hasSite() && context.sharesMetaGroup()) {
             warnAboutServersOfConnectedClusters();
         }
-        warnAboutObservationGaps(
-                Lists.concat(Lists.concat(context.allNamesInSite(), expectedToBeDown), Lists.concat(findFormerMembers(), context.offlineClusters().servers())));
+        warnAboutObservationGaps(Lists.concat(
+                Lists.concat(context.allNamesInSite(), expectedToBeDown),
+                Lists.concat(findFormerMembers(), context.offlineClusters().servers())));
         warnAboutMissingCredentials();
     }
 

@@ -1,26 +1,26 @@
 package io.stretchc.recovery.plan.builder;
 
-import io.stretchc.recovery.steps.Action;
-import java.util.ArrayList;
 import io.stretchc.cluster.snapshot.ConnectedStream;
-import java.util.List;
-import io.stretchc.recovery.plan.context.Lists;
-import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.cluster.status.OfflineClusters;
-import io.stretchc.recovery.steps.Peer;
-import io.stretchc.recovery.plan.warning.PlanWarning;
-import io.stretchc.recovery.plan.context.PlanningContext;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.language.topology.ServerName;
-import java.util.Set;
-import io.stretchc.recovery.steps.Step;
-import java.util.stream.Stream;
-import io.stretchc.recovery.steps.StreamId;
-import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.SuggestedCommands;
+import io.stretchc.recovery.plan.warning.PlanWarning;
 import io.stretchc.recovery.plan.warning.SuperClusterWarning;
+import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.Peer;
+import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.Trait;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Reports what a plan means for the streams of {@link OfflineClusters}, and refuses one that would empty them. */
 record OfflineStreams(PlanningContext context, Scenario scenario, List<Step> steps) {
@@ -29,16 +29,22 @@ record OfflineStreams(PlanningContext context, Scenario scenario, List<Step> ste
     List<Refusal> findRefusals() {
         OfflineClusters offline = context.offlineClusters();
         List<ServerName> affected = offline.peers().stream()
-                .filter(server -> actions().anyMatch(action -> Peer.of(server).equals(action.removedMetaPeer())
-                        || (action.is(Trait.EMPTIES_STORE) && server.equals(action.server()))))
+                .filter(server -> actions()
+                        .anyMatch(action -> Peer.of(server).equals(action.removedMetaPeer())
+                                || (action.is(Trait.EMPTIES_STORE) && server.equals(action.server()))))
                 .toList();
         if (affected.isEmpty()) {
             return List.of();
         }
-        return List.of(Refusal.of(Refusal.Reason.LAST_REPLICA_AT_RISK, """
+        return List.of(Refusal.of(
+                Refusal.Reason.LAST_REPLICA_AT_RISK,
+                """
                 %s cannot be replaced: no server of %s is up, so its streams would come back empty.
                 Start the servers with their stores. If those are permanently lost, remove the cluster from the topology,
-                and run %s.""", affected, offline.describe(), SuggestedCommands.plan()));
+                and run %s.""",
+                affected,
+                offline.describe(),
+                SuggestedCommands.declareLost(offline.peers())));
     }
 
     /** Returns an entry for each offline stream of a failover. */
@@ -49,8 +55,10 @@ record OfflineStreams(PlanningContext context, Scenario scenario, List<Step> ste
         String revival = actions().anyMatch(action -> action.removedMetaPeer() != null)
                 ? " If only the removed servers had it, its messages are lost, and it can come back EMPTY."
                 : "";
-        String reason = "The stream is offline until " + context.offlineClusters().describe()
-                + " returns, and then resumes with the messages in its stores. It keeps its name and subjects." + revival;
+        String reason =
+                "The stream is offline until " + context.offlineClusters().describe()
+                        + " returns, and then resumes with the messages in its stores. It keeps its name and subjects."
+                        + revival;
         return context.offlineStreams().stream()
                 .filter(stream -> !reported.contains(stream))
                 .map(stream -> LossEntry.withoutSurvivor(stream, declaredReplicas(stream), reason))
@@ -69,10 +77,12 @@ record OfflineStreams(PlanningContext context, Scenario scenario, List<Step> ste
         if (offline.isEmpty()) {
             return List.of();
         }
-        if (actions().anyMatch(action -> offline.peers().stream().anyMatch(peer -> peer.equals(action.startedServer())))) {
+        if (actions()
+                .anyMatch(action -> offline.peers().stream().anyMatch(peer -> peer.equals(action.startedServer())))) {
             return describeReturn();
         }
-        boolean mayBeIncomplete = !context.hasMetaLeader() || !context.input().accountsWithoutCredentials().isEmpty();
+        boolean mayBeIncomplete = !context.hasMetaLeader()
+                || !context.input().accountsWithoutCredentials().isEmpty();
         return List.of(new SuperClusterWarning.StreamsOffline(
                 offline.describe(), List.copyOf(context.offlineStreams()), mayBeIncomplete));
     }

@@ -96,8 +96,9 @@ final class PlanAssembler {
         List<Step> steps = completeIrreversibleSteps(inMemory.keySet());
         var damagedStreams = new DamagedStreams(context, scenario, steps);
         var offlineStreams = new OfflineStreams(context, scenario, steps);
-        List<Refusal> refusals =
-                Lists.concat(offlineStreams.findRefusals(), Lists.concat(damagedStreams.findRefusals(), StepLimits.findRefusals(context, scenario, steps)));
+        List<Refusal> refusals = Lists.concat(
+                offlineStreams.findRefusals(),
+                Lists.concat(damagedStreams.findRefusals(), StepLimits.findRefusals(context, scenario, steps)));
         if (!refusals.isEmpty()) {
             return new PlanResult.Refused(refusals);
         }

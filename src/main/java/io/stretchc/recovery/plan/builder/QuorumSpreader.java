@@ -117,7 +117,10 @@ final class QuorumSpreader {
         List<Peer> removed = builder.sequence().steps().stream()
                 .flatMap(step -> Stream.ofNullable(step.action().removedMetaPeer()))
                 .toList();
-        return context.filterUnreachable(Lists.without(context.metaMembers(), context.offlineClusters().peers())).stream()
+        return context
+                .filterUnreachable(Lists.without(
+                        context.metaMembers(), context.offlineClusters().peers()))
+                .stream()
                 .filter(member -> context.model(member).isPresent() || !context.sharesMetaGroup())
                 .allMatch(member -> placements.hosts().contains(member) || removed.contains(Peer.of(member)));
     }

@@ -1,8 +1,5 @@
 package io.stretchc.recovery.plan.builder;
 
-import io.stretchc.recovery.steps.ParkStream;
-import io.stretchc.recovery.steps.StreamParked;
-import io.stretchc.recovery.steps.ServerCondition.Unreachable;
 import com.google.errorprone.annotations.CheckReturnValue;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.snapshot.StreamState.Replica;
@@ -29,8 +26,10 @@ import io.stretchc.recovery.steps.MetaCondition.ReportedOffline;
 import io.stretchc.recovery.steps.MoveConsumerLeaders;
 import io.stretchc.recovery.steps.MoveReplica;
 import io.stretchc.recovery.steps.NameLists;
+import io.stretchc.recovery.steps.ParkStream;
 import io.stretchc.recovery.steps.Peer;
 import io.stretchc.recovery.steps.ReplicationTimeout;
+import io.stretchc.recovery.steps.ServerCondition.Unreachable;
 import io.stretchc.recovery.steps.StreamAbsent;
 import io.stretchc.recovery.steps.StreamAction;
 import io.stretchc.recovery.steps.StreamAction.AwaitStream;
@@ -54,6 +53,7 @@ import io.stretchc.recovery.steps.StreamCondition.StreamScaled;
 import io.stretchc.recovery.steps.StreamCondition.StreamTagged;
 import io.stretchc.recovery.steps.StreamCondition.StreamWithoutPeer;
 import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.recovery.steps.StreamParked;
 import io.stretchc.release.ServerFact;
 import java.util.HashMap;
 import java.util.List;

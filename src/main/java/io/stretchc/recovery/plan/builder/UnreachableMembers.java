@@ -17,7 +17,10 @@ public record UnreachableMembers(PlanningContext context, List<ServerName> lost)
      * @param command what repairs the streams when these members are up
      */
     public void announce(ClusterSteps steps, PlanFindings findings, String command) {
-        List<ServerName> members = Lists.without(context.unreachableMembersOutsideSite(), Lists.concat(lost, context.offlineClusters().servers())).stream()
+        List<ServerName> members = Lists.without(
+                        context.unreachableMembersOutsideSite(),
+                        Lists.concat(lost, context.offlineClusters().servers()))
+                .stream()
                 .filter(member -> context.model(member).isPresent())
                 .toList();
         if (members.isEmpty()) {

@@ -1,6 +1,5 @@
 package io.stretchc.recovery.plan.context;
 
-import io.stretchc.cluster.status.OfflineClusters;
 import io.stretchc.cluster.snapshot.Census;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConnectedStream;
@@ -8,6 +7,7 @@ import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.status.ConnectedClusters;
 import io.stretchc.cluster.status.DeclaredStreamIndex;
 import io.stretchc.cluster.status.MembershipView;
+import io.stretchc.cluster.status.OfflineClusters;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.Role;
@@ -752,7 +752,9 @@ public final class PlanningContext {
                         .map(origin -> new StreamId(stream.account(), origin.name())));
         Stream<StreamId> earlier = Stream.ofNullable(input.earlierSnapshot())
                 .flatMap(before -> before.streams().stream()
-                        .filter(stream -> before.clusterOf(stream).filter(offlineClusters.names()::contains).isPresent()))
+                        .filter(stream -> before.clusterOf(stream)
+                                .filter(offlineClusters.names()::contains)
+                                .isPresent()))
                 .map(StreamId::of);
         Stream.concat(origins, earlier)
                 .filter(id -> !snapshot.knowsStream(id.account(), id.name()))

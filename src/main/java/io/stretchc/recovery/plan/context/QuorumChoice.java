@@ -86,7 +86,9 @@ public record QuorumChoice(
         if (context.keptMembers().isEmpty()) {
             return 0;
         }
-        int size = context.countVotes(context.metaMembers()) - context.lostMembers().size() + standbys.size();
+        int size = context.countVotes(context.metaMembers())
+                - context.lostMembers().size()
+                + standbys.size();
         return Quorum.countMissingMembers(context.countVotes(context.reachableMembers()) + standbys.size(), size);
     }
 
@@ -234,7 +236,8 @@ public record QuorumChoice(
         /** Returns the standbys outside lost sites, those of sites with survivors first. */
         private Stream<ServerModel> findStandbys(Role role) {
             return context.cluster().standbys(role).stream()
-                    .filter(standby -> standby.role() != Role.ARBITER || !context.offlineClusters().names().contains(standby.cluster()))
+                    .filter(standby -> standby.role() != Role.ARBITER
+                            || !context.offlineClusters().names().contains(standby.cluster()))
                     .filter(standby -> !context.isSite(standby.site()) && !wasLostEarlier(standby.site()))
                     .sorted(Comparator.comparing(standby -> !hasSurvivorIn(standby.site())));
         }
@@ -250,12 +253,16 @@ public record QuorumChoice(
 
         QuorumChoice tryStandIns() {
             if (!context.offlineClusters().isEmpty()) {
-                return refused(Refusal.of(Reason.TECHNIQUE, """
+                return refused(Refusal.of(
+                        Reason.TECHNIQUE,
+                        """
                         The meta quorum cannot be restored without %s. nats-server %s would need stand-ins for its
                         servers, which bring its streams back empty. The streams of the other clusters keep working.
                         Start %s with [its store|their stores], on other machines if necessary. To prevent this, add a
                         third cluster, or upgrade to nats-server 2.15.""",
-                        context.offlineClusters().describe(), version, context.offlineClusters().peers()));
+                        context.offlineClusters().describe(),
+                        version,
+                        context.offlineClusters().peers()));
             }
             List<ServerName> unreachable = context.unreachableMembersOutsideSite();
             if (!unreachable.isEmpty()) {

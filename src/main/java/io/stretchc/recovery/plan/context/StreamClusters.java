@@ -1,6 +1,5 @@
 package io.stretchc.recovery.plan.context;
 
-import java.util.List;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
@@ -9,6 +8,7 @@ import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.steps.StreamId;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param offline the clusters that take no stream until they return
  * @param mayMove selects the streams that the plan may move to the cluster that the topology declares
  */
-public record StreamClusters(ResolvedTopology topology, ClusterSnapshot snapshot, List<String> offline, Predicate<StreamId> mayMove) {
+public record StreamClusters(
+        ResolvedTopology topology, ClusterSnapshot snapshot, List<String> offline, Predicate<StreamId> mayMove) {
 
     /** Returns the cluster of a server, as it reports it or else as it is declared. */
     public @Nullable String ofServer(ServerName server) {

@@ -1,6 +1,5 @@
 package io.stretchc.recovery.plan.converge;
 
-import java.util.Set;
 import io.stretchc.cluster.snapshot.ConnectedStream;
 import io.stretchc.cluster.status.ConnectedClusterAdvice;
 import io.stretchc.cluster.status.ConnectedClusters;
@@ -15,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Refuses to give a stream the name or the subjects of a stream that may belong to another cluster. */
 final class ConnectedStreamConflicts {
@@ -66,7 +66,7 @@ final class ConnectedStreamConflicts {
 
     Optional<Refusal> refuseSubjects(StreamId stream, List<String> subjects, Set<StreamId> parked) {
         return context.snapshot().connectedStreams().stream()
- .filter(other -> !parked.contains(new StreamId(other.account(), other.name())))
+                .filter(other -> !parked.contains(new StreamId(other.account(), other.name())))
                 .filter(other -> other.account().equals(stream.account()))
                 .filter(other -> !Collections.disjoint(other.overlappingSubjects(), subjects))
                 .findFirst()
@@ -84,10 +84,14 @@ final class ConnectedStreamConflicts {
                     Choose other subjects, or first remove them from that stream with the topology of its cluster.""", problem, holder.cluster());
         }
         if (!context.offlineClusters().isEmpty()) {
-            return Refusal.ofLiteral(Reason.UNSUPPORTED_CHANGE, """
+            return Refusal.ofLiteral(
+                    Reason.UNSUPPORTED_CHANGE,
+                    """
                     %s, which is offline with %s.
                     Only its mirror can replace it, or a new stream that has the mirror among its `sources`. Otherwise
-                    choose other subjects until that cluster is back.""", problem, context.offlineClusters().describe());
+                    choose other subjects until that cluster is back.""",
+                    problem,
+                    context.offlineClusters().describe());
         }
         if (!clusters.unobservedPeers().isEmpty()) {
             return Refusal.of(

@@ -624,7 +624,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
      */
     private List<ServerName> arbitersToRemove() {
         if (change.partial()
- || !context.offlineClusters().isEmpty()
+                || !context.offlineClusters().isEmpty()
                 || (!change.lostServers().isEmpty() && context.survivors().size() == 1)) {
             return List.of();
         }

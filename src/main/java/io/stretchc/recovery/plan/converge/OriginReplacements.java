@@ -1,26 +1,26 @@
 package io.stretchc.recovery.plan.converge;
 
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.stream.Collectors;
 import io.stretchc.cluster.snapshot.ConnectedStream;
-import io.stretchc.compiler.resolve.FailureScope;
-import java.util.List;
-import io.stretchc.recovery.plan.LossEntry;
-import io.stretchc.platform.text.Messages;
 import io.stretchc.cluster.status.OfflineClusters;
-import java.util.Optional;
+import io.stretchc.compiler.resolve.FailureScope;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.builder.PlanBuilder;
 import io.stretchc.recovery.plan.builder.PlanFindings;
 import io.stretchc.recovery.plan.context.PlanningContext;
-import java.util.function.Predicate;
-import io.stretchc.language.topology.ServerName;
-import java.util.Set;
-import io.stretchc.language.topology.SiteName;
-import java.util.stream.Stream;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.steps.StreamId;
-import io.stretchc.language.topology.StreamSpec;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The offline streams whose subjects the topology gives to a replacement: their mirror, which is promoted, or a new stream
@@ -42,9 +42,10 @@ final class OriginReplacements {
             var id = new StreamId(origin.account(), origin.name());
             if (offline.contains(id)) {
                 context.streams(mirror -> mirrors(mirror, id))
-                        .filter(mirror -> findSuccessors(mirror).anyMatch(successor ->
-                                isChanged.test(StreamId.of(successor))
-                                        && !Collections.disjoint(successor.storedSubjects(), origin.overlappingSubjects())))
+                        .filter(mirror -> findSuccessors(mirror)
+                                .anyMatch(successor -> isChanged.test(StreamId.of(successor))
+                                        && !Collections.disjoint(
+                                                successor.storedSubjects(), origin.overlappingSubjects())))
                         .findFirst()
                         .ifPresent(mirror -> replacements.add(new Replacement(id, mirror)));
             }
@@ -94,16 +95,18 @@ final class OriginReplacements {
         List<ServerName> peers = context.offlineClusters().peers();
         steps.cluster()
                 .reportOffline(peers)
-                .addWithReason("The meta leader shows the configuration of a stream only once its servers are marked offline.");
+                .addWithReason(
+                        "The meta leader shows the configuration of a stream only once its servers are marked offline.");
         for (Replacement replacement : replacements) {
             StreamAssessment mirror = replacement.mirror();
             steps.streams()
                     .park(replacement.origin(), peers)
-                    .addWithReason("The topology gives its subjects to a replacement. It keeps its messages and consumers.");
-            findings.addLoss(LossEntry.withoutSurvivor(replacement.origin(), 0, Messages.format("""
+                    .addWithReason(
+                            "The topology gives its subjects to a replacement. It keeps its messages and consumers.");
+            findings.addLoss(LossEntry.withoutSurvivor(
+                    replacement.origin(), 0, Messages.format("""
                     Its mirror `%s` has the messages up to sequence %s. Later ones stay in the parked stream, which
-                    is offline until its cluster returns. So do its consumers: create them again on the replacement.""",
-                    mirror.id(), mirror.lastSequence())));
+                    is offline until its cluster returns. So do its consumers: create them again on the replacement.""", mirror.id(), mirror.lastSequence())));
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.stretchc.recovery.plan.converge;
 
-import java.util.Set;
 import io.stretchc.language.jetstream.SubjectTrie;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.plan.Refusal;
@@ -12,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -49,8 +49,8 @@ public final class SubjectClaims {
             return refusals;
         }
         var connected = new ConnectedStreamConflicts(context);
-        claims.forEach(
-                (stream, subjects) -> connected.refuseSubjects(stream, subjects, parked).ifPresent(refusals::add));
+        claims.forEach((stream, subjects) ->
+                connected.refuseSubjects(stream, subjects, parked).ifPresent(refusals::add));
         var unedited = new Holders(stream -> !editedSubjects.containsKey(stream));
         claims.forEach((stream, subjects) -> unedited.findOther(stream, subjects)
                 .ifPresent(holder -> refusals.add(Refusal.of(Refusal.Reason.UNSUPPORTED_CHANGE, """

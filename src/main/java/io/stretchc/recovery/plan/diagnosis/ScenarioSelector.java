@@ -1,8 +1,7 @@
 package io.stretchc.recovery.plan.diagnosis;
 
-import io.stretchc.recovery.plan.context.Lists;
-import io.stretchc.cluster.status.OfflineClusters;
 import io.stretchc.cluster.status.DisplayedArgument;
+import io.stretchc.cluster.status.OfflineClusters;
 import io.stretchc.cluster.status.ReplacementResolver;
 import io.stretchc.cluster.status.ServerPhrase;
 import io.stretchc.compiler.resolve.FailureScope;
@@ -23,6 +22,7 @@ import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.context.EnlargedGroups;
 import io.stretchc.recovery.plan.context.InactiveStreams;
+import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.plan.context.SuggestedCommands;
@@ -241,7 +241,11 @@ public final class ScenarioSelector {
         // A lost cluster may need no step at all, so its failover must not hide why a replacement is refused.
         boolean isReplacementRefused =
                 !context.offlineClusters().isEmpty() && isRefusedFor(change, Set.of(Reason.UNSUPPORTED_CHANGE));
-        return change instanceof PlanResult.Planned || isReplacementRefused || failover instanceof PlanResult.NothingToDo ? change : failover;
+        return change instanceof PlanResult.Planned
+                        || isReplacementRefused
+                        || failover instanceof PlanResult.NothingToDo
+                ? change
+                : failover;
     }
 
     /** Returns whether a failover only waits, moves leaders and creates new streams, which a change does too. */
@@ -255,7 +259,7 @@ public final class ScenarioSelector {
         return plan.steps().stream()
                 .map(Step::action)
                 .filter(action -> !action.is(Trait.WAITS) && !action.is(Trait.MOVES_LEADER))
-.filter(action -> !action.is(Trait.ONLY_INFORMS))
+                .filter(action -> !action.is(Trait.ONLY_INFORMS))
                 .filter(action -> action.completionEvidence() != Action.CompletionEvidence.OPERATOR_CONFIRMATION
                         && action.completionEvidence() != Action.CompletionEvidence.INVARIANTS);
     }
@@ -316,7 +320,10 @@ public final class ScenarioSelector {
 
     /** Plans for servers and sites that the operator expects to return with their disks. */
     public PlanResult planTemporaryLoss(SiteName scope) {
-        return plan(diagnosis.hasMetaLeader() ? new Scenario.Return(narrowToOfflinePeers(scope)) : new Scenario.Bridge(scope));
+        return plan(
+                diagnosis.hasMetaLeader()
+                        ? new Scenario.Return(narrowToOfflinePeers(scope))
+                        : new Scenario.Bridge(scope));
     }
 
     /** An offline cluster returns first. A failover may have removed the other servers of its site, which need a rebuild. */
@@ -326,7 +333,8 @@ public final class ScenarioSelector {
                 .filter(server -> named.contains(server.text()) || named.contains(context.declaredSiteOf(server)))
                 .toList();
         List<ServerName> peers = inScope.stream().filter(context::isMetaMember).toList();
-        boolean hasOfflinePeer = peers.stream().anyMatch(context.offlineClusters().peers()::contains);
+        boolean hasOfflinePeer =
+                peers.stream().anyMatch(context.offlineClusters().peers()::contains);
         return hasOfflinePeer && peers.size() < inScope.size() ? scopeOf(peers) : scope;
     }
 
@@ -335,7 +343,8 @@ public final class ScenarioSelector {
                         context.declaredVoters().stream(),
                         ServerModel.names(input.topology().backbone().voters()).stream())
                 .anyMatch(server -> server.text().equals(scope.text()));
-        boolean isWholeCluster = context.offlineClusters().servers().stream().anyMatch(server -> server.text().equals(scope.text()));
+        boolean isWholeCluster = context.offlineClusters().servers().stream()
+                .anyMatch(server -> server.text().equals(scope.text()));
         if (isOneServer && !isWholeCluster && diagnosis.hasMetaLeader()) {
             PlanResult replacement = plan(new Scenario.Replace(new ServerName(scope.text()), null));
             boolean isReplaced = replacement instanceof PlanResult.NothingToDo;
@@ -469,8 +478,10 @@ public final class ScenarioSelector {
             return tryRepair();
         }
         PlanResult change = planChangeOrUpgrade(findLostServers(scope));
-        if (change instanceof PlanResult.Planned planned && changingActions(planned.plan()).findAny().isPresent()) {
-            return Optional.of(new Proposal(TOPOLOGY_DIFFERS + " This plan leaves out " + offline.describe() + ".", planned));
+        if (change instanceof PlanResult.Planned planned
+                && changingActions(planned.plan()).findAny().isPresent()) {
+            return Optional.of(
+                    new Proposal(TOPOLOGY_DIFFERS + " This plan leaves out " + offline.describe() + ".", planned));
         }
         if (isRefusedFor(change, Set.of(Reason.UNSUPPORTED_CHANGE))) {
             return Optional.of(change);

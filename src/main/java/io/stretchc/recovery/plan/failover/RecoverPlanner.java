@@ -1,9 +1,5 @@
 package io.stretchc.recovery.plan.failover;
 
-import io.stretchc.recovery.steps.MetaCondition.MetaLeaderElected;
-import io.stretchc.recovery.plan.builder.ServerSteps.Readiness;
-import io.stretchc.recovery.plan.builder.ServerSteps.Store;
-import io.stretchc.recovery.steps.ServerCondition.Unreachable;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
@@ -13,6 +9,8 @@ import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.builder.PlacementWarnings;
+import io.stretchc.recovery.plan.builder.ServerSteps.Readiness;
+import io.stretchc.recovery.plan.builder.ServerSteps.Store;
 import io.stretchc.recovery.plan.builder.StalledCopies;
 import io.stretchc.recovery.plan.builder.StepDraft;
 import io.stretchc.recovery.plan.builder.UnreachableMembers;
@@ -32,6 +30,8 @@ import io.stretchc.recovery.plan.warning.ServerWarning;
 import io.stretchc.recovery.steps.Backup;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.MetaCondition.MetaLeaderAmong;
+import io.stretchc.recovery.steps.MetaCondition.MetaLeaderElected;
+import io.stretchc.recovery.steps.ServerCondition.Unreachable;
 import io.stretchc.release.Quorum;
 import io.stretchc.release.ServerFact;
 import io.stretchc.release.Technique;
@@ -116,11 +116,11 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
         int needed = quorumChoice.countStayingArbiters(context);
         int missing = needed - quorumChoice.findStayingArbiters(context).size();
         if (missing > 0) {
-            findings.refuse(Reason.STANDBYS_MISSING, """
+            findings.refuse(
+                    Reason.STANDBYS_MISSING, """
                     The meta group would not keep its quorum. The servers of %s stay peers, so that they can
                     return with their streams, and the others need the votes of %s more [server|servers].
-                    Add %s under `arbiters` of a surviving site, then run this command again.""",
-                    context.offlineClusters().describe(), needed, missing);
+                    Add %s under `arbiters` of a surviving site, then run this command again.""", context.offlineClusters().describe(), needed, missing);
         }
     }
 
@@ -129,7 +129,8 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
             steps.servers()
                     .start(arbiter, Store.EMPTY, Readiness.CURRENT_MEMBER)
                     .requires(new MetaLeaderElected(), new Unreachable(context.lostNames()))
-                    .addWithReason("The lost servers stay peers, so the meta group needs the arbiter's vote until they return.");
+                    .addWithReason(
+                            "The lost servers stay peers, so the meta group needs the arbiter's vote until they return.");
         }
         if (!context.keptMembers().isEmpty()) {
             steps.cluster()
@@ -186,9 +187,10 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
         }
         steps.cluster().addSiteLossChecks("permanently down, or fenced so that they cannot restart or reconnect");
         copyLastReplicas();
-        restoreMetaQuorum(context.keptMembers().isEmpty()
-                ? "It expires after five minutes, and is not needed once the lost peers are removed."
-                : "It expires after five minutes, and is not needed once the arbiters have joined.");
+        restoreMetaQuorum(
+                context.keptMembers().isEmpty()
+                        ? "It expires after five minutes, and is not needed once the lost peers are removed."
+                        : "It expires after five minutes, and is not needed once the arbiters have joined.");
         keepQuorumWithoutOfflineClusters();
         uncordonEvacuatedSurvivors();
         switch (order) {
@@ -633,7 +635,9 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
         new StalledCopies(context).leaveToOwners(findings);
         findRemainingArbiter().map(FollowUpWarning.ArbiterStays::new).ifPresent(findings::warn);
         addCommonWarnings();
-        if (!context.hasMetaLeader() && order != RecoveryOrder.STAND_INS && (context.keptMembers().isEmpty() || !context.lostMembers().isEmpty())) {
+        if (!context.hasMetaLeader()
+                && order != RecoveryOrder.STAND_INS
+                && (context.keptMembers().isEmpty() || !context.lostMembers().isEmpty())) {
             findings.warn(new ObservationWarning.StreamsUnlisted());
         }
         for (String unusableBackup : context.input().unusableBackupReasons()) {

@@ -507,6 +507,17 @@ final class StreamRecoveryDecisions {
         return placementsOfLost(stream).canHold(tags, Quorum.of(replicas));
     }
 
+    /** The topology may have given the stream a placement in another cluster, which then needs no fallback. */
+    private Optional<List<String>> findTagsForRecreation(LostStream stream) {
+        PlacementSearch search = placementsOfLost(stream.loss().id());
+        return Optional.ofNullable(stream.placement())
+                .filter(placement -> placement.cluster() != null)
+                .map(Placement::tags)
+                .filter(tags -> search.canHold(tags, stream.replicas())
+                        && context.lostMembers().stream().noneMatch(search::covers))
+                .or(() -> search.findFallbackTags(stream.placement(), stream.replicas()));
+    }
+
     private PlacementSearch placementsOfLost(StreamId stream) {
         return placements.inCluster(context.clusterOfLostStream(stream));
     }
@@ -541,8 +552,7 @@ final class StreamRecoveryDecisions {
     /** Restores a stream if it has a backup and a destination, and no server that may come back can have a replica. */
     private boolean tryRestore(LostStream stream) {
         Backup backup = context.input().backups().get(stream.loss().id());
-        Optional<List<String>> tags =
-                placementsOfLost(stream.loss().id()).findFallbackTags(stream.placement(), stream.replicas());
+        Optional<List<String>> tags = findTagsForRecreation(stream);
         if (backup == null
                 || !context.hasCredentialsFor(stream.loss().id())
                 || tags.isEmpty()
@@ -557,8 +567,11 @@ final class StreamRecoveryDecisions {
 
     /** A server that the meta leader does not list was removed by an earlier failover, or has never joined. */
     private boolean mayOtherServersReturn() {
-        return !context.offlineClusters().isEmpty() || !(context.hasMetaLeader() ? context.unreachableMembersOutsideSite() : context.unreachableOutsideSite())
-                .isEmpty();
+        return !context.offlineClusters().isEmpty()
+                || !(context.hasMetaLeader()
+                                ? context.unreachableMembersOutsideSite()
+                                : context.unreachableOutsideSite())
+                        .isEmpty();
     }
 
     private void decideWithoutSurvivor(LostStream stream) {
@@ -578,8 +591,7 @@ final class StreamRecoveryDecisions {
             blockedStreams.put(loss.id(), stream.unreachableHolders());
             return;
         }
-        Optional<List<String>> tags =
-                placementsOfLost(stream.loss().id()).findFallbackTags(stream.placement(), stream.replicas());
+        Optional<List<String>> tags = findTagsForRecreation(stream);
         if (mayOtherServersReturn()) {
             leaveUnrecovered(stream, StreamNotRecreated.Cause.REPLICA_MAY_RETURN);
         } else if (!context.hasCredentialsFor(loss.id())) {

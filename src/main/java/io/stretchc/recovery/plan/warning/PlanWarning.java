@@ -9,7 +9,8 @@ import io.stretchc.language.diag.Severity;
  * holds for every plan belongs in the manual.
  */
 public sealed interface PlanWarning extends Issue
-        permits SuperClusterWarning, AvailabilityWarning,
+        permits SuperClusterWarning,
+                AvailabilityWarning,
                 ConsumerWarning,
                 DataWarning,
                 FollowUpWarning,

@@ -1,8 +1,8 @@
 package io.stretchc.recovery.plan.warning;
 
-import java.util.List;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.steps.StreamId;
+import java.util.List;
 
 /** Warnings about the clusters of a super-cluster that are offline, or return. */
 public sealed interface SuperClusterWarning extends PlanWarning {
@@ -12,15 +12,17 @@ public sealed interface SuperClusterWarning extends PlanWarning {
      *
      * @param mayBeIncomplete whether the meta leader could not list the streams of all accounts
      */
-    record StreamsOffline(String clusters, List<StreamId> streams, boolean mayBeIncomplete) implements SuperClusterWarning {
+    record StreamsOffline(String clusters, List<StreamId> streams, boolean mayBeIncomplete)
+            implements SuperClusterWarning {
         @Override
         public String text() {
             String offline = streams.isEmpty() ? "" : Messages.format(" Offline until then: %s.", streams);
             String others = mayBeIncomplete
                     ? " Its other streams are offline too; only a meta leader lists them, and only to their own accounts."
                     : "";
-            return "No server of " + clusters + " is up. They stay peers of the meta group, and a later plan starts them"
-                    + " with their stores." + offline + others;
+            return "No server of " + clusters
+                    + " is up. They stay peers of the meta group, and a later plan starts them" + " with their stores."
+                    + offline + others;
         }
     }
 

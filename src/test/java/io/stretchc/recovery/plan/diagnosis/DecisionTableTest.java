@@ -1,6 +1,5 @@
 package io.stretchc.recovery.plan.diagnosis;
 
-import io.stretchc.recovery.plan.SmallSuperCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -22,6 +21,7 @@ import io.stretchc.recovery.plan.Recommendation;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.SmallSuperCluster;
 import io.stretchc.recovery.plan.diagnosis.DiagnosticFinding.Kind;
 import java.util.List;
 import java.util.Map;
@@ -80,7 +80,10 @@ class DecisionTableTest {
             case CLUSTER_OFFLINE -> {
                 SmallSuperCluster shape = SmallSuperCluster.of("2.15.4", 3, 3, 3);
                 yield example(
-                        decide(shape.topology(), shape.observe(shape.clusterServers("a")), refusal(Reason.UNSUPPORTED_CHANGE)),
+                        decide(
+                                shape.topology(),
+                                shape.observe(shape.clusterServers("a")),
+                                refusal(Reason.UNSUPPORTED_CHANGE)),
                         "UNSUPPORTED_CHANGE",
                         Kind.UNREACHABLE_SITES);
             }
