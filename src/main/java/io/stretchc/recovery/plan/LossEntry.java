@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param backup the backup from which the plan restores the stream; null if there is none
  * @param deleted the messages that the plan deletes; null for every other entry
  * @param possibleHolders unreachable peers of connected clusters that are not declared lost, and may have the stream
+ * @param offline what becomes of a stream whose whole cluster is offline; null for every other entry
  */
 public record LossEntry(
         @JsonProperty("account") String account,
@@ -40,7 +41,19 @@ public record LossEntry(
         Deletion deleted,
 
         @JsonProperty("possible_holders") @Stored(optional = true)
-        List<String> possibleHolders) {
+        List<String> possibleHolders,
+
+        @JsonProperty("offline") @Stored(optional = true) @Nullable Offline offline) {
+
+    /** What becomes of a stream whose messages stay in the stores of an offline cluster. */
+    public enum Offline {
+        /** It resumes when that cluster returns. */
+        @JsonProperty("resumes")
+        RESUMES,
+        /** It is parked, and its replacement continues after {@code lastSequence}. */
+        @JsonProperty("parked")
+        PARKED
+    }
 
     /** Stands for the streams of connected clusters that a plan cannot list. No stream can have this name. */
     public static final StreamId UNLISTED_STREAMS = new StreamId("*", "*");
@@ -65,7 +78,7 @@ public record LossEntry(
             String reason,
             @Nullable Backup backup,
             @Nullable Deletion deleted) {
-        this(account, stream, impact, survivors, messages, lastSequence, reason, backup, deleted, List.of());
+        this(account, stream, impact, survivors, messages, lastSequence, reason, backup, deleted, List.of(), null);
     }
 
     /** An entry for a stream of which the plan itself deletes no message. */
@@ -107,7 +120,13 @@ public record LossEntry(
                 reason,
                 null,
                 null,
-                possibleHolders);
+                possibleHolders, null);
+    }
+
+    /** Creates the entry for a stream of an offline cluster. */
+    public static LossEntry ofOfflineStream(StreamId stream, Offline outcome, long lastSequence, String reason) {
+        return new LossEntry(
+                stream.account(), stream.name(), Impact.NONE_ALIVE, List.of(), 0, lastSequence, reason, null, null, List.of(), outcome);
     }
 
     public StreamId id() {
@@ -145,7 +164,7 @@ public record LossEntry(
 
     private LossEntry with(String reason, @Nullable Backup from) {
         return new LossEntry(
-                account, stream, impact, survivors, messages, lastSequence, reason, from, deleted, possibleHolders);
+                account, stream, impact, survivors, messages, lastSequence, reason, from, deleted, possibleHolders, offline);
     }
 
     /** The impact on a stream's data. */

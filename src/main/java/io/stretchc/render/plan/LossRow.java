@@ -97,6 +97,12 @@ record LossRow(String name, Severity severity, String messages, String atRisk, S
         if (backup != null) {
             return row(loss, Severity.PARTIAL_LOSS, messagesAfter(backup.lastSequence()), "restored from backup");
         }
+        if (loss.offline() == LossEntry.Offline.RESUMES) {
+            return row(loss, Severity.UNAVAILABLE, "none if its cluster returns", "offline until then");
+        }
+        if (loss.offline() == LossEntry.Offline.PARKED) {
+            return row(loss, Severity.PARTIAL_LOSS, messagesAfter(loss.lastSequence()), "only in the parked stream");
+        }
         if (!loss.possibleHolders().isEmpty()) {
             return row(loss, Severity.PARTIAL_LOSS, "unknown", "may be in another cluster");
         }

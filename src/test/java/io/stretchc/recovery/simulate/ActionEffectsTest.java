@@ -1,5 +1,6 @@
 package io.stretchc.recovery.simulate;
 
+import io.stretchc.recovery.steps.ParkStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.host.KeptStore;
@@ -174,7 +175,8 @@ class ActionEffectsTest {
                 new ConsumerAction.DeleteConsumer(stream, "worker"),
                 new ConsumerAction.ResetConsumer(stream, "worker", 7),
                 new MoveConsumerLeaders(stream, List.copyOf(world.reachableServers())),
-                new DeleteStream(stream, List.of()));
+                new ParkStream(stream),
+new DeleteStream(stream, List.of()));
     }
 
     /** An action that is refused or has nothing to do shows no effect, unless it only waits. */

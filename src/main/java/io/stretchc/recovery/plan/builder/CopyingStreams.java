@@ -62,7 +62,7 @@ public final class CopyingStreams {
         List<StreamState> ahead = copyingFrom(loss.id()).stream()
                 .filter(stream -> mayHaveLostMessages(stream, loss))
                 .toList();
-        if (ahead.isEmpty() || loss.impact().keepsAllMessages()) {
+        if (ahead.isEmpty() || loss.impact().keepsAllMessages() || loss.offline() != null) {
             return loss;
         }
         boolean sourcesRestart = ServerFact.RESTORED_SOURCES_TAKEN_AGAIN.isTrueFor(version);

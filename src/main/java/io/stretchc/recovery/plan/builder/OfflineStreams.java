@@ -52,24 +52,29 @@ record OfflineStreams(PlanningContext context, Scenario scenario, List<Step> ste
         if (scenario.lost() == null) {
             return List.of();
         }
-        String revival = actions().anyMatch(action -> action.removedMetaPeer() != null)
-                ? " If only the removed servers had it, its messages are lost, and it can come back EMPTY."
-                : "";
-        String reason =
-                "The stream is offline until " + context.offlineClusters().describe()
-                        + " returns, and then resumes with the messages in its stores. It keeps its name and subjects."
-                        + revival;
         return context.offlineStreams().stream()
                 .filter(stream -> !reported.contains(stream))
-                .map(stream -> LossEntry.withoutSurvivor(stream, declaredReplicas(stream), reason))
+                .map(this::describe)
                 .toList();
     }
 
-    private int declaredReplicas(StreamId stream) {
-        return context.declaredStreams()
+    private LossEntry describe(StreamId stream) {
+        OfflineClusters offline = context.offlineClusters();
+        boolean isDeclaredThere = context.declaredStreams()
                 .find(stream.account(), stream.name())
-                .map(StreamSpec::replicas)
-                .orElse(0);
+                .flatMap(context.topology()::placementCluster)
+                .filter(offline.names()::contains)
+                .isPresent();
+        String resumption = "is offline until " + offline.describe()
+                + " returns, and then resumes with the messages in its stores. It keeps its name and subjects.";
+        if (isDeclaredThere || actions().noneMatch(action -> action.removedMetaPeer() != null)) {
+            return LossEntry.ofOfflineStream(stream, LossEntry.Offline.RESUMES, 0, "The stream " + resumption);
+        }
+        return LossEntry.withUnknownLocation(
+                stream,
+                offline.peers().stream().map(ServerName::text).toList(),
+                "If only the removed servers had the stream, its messages are lost, and it can come back EMPTY. Otherwise it "
+                        + resumption);
     }
 
     List<PlanWarning> findWarnings() {

@@ -16,7 +16,7 @@ public sealed interface SuperClusterWarning extends PlanWarning {
             implements SuperClusterWarning {
         @Override
         public String text() {
-            String offline = streams.isEmpty() ? "" : Messages.format(" Offline until then: %s.", streams);
+            String offline = streams.isEmpty() ? "" : " " + Messages.format("Offline until then: %s.", streams);
             String others = mayBeIncomplete
                     ? " Its other streams are offline too; only a meta leader lists them, and only to their own accounts."
                     : "";
