@@ -46,10 +46,11 @@ class OutIsCurrentTest {
                             "mirrored.yaml",
                             "production.yaml",
                             "stretch.yaml",
+                            "super-cluster.yaml",
                             "three-site.yaml");
             List<String> names =
                     directories.map(d -> d.getFileName().toString()).sorted().toList();
-            assertThat(names).containsExactly("BACKBONE", "GLOBE", "PROD", "SHOP", "STRETCH", "TRIAD");
+            assertThat(names).containsExactly("BACKBONE", "GLOBE", "PROD", "SHOP", "STRETCH", "TRIAD", "WORLD");
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.stretchc.change.diff;
 
+import java.util.function.Function;
 import io.stretchc.change.diff.StreamChange.Kind;
 import io.stretchc.change.diff.StreamChange.Move;
 import io.stretchc.change.diff.StreamChange.Replicas;
@@ -74,12 +75,15 @@ final class StreamComparison {
     List<StreamChange> streams() {
         Map<StreamId, StreamSpec> old = before == null ? Map.of() : streamsById(before);
         Map<StreamId, StreamSpec> newSpecs = streamsById(after);
-        Map<StreamId, RaftGroup> oldGroups = before == null ? Map.of() : groupsById(before);
-        Map<StreamId, RaftGroup> newGroups = groupsById(after);
+        Map<StreamId, RaftGroup> oldGroups = before == null ? Map.of() : groupsById(before, before::findClusterFor);
         var states = new LinkedHashMap<StreamId, StreamState>();
         if (snapshot != null) {
             snapshot.streams().forEach(s -> states.put(StreamId.of(s), s));
         }
+        Function<StreamSpec, Optional<String>> currentCluster =
+                stream -> findCluster(old.get(StreamId.of(stream)), states.get(StreamId.of(stream)));
+        Map<StreamId, RaftGroup> newGroups =
+                groupsById(after, stream -> findTargetCluster(stream, currentCluster.apply(stream)));
         var changes = new ArrayList<StreamChange>();
         newSpecs.forEach((id, stream) -> {
             StreamSpec oldSpec = old.get(id);
@@ -107,6 +111,35 @@ final class StreamComparison {
         return changes;
     }
 
+    /** Returns the cluster in which a stream is observed, or else in which its former declaration has it. */
+    private Optional<String> findCluster(@Nullable StreamSpec oldSpec, @Nullable StreamState state) {
+        Optional<String> observed = snapshot == null || state == null ? Optional.empty() : snapshot.clusterOf(state);
+        return observed.or(() ->
+                before == null || oldSpec == null ? Optional.empty() : Optional.of(before.findClusterFor(oldSpec)));
+    }
+
+    /** A stream whose placement names no cluster stays in its cluster, as long as that can hold it. */
+    private String findTargetCluster(StreamSpec stream, Optional<String> current) {
+        return current.filter(cluster -> after.source().placementCluster(stream).isEmpty() && after.canHold(cluster, stream))
+                .orElseGet(() -> after.findClusterFor(stream));
+    }
+
+    /** Where clusters are named, another cluster is a move, whether the stream or its placement names it. */
+    private List<SettingChange> withClusterChange(
+            List<SettingChange> settings, @Nullable StreamSpec oldSpec, StreamSpec stream, @Nullable StreamState state) {
+        if (!after.source().namesClusters()) {
+            return settings;
+        }
+        Optional<String> current = findCluster(oldSpec, state);
+        String target = findTargetCluster(stream, current);
+        return Stream.concat(
+                        current.filter(cluster -> !cluster.equals(target))
+                                .map(cluster -> SettingChange.changed("placement.cluster", cluster, target))
+                                .stream(),
+                        settings.stream().filter(change -> !change.name().equals(StreamRequest.PLACEMENT_CLUSTER)))
+                .toList();
+    }
+
     /** Compares an observed stream with its declaration. Without a declared placement, it keeps its own. */
     private StreamChange changeFromObserved(StreamState state, StreamSpec stream, RaftGroup to) {
         List<String> runningTags = state.config().placementTags();
@@ -115,7 +148,7 @@ final class StreamComparison {
                 StreamEdit.changes(state.config().json(), stream, List.of()),
                 runningTags,
                 declaredTags.isEmpty() ? runningTags : declaredTags);
-        return observedChange(state, stream.replicas(), null, to.servers(), settings)
+        return observedChange(state, stream.replicas(), null, to.servers(), withClusterChange(settings, null, stream, state))
                 .withConsumers(ConsumerDifference.findAll(state, stream, List.of()));
     }
 
@@ -126,8 +159,8 @@ final class StreamComparison {
         List<StreamSettingChange> edits = state == null || !state.config().isKnown()
                 ? StreamEdit.between(oldSpec, stream)
                 : StreamEdit.changes(state.config().json(), stream, StreamEdit.droppedSettings(oldSpec, stream));
-        var settings = new ArrayList<>(settingChanges(
-                edits, old.source().placementTags(oldSpec), after.source().placementTags(stream)));
+        var settings = new ArrayList<>(withClusterChange(settingChanges(
+                edits, old.source().placementTags(oldSpec), after.source().placementTags(stream)), oldSpec, stream, state));
         String site = preferredSite(old, oldSpec);
         String newSite = preferredSite(after, stream);
         if (!site.equals(newSite)) {
@@ -137,7 +170,12 @@ final class StreamComparison {
             return declaredChange(oldSpec, stream, from, to, settings)
                     .withConsumers(ConsumerDifference.between(oldSpec, stream));
         }
-        return observedChange(state, stream.replicas(), withRemovedServers(from.servers()), to.servers(), settings)
+        boolean changesCluster = findCluster(oldSpec, state)
+                .filter(cluster -> after.backbone().isSuperCluster()
+                        && !cluster.equals(findTargetCluster(stream, Optional.of(cluster))))
+                .isPresent();
+        Set<ServerName> held = changesCluster ? null : withRemovedServers(from.servers());
+        return observedChange(state, stream.replicas(), held, to.servers(), settings)
                 .withConsumers(
                         ConsumerDifference.findAll(state, stream, ConsumerEdit.droppedSettings(oldSpec, stream)));
     }
@@ -332,9 +370,9 @@ final class StreamComparison {
         return streams;
     }
 
-    private static Map<StreamId, RaftGroup> groupsById(ResolvedTopology topology) {
+    private static Map<StreamId, RaftGroup> groupsById(ResolvedTopology topology, Function<StreamSpec, String> clusterOf) {
         var groups = new LinkedHashMap<StreamId, RaftGroup>();
-        RaftGroups.declared(topology).forEach(g -> groups.put(new StreamId(g.account(), g.name()), g));
+        RaftGroups.declared(topology, clusterOf).forEach(g -> groups.put(new StreamId(g.account(), g.name()), g));
         return groups;
     }
 }

@@ -25,7 +25,8 @@ import java.util.TreeSet;
  *
  * @param streams the smallest number of replicas that any stream can still lose; negative if a stream has lost its
  *     quorum; empty without replicated streams
- * @param sites for each site, whether every group keeps its quorum if the site is lost now
+ * @param sites for each site, whether every group keeps its quorum if the site is lost now. In a super-cluster, those of a
+ *     cluster that is entirely in the site do not count either
  */
 public record FaultTolerance(OptionalInt streams, SortedMap<SiteName, Boolean> sites) {
     /** A Raft group, with those of its peers that are reachable and current. */
@@ -45,6 +46,10 @@ public record FaultTolerance(OptionalInt streams, SortedMap<SiteName, Boolean> s
                     stream.members().size(),
                     stream.members(),
                     stream.live().leader() != null);
+        }
+
+        boolean isOnlyOn(Set<ServerName> servers) {
+            return !healthyPeers.isEmpty() && servers.containsAll(healthyPeers);
         }
 
         int margin(Set<ServerName> lost) {
@@ -74,7 +79,8 @@ public record FaultTolerance(OptionalInt streams, SortedMap<SiteName, Boolean> s
                 .filter(g -> g.size() > 1)
                 .toList();
         var groups = new ArrayList<>(streams);
-        groups.add(metaGroup(topology, membership, snapshot.meta()));
+        LiveGroup meta = metaGroup(topology, membership, snapshot.meta());
+        groups.add(meta);
         snapshot.streams().stream()
                 .flatMap(s -> s.consumers().stream())
                 .filter(ConsumerState::durable)
@@ -83,7 +89,10 @@ public record FaultTolerance(OptionalInt streams, SortedMap<SiteName, Boolean> s
         var sites = new TreeMap<SiteName, Boolean>();
         for (LossCase site : LossCase.ofSites(topology)) {
             var lost = new TreeSet<>(site.servers());
-            sites.put(site.sites().get(0), groups.stream().allMatch(g -> g.margin(lost) >= 0));
+            Set<ServerName> confined = LostClusters.of(topology.backbone(), site).servers();
+            sites.put(
+                    site.sites().get(0),
+                    groups.stream().allMatch(g -> g.margin(lost) >= 0 || (!g.equals(meta) && g.isOnlyOn(confined))));
         }
         return new FaultTolerance(
                 streams.stream().mapToInt(g -> g.margin(Set.of())).min(), sites);

@@ -66,6 +66,28 @@ public record LossCase(
                 .toList();
     }
 
+    /** Returns the loss of a cluster of a super-cluster: the sites that have no other servers, and its servers elsewhere. */
+    public static LossCase ofCluster(ResolvedTopology topology, String cluster) {
+        ClusterModel backbone = topology.backbone();
+        List<ServerModel> servers = backbone.serversOfCluster(cluster);
+        List<SiteName> sites = backbone.sitesOf(ServerModel.names(servers)).stream()
+                .filter(site -> servers.containsAll(backbone.serversIn(site)))
+                .toList();
+        List<ServerModel> elsewhere =
+                servers.stream().filter(server -> !sites.contains(server.site())).toList();
+        return of(topology, sites, ServerModel.names(elsewhere));
+    }
+
+    /** Returns the loss of each cluster of a super-cluster that has servers in several sites. */
+    static List<LossCase> ofStretchedClusters(ResolvedTopology topology) {
+        ClusterModel backbone = topology.backbone();
+        return backbone.clusterNames().stream()
+                .filter(cluster -> backbone.isSuperCluster()
+                        && backbone.sitesOf(ServerModel.names(backbone.serversOfCluster(cluster))).size() > 1)
+                .map(cluster -> ofCluster(topology, cluster))
+                .toList();
+    }
+
     /** Returns the loss of each server, in the order of the topology. */
     public static List<LossCase> ofServers(ResolvedTopology topology) {
         return topology.backbone().servers().stream()

@@ -14,23 +14,29 @@ import java.util.TreeSet;
 /** Finds the slots for the replicas of a placement. A slot is a set of servers that takes at most one replica. */
 final class PlacementSlots {
     private final ClusterModel cluster;
-    private final Map<List<String>, List<Set<ServerName>>> slotsByTags = new HashMap<>();
+    private final Map<Scope, List<Set<ServerName>>> slotsByScope = new HashMap<>();
+
+    private record Scope(String cluster, List<String> tags) {}
 
     PlacementSlots(ClusterModel cluster) {
         this.cluster = cluster;
     }
 
-    /** Returns the servers that have all of these tags. Those that share a unique tag form one slot. */
-    List<Set<ServerName>> of(List<String> tags) {
-        return slotsByTags.computeIfAbsent(tags, this::find);
+    /**
+     * Returns the servers that have all of these tags, in a super-cluster only those of one cluster. Servers that share
+     * a unique tag form one slot.
+     */
+    List<Set<ServerName>> of(String clusterName, List<String> tags) {
+        return slotsByScope.computeIfAbsent(new Scope(clusterName, tags), scope -> find(clusterName, tags));
     }
 
-    private List<Set<ServerName>> find(List<String> tags) {
+    private List<Set<ServerName>> find(String clusterName, List<String> tags) {
         String prefix = cluster.uniqueTag().prefix();
         boolean unique = tags.stream().noneMatch(t -> Tag.disablesUniqueness(t, prefix));
         Map<String, Set<ServerName>> places = new LinkedHashMap<>();
         for (ServerModel server : cluster.voters()) {
-            if (Tag.matches(server.tags(), tags)) {
+            boolean isInCluster = !cluster.isSuperCluster() || server.cluster().equals(clusterName);
+            if (isInCluster && Tag.matches(server.tags(), tags)) {
                 Tag.findUniqueValue(server.tags(), unique ? prefix : "", server.name())
                         .ifPresent(place -> places.computeIfAbsent(place, p -> new TreeSet<>())
                                 .add(server.name()));

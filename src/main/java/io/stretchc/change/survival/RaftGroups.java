@@ -1,5 +1,6 @@
 package io.stretchc.change.survival;
 
+import java.util.function.Function;
 import io.stretchc.change.survival.RaftGroup.Kind;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
@@ -24,6 +25,11 @@ public final class RaftGroups {
 
     /** Returns the declared groups. A stream can be on every server that has the tags of its placement. */
     public static List<RaftGroup> declared(ResolvedTopology topology) {
+        return declared(topology, topology::findClusterFor);
+    }
+
+    /** Returns the declared groups of a super-cluster in which each stream is in the given cluster. */
+    public static List<RaftGroup> declared(ResolvedTopology topology, Function<StreamSpec, String> clusterOf) {
         var groups = new ArrayList<RaftGroup>();
         ClusterModel cluster = topology.backbone();
         var placementSlots = new PlacementSlots(cluster);
@@ -32,7 +38,7 @@ public final class RaftGroups {
             StreamSpec.Config config = stream.config();
             boolean directReads = config.settings().isSet("allow_direct")
                     || (config.mirror() != null && config.settings().isSet("mirror_direct"));
-            List<Set<ServerName>> slots = placementSlots.of(topology.source().placementTags(stream));
+            List<Set<ServerName>> slots = placementSlots.of(clusterOf.apply(stream), topology.source().placementTags(stream));
             String account = stream.account().text();
             groups.add(
                     new RaftGroup(Kind.STREAM, account, stream.name().text(), stream.replicas(), slots, directReads));

@@ -37,6 +37,7 @@ record RepresentativeStreams(ResolvedTopology topology, Map<StreamId, Integer> c
                             stream.account(),
                             stream.replicas(),
                             stream.placement(),
+                            topology.source().placementCluster(stream),
                             config.storage(),
                             config.retention());
             counts.merge(StreamId.of(representatives.computeIfAbsent(key, k -> stream)), 1, Integer::sum);

@@ -48,7 +48,7 @@ public final class SimulatedLoss {
                 .toList();
         var slots = new PlacementSlots(cluster);
         List<StreamState> streams = topology.source().streams().stream()
-                .map(s -> healthyStream(s, topology.source().placementTags(s), slots, lost))
+                .map(s -> healthyStream(s, topology, slots, lost))
                 .toList();
         var meta = new MetaGroup(voters.size(), currentMembers(voters), ledBy(voters.isEmpty() ? null : voters.get(0)));
         return ofObservedCluster(
@@ -96,7 +96,8 @@ public final class SimulatedLoss {
                 leaderAfterLoss(before.members(), before.size(), before.live().leader(), lost);
         // The topology can supply the peers of its own cluster only.
         boolean isShared = !snapshot.connectedClusterVoters().isEmpty()
-                || snapshot.ownClusterServers().stream().anyMatch(ServerState::hasGatewayListener);
+                || (snapshot.memberClusters().isEmpty()
+                        && snapshot.ownClusterServers().stream().anyMatch(ServerState::hasGatewayListener));
         boolean listsPeers = leader != null
                 || isShared
                 || survivors.stream().anyMatch(s -> ServerFact.META_RESCUE.isTrueFor(s.version()));
@@ -175,12 +176,15 @@ public final class SimulatedLoss {
     }
 
     private static StreamState healthyStream(
-            StreamSpec spec, List<String> tags, PlacementSlots slots, Set<ServerName> lost) {
-        List<ServerName> replicas = worstCasePeers(slots.of(tags), spec.replicas(), lost);
+            StreamSpec spec, ResolvedTopology topology, PlacementSlots slots, Set<ServerName> lost) {
+        List<String> tags = topology.source().placementTags(spec);
+        String cluster = topology.findClusterFor(spec);
+        String named = topology.source().namesClusters() ? cluster : null;
+        List<ServerName> replicas = worstCasePeers(slots.of(cluster, tags), spec.replicas(), lost);
         StreamSpec.Config declared = spec.config();
-        String request = StreamRequest.of(spec, tags);
+        String request = StreamRequest.of(spec, tags, named);
         var config = new StreamConfig(
-                spec.replicas(), null, tags, declared.subjects(), declared.storage(), declared.retention(), request);
+                spec.replicas(), named, tags, declared.subjects(), declared.storage(), declared.retention(), request);
         List<StreamState.Replica> copies = replicas.stream()
                 .map(s -> new StreamState.Replica(s, 1, 0, 1, 1))
                 .toList();

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The losses that a cluster survives, and the recovery from those that it does not.
  *
+ * @param memberClusters the clusters of a super-cluster; otherwise empty
  * @param metaGroupSharedWith the connected clusters that share its meta group, whose peers this table does not count
  * @param observed whether the streams and consumers are those of a snapshot, on their actual peers
  * @param version the version that the recoveries are planned for; null if the topology names none
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record SurvivalTable(
         @JsonProperty("cluster") String cluster,
+        @JsonIgnore List<String> memberClusters,
         @JsonProperty("meta_group_shared_with") List<String> metaGroupSharedWith,
         @JsonProperty("observed") boolean observed,
         @JsonProperty("version") @Nullable ServerVersion version,
@@ -47,7 +49,15 @@ public record SurvivalTable(
      */
     public record Row(
             @JsonProperty("effect") SurvivalAnalysis.Effect effect,
-            @JsonProperty("recovery") @Nullable Recovery recovery) {
+            @JsonProperty("recovery") @Nullable Recovery recovery,
+            @JsonIgnore LostClusters lostClusters) {
+        /** Returns the streams or consumers that are offline with their cluster. The effect counts them as lost. */
+        public List<RaftGroup> offline(RaftGroup.Kind kind) {
+            return effect.harmed().stream()
+                    .filter(group -> group.kind() == kind && lostClusters.takesOffline(group))
+                    .toList();
+        }
+
         /** Returns why the planner refuses to recover from this loss; empty if it does not. */
         public Optional<String> recoveryObstacle() {
             return Optional.ofNullable(recovery).map(Recovery::obstacle);
@@ -93,7 +103,8 @@ public record SurvivalTable(
         var survival = new SurvivalAnalysis(groups);
         List<LossCase> sites = LossCase.ofSites(topology);
         List<LossCase> shown = losses.isEmpty()
-                ? Stream.concat(sites.stream(), LossCase.ofServers(topology).stream())
+                ? Stream.of(sites, LossCase.ofStretchedClusters(topology), LossCase.ofServers(topology))
+                        .flatMap(List::stream)
                         .toList()
                 : losses;
         List<ServerName> servers = ServerModel.names(topology.backbone().servers());
@@ -103,6 +114,7 @@ public record SurvivalTable(
         }
         return new SurvivalTable(
                 topology.backbone().name(),
+                topology.backbone().isSuperCluster() ? topology.backbone().clusterNames() : List.of(),
                 observed ? List.of() : connectedClusters(topology.backbone()),
                 observed,
                 topology.backbone().version(),
@@ -112,7 +124,7 @@ public record SurvivalTable(
                 count(groups, RaftGroup.Kind.CONSUMER),
                 shown.stream()
                         .map(survival::effectOf)
-                        .map(e -> new Row(e, e.harmed().isEmpty() ? null : recovery.apply(e.loss())))
+                        .map(e -> new Row(e, e.harmed().isEmpty() ? null : recovery.apply(e.loss()), LostClusters.of(topology.backbone(), e.loss())))
                         .toList(),
                 failures,
                 survival.breakingPoints(sites));

@@ -121,14 +121,16 @@ public final class ArbiterCommand extends AbstractCommand {
                 .filter(StandbyCoverage::needsQuorumRecovery)
                 .toList();
         return switch (technique) {
-            case ARBITER, NEW_SERVERS ->
+            case ARBITER, NEW_SERVERS, RESCUE ->
                 factory.arbiters(losses.stream()
                         .mapToInt(l -> l.serversNeeded(technique))
                         .max()
                         .orElse(0));
             case STAND_INS ->
-                factory.standIns(losses.stream().flatMap(l -> l.lost().stream()).toList());
-            case RESCUE -> List.of();
+                factory.standIns(losses.stream()
+                        .filter(l -> l.keptPeers().isEmpty())
+                        .flatMap(l -> l.lost().stream())
+                        .toList());
         };
     }
 
@@ -154,6 +156,12 @@ public final class ArbiterCommand extends AbstractCommand {
             return Optional.empty();
         }
         ServerVersion version = topology.backbone().version();
+        if (version != null && losesQuorumWithAnotherCluster(topology, version)) {
+            return Optional.of(Messages.format("""
+                    no standby server can restore the quorum on nats-server %s if a whole cluster is lost
+
+                    Add a third cluster, or upgrade to nats-server 2.15. `stretchc explain QM109` has the details.""", version));
+        }
         boolean usesRescue = version != null && Technique.bestOn(version) == Technique.RESCUE;
         String reason = usesRescue
                 ? "nats-server " + version + " restores the quorum with META.RESCUE"
@@ -162,11 +170,23 @@ public final class ArbiterCommand extends AbstractCommand {
                 + "\n\nTo generate arbiters or stand-ins anyway, declare them in the topology.");
     }
 
+    private boolean losesQuorumWithAnotherCluster(ResolvedTopology topology, ServerVersion version) {
+        return Technique.bestOn(version) == Technique.STAND_INS
+                && topology.source().sites().stream()
+                        .filter(other -> !other.name().text().equals(site))
+                        .map(other -> StandbyCoverage.forLossOf(topology.backbone(), other.name(), version))
+                        .anyMatch(loss ->
+                                loss.needsQuorumRecovery() && !loss.keptPeers().isEmpty());
+    }
+
     /** Refuses arbiters on versions that ignore the votes of servers with new names, since arbiters have new names. */
     private static Optional<String> refuseIfNewNamesAreIgnored(ResolvedTopology topology) {
         ServerVersion version = topology.backbone().version();
         if (version == null || Technique.NEW_SERVERS.worksOn(version) || Technique.ARBITER.worksOn(version)) {
             return Optional.empty();
+        }
+        if (topology.backbone().isSuperCluster() && Technique.RESCUE.worksOn(version)) {
+            return Optional.empty(); // They join after the rescue.
         }
         String alternative = Technique.RESCUE.worksOn(version)
                 ? "It uses META.RESCUE instead, which needs no standby servers."

@@ -63,17 +63,16 @@ public final class InitCommand extends AbstractCommand {
             description = "File to write (default: standard output).")
     private @Nullable String outputFile;
 
-    @Option(names = "--cluster", paramLabel = "NAME", description = "Cluster name (default: STRETCH).")
-    private String cluster = "STRETCH";
+    @Option(names = "--cluster", paramLabel = "NAME", description = "Cluster name (default: STRETCH; with --super-cluster, WORLD).")
+    private @Nullable String requestedCluster;
 
     @Option(
             names = "--sites",
             paramLabel = "S,S",
             hideParamSyntax = true,
             split = ",",
-            defaultValue = "east,west",
-            description = "Site names (default: east,west).")
-    private List<String> sites;
+            description = "Site names (default: east,west; with --super-cluster, east,west,south).")
+    private @Nullable List<String> requestedSites;
 
     @Option(names = "--servers", paramLabel = "N", description = "Servers per site (default: 3).")
     private int serversPerSite = 3;
@@ -82,7 +81,7 @@ public final class InitCommand extends AbstractCommand {
             names = "--server-version",
             paramLabel = "V",
             converter = VersionConverter.class,
-            description = "nats-server version (default: 2.12.15; with --mirrored, the newest known one).")
+            description = "nats-server version (default: 2.12.15; with --mirrored, or --super-cluster in two sites, the newest known one).")
     private @Nullable ServerVersion requestedVersion;
 
     @Option(
@@ -90,6 +89,11 @@ public final class InitCommand extends AbstractCommand {
             description =
                     "Make each of two sites a cluster of its own. The second site mirrors the streams of the first.")
     private boolean isMirrored;
+
+    @Option(
+            names = "--super-cluster",
+            description = "Make each site a cluster, and connect them with gateways. They share one meta group.")
+    private boolean isSuperCluster;
 
     @Option(
             names = "--lifecycle",
@@ -106,6 +110,9 @@ public final class InitCommand extends AbstractCommand {
 
     @Override
     protected ExitCode run(Console console) {
+        String cluster = Objects.requireNonNullElse(requestedCluster, isSuperCluster ? "WORLD" : "STRETCH");
+        List<String> sites = Objects.requireNonNullElse(
+                requestedSites, isSuperCluster ? List.of("east", "west", "south") : List.of("east", "west"));
         boolean hasValidNames = cluster.matches(NAME_PATTERN) && sites.stream().allMatch(s -> s.matches(NAME_PATTERN));
         boolean hasDuplicates = Set.copyOf(sites).size() != sites.size();
         if (!hasValidNames || hasDuplicates) {
@@ -118,8 +125,18 @@ public final class InitCommand extends AbstractCommand {
         if (sites.size() > MAX_SITES) {
             return console.fail(ExitCode.USAGE, "--sites accepts at most " + MAX_SITES + " sites");
         }
+        if (isSuperCluster && isMirrored) {
+            return console.fail(ExitCode.USAGE, "--super-cluster and --mirrored cannot be used together");
+        }
+        long clusters = sites.stream().map(Scaffold::clusterOf).distinct().count();
+        if (isSuperCluster && (clusters < 2 || clusters < sites.size())) {
+            return console.fail(
+                    ExitCode.USAGE,
+                    "--super-cluster needs at least two sites, whose names differ in more than case, `-` and `_`");
+        }
+        boolean needsNewest = isMirrored || (isSuperCluster && sites.size() == 2);
         ServerVersion version =
-                Objects.requireNonNullElse(requestedVersion, isMirrored ? KnownVersions.newest() : DEFAULT_VERSION);
+                Objects.requireNonNullElse(requestedVersion, needsNewest ? KnownVersions.newest() : DEFAULT_VERSION);
         if (version.major() != 2 || !ServerFact.SUPPORTED.isTrueFor(version)) {
             return console.fail(ExitCode.USAGE, "--server-version must be 2.9 or a later 2.x version");
         }
@@ -132,8 +149,7 @@ public final class InitCommand extends AbstractCommand {
         Scaffold.Layout layout =
                 lifecycle == LifecycleChoice.ssh ? Scaffold.Layout.SSH_HOSTS : Scaffold.Layout.ONE_MACHINE;
         var scaffold = new Scaffold(cluster, sites, serversPerSite, version.toString(), layout);
-        String text =
-                isMirrored ? scaffold.renderMirrored(Resources.templates()) : scaffold.render(Resources.templates());
+        String text = render(scaffold);
         String name = outputFile;
         if (name == null || name.equals("-")) {
             console.print(text);
@@ -153,6 +169,13 @@ public final class InitCommand extends AbstractCommand {
         } catch (IOException | InvalidPathException e) {
             throw CommandExitException.cannotWrite(name, e);
         }
+    }
+
+    private String render(Scaffold scaffold) {
+        if (isSuperCluster) {
+            return scaffold.renderSuperCluster(Resources.templates());
+        }
+        return isMirrored ? scaffold.renderMirrored(Resources.templates()) : scaffold.render(Resources.templates());
     }
 
     /** Writes a {@code .gitignore}, or names the patterns that an existing one lacks. */

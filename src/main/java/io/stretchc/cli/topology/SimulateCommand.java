@@ -75,7 +75,7 @@ public final class SimulateCommand extends AbstractCommand {
             paramLabel = "X[,X...]",
             hideParamSyntax = true,
             description =
-                    "Show in detail the simultaneous loss of these sites and servers. Repeat the option for more cases.")
+                    "Show in detail the simultaneous loss of these sites, servers, or clusters of a super-cluster. Repeat the option for more cases.")
     private List<String> explainedLosses = List.of();
 
     @Option(
@@ -232,12 +232,17 @@ public final class SimulateCommand extends AbstractCommand {
                 sites.add(new SiteName(name));
             } else if (allServers.contains(new ServerName(name))) {
                 servers.add(new ServerName(name));
+            } else if (topology.backbone().isSuperCluster()
+                    && topology.backbone().clusterNames().contains(name)) {
+                LossCase cluster = LossCase.ofCluster(topology, name);
+                sites.addAll(cluster.sites());
+                servers.addAll(cluster.singleServers());
             } else {
                 throw new UsageException(Messages.format(
                         "--lose: unknown site or server `%s`\n\nThe topology has the sites %s and the servers %s.",
                         name, allSites, allServers));
             }
         }
-        return LossCase.of(topology, sites, servers);
+        return LossCase.of(topology, sites.stream().distinct().toList(), servers);
     }
 }

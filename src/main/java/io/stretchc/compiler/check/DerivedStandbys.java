@@ -83,14 +83,14 @@ public final class DerivedStandbys {
         var factory = new StandbyFactory(cluster, survivor, lifecycle).avoidingNames(ServerModel.names(all()));
         Technique technique = Technique.bestOn(coverage.version());
         return switch (technique) {
-            case ARBITER, NEW_SERVERS -> factory.newArbiters(coverage.serversNeeded(technique) - coverage.arbiters());
+            case ARBITER, NEW_SERVERS, RESCUE ->
+                factory.newArbiters(coverage.serversNeeded(technique) - coverage.arbiters());
             case STAND_INS -> {
                 List<ServerName> uncovered = coverage.lost().stream()
                         .filter(name -> !coverage.standIns().contains(name))
                         .toList();
-                yield factory.standIns(uncovered);
+                yield coverage.keptPeers().isEmpty() ? factory.standIns(uncovered) : List.of();
             }
-            case RESCUE -> List.of();
         };
     }
 }

@@ -58,16 +58,26 @@ final class ExposureRules implements Rule {
 
     private static void checkGateway(ClusterModel cluster, List<ServerModel> servers, Diagnostics diagnostics) {
         TlsBlock tls = cluster.tls().forKind("gateway");
-        Path path = Path.ROOT.child("gateway");
+        Path path = SuperClusterRules.pathOfGateways(diagnostics);
         checkServerPassword(servers, "gateway", tls, path, diagnostics);
-        if (findOpen(servers, "gateway", tls).stream().anyMatch(server -> isOnNetwork(server, "gateway"))) {
+        List<ServerModel> open = findOpen(servers, "gateway", tls);
+        if (open.stream().anyMatch(server -> isOnNetwork(server, "gateway"))) {
             diagnostics.add(Code.NW205, path, """
                     Anyone who can reach a gateway port can connect to cluster `%s` as another cluster: gateways need
                     no credentials%s.
 
-                    Add `tls.gateway` with the `ca_file` of a private CA, or set `gateway.authorization` in
-                    `defaults.extra`.""", cluster.name(), describeTrust(tls));
+                    Add `tls.gateway` with the `ca_file` of a private CA, or set `gateway.authorization`.""", cluster.name(), describeTrust(tls));
+        } else if (cluster.isSuperCluster() && !open.isEmpty() && !isOpenThroughRoutes(cluster, servers)) {
+            diagnostics.add(Code.NW206, path, """
+                    Other machines can join `%s` as a cluster: its hosts are loopback addresses, but it listens on `%s`,
+                    and gateways need no credentials.
+
+                    Set `listen: 127.0.0.1` in `defaults`.""", cluster.name(), open.get(0).listenHostOf("gateway"));
         }
+    }
+
+    private static boolean isOpenThroughRoutes(ClusterModel cluster, List<ServerModel> servers) {
+        return !findOpen(servers, "cluster", cluster.tls().forKind("cluster")).isEmpty();
     }
 
     /** Returns the servers whose listener for other servers accepts anyone from another machine. */

@@ -1,5 +1,6 @@
 package io.stretchc.compiler.check;
 
+import io.stretchc.platform.text.Grouping;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.diag.Code;
@@ -74,23 +75,52 @@ final class FallbackRules implements Rule {
             path.forEachItem(placement.fallbacks(), (name, namePath) -> {
                 Optional<Placement> withSameTags = source.placement(name)
                         .filter(f -> !name.equals(placement.name()) && Tag.areEquivalent(f.tags(), placement.tags()));
-                if (withSameTags.isPresent()) {
+                Optional<String> otherCluster = source.placement(name)
+                        .map(Placement::cluster)
+                        .filter(cluster -> placement.cluster() != null && !cluster.equals(placement.cluster()));
+                if (otherCluster.isPresent()) {
+                    diagnostics.add(Code.PL117, namePath, """
+                            Fallback `%s` of placement `%s` can never be used: it is in cluster `%s`, but the replicas of
+                            a stream stay in `%s`.
+
+                            Remove the fallback. To keep a copy in another cluster, declare a mirror there.""", name, placement.name(), otherCluster.get(), placement.cluster());
+                } else if (isWholeCluster(placement)) {
+                    diagnostics.add(Code.PL113, namePath, """
+                            Fallback `%s` of placement `%s` can never be used: the placement has no tags, so it already
+                            has all servers of cluster `%s`.
+
+                            Remove the fallback.""", name, placement.name(), placement.cluster());
+                } else if (withSameTags.isPresent()) {
                     diagnostics.add(Code.PL114, namePath, """
                             Fallback `%s` of placement `%s` adds no servers: it has the same tags (%s).
 
                             Remove the fallback, or use a placement with different tags.""", name, placement.name(), placement.tags());
                 }
             });
-            int replicas = source.streams().stream()
-                    .filter(s -> placement.name().equals(s.placement()))
-                    .mapToInt(StreamSpec::replicas)
-                    .max()
-                    .orElse(0);
-            if (replicas > 1 && !placement.fallbacks().isEmpty()) {
-                new FallbackCheck(topology, placement, replicas, PlacementCandidates.of(topology.backbone(), placement))
-                        .check(path, diagnostics);
+            if (placement.fallbacks().isEmpty() || isWholeCluster(placement) || leavesCluster(placement, source)) {
+                return;
+            }
+            List<StreamSpec> streams = source.streams().stream()
+                    .filter(s -> placement.name().equals(s.placement()) && s.replicas() > 1)
+                    .toList();
+            for (List<StreamSpec> inCluster : Grouping.byKey(streams, s -> PlacementCandidates.findCluster(topology, s))) {
+                int replicas = inCluster.stream().mapToInt(StreamSpec::replicas).max().orElseThrow();
+                var candidates = PlacementCandidates.of(
+                        topology.backbone(), placement, PlacementCandidates.scopeOf(topology, inCluster.get(0)));
+                new FallbackCheck(topology, placement, replicas, candidates).check(path, diagnostics);
             }
         });
+    }
+
+    private static boolean isWholeCluster(Placement placement) {
+        return placement.cluster() != null && placement.tags().isEmpty();
+    }
+
+    private static boolean leavesCluster(Placement placement, Topology source) {
+        return placement.cluster() != null
+                && source.fallbacks(placement.name()).stream()
+                        .anyMatch(fallback ->
+                                fallback.cluster() != null && !fallback.cluster().equals(placement.cluster()));
     }
 
     /** Checks the fallbacks of one placement for its stream with the most replicas. */
@@ -122,7 +152,7 @@ final class FallbackRules implements Rule {
 
         /** Reports a fallback that can take neither all replicas of a stream nor the replica of one lost server. */
         private void checkFallbackIsUseful(Placement fallback, Path path, Diagnostics diagnostics) {
-            PlacementCandidates fallbackServers = PlacementCandidates.of(topology.backbone(), fallback);
+            PlacementCandidates fallbackServers = candidatesOf(fallback);
             int count = fallbackServers.maxReplicas();
             List<String> tags = placement.tags();
             boolean spare = fallbackServers.matching().stream().anyMatch(this::canTakeTemporaryTags);
@@ -130,12 +160,17 @@ final class FallbackRules implements Rule {
                 int index = topology.source().placements().indexOf(fallback);
                 var link = new Link(Path.ROOT.child("placements").at(index), "fallback declared here");
                 diagnostics.add(Code.PL113, path, link, """
-                        Fallback `%s` of placement `%s` can never be used: it has %s [server|servers] with distinct
+                        Fallback `%s` of placement `%s` can never be used: it has %s [server|servers]%s with distinct
                         unique tags for %s replicas, and none of its servers can take %s as [a temporary
                         tag|temporary tags].
 
-                        Add the fallback's tags to more servers, or remove the fallback.""", fallback.name(), placement.name(), count, replicas, tags);
+                        Add the fallback's tags to more servers, or remove the fallback.""", fallback.name(), placement.name(), count, candidates.inCluster(), replicas, tags);
             }
+        }
+
+        /** A fallback never moves a stream to another cluster. */
+        private PlacementCandidates candidatesOf(Placement fallback) {
+            return PlacementCandidates.of(topology.backbone(), fallback, candidates.cluster());
         }
 
         private boolean canTakeTemporaryTags(ServerModel server) {
@@ -159,8 +194,7 @@ final class FallbackRules implements Rule {
                 List<ServerModel> fallbackServers = topology.source()
                         .placement(name)
                         .map(fallback -> without(
-                                PlacementCandidates.of(topology.backbone(), fallback)
-                                        .matching(),
+                                candidatesOf(fallback).matching(),
                                 lost))
                         .orElse(List.of());
                 boolean hasSpare = fallbackServers.stream()

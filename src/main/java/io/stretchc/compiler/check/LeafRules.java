@@ -29,7 +29,7 @@ final class LeafRules implements Rule {
         boolean requiresCredentials = requiresLeafCredentials(source.access(), backbone.version());
         boolean operatorMode = source.access().operator() != null;
         if (hasLeafPort
-                && source.gateway() != null
+                && backbone.gateway() != null
                 && !operatorMode
                 && source.access().accounts().stream().noneMatch(AccountSpec::system)
                 && !topology.doubts().affectsEntries(Path.ROOT.child("accounts"))) {

@@ -1,5 +1,6 @@
 package io.stretchc.compiler.check;
 
+import java.util.Set;
 import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.resolve.ResolvedTopology;
@@ -24,6 +25,8 @@ import java.util.stream.Stream;
 
 /** Checks a topology with {@code cluster.mirroring}: first as a whole, then each site as the primary. */
 final class MirroringRules {
+    private static final Pattern NAMED_CLUSTER =
+            Pattern.compile("(placements/\\d+|sites/\\d+(/servers/\\d+)?)/cluster");
     private static final Path BLOCK = Path.ROOT.child("cluster").child("mirroring");
 
     /** A site's name is also a JetStream domain and part of the name of a bucket. */
@@ -47,6 +50,7 @@ final class MirroringRules {
         rules.checkOtherLinks();
         rules.checkVersion();
         rules.checkClusterReferences();
+        rules.checkNamedClusters();
         PromotionRules.check(topology.source(), diagnostics);
         MirroredTopology.of(topology.source()).ifPresent(mirrored -> {
             ResolvedTopology both = mirrored.resolveBoth();
@@ -201,6 +205,18 @@ final class MirroringRules {
                 .forEachItem(
                         source.access().accounts(),
                         (account, path) -> path.child("mappings").forEachItem(account.mappings(), this::checkMapping));
+    }
+
+    private void checkNamedClusters() {
+        diagnostics.document().visitScalars((key, path, name) -> {
+            if (NAMED_CLUSTER.matcher(String.join("/", path.segments())).matches()) {
+                diagnostics.add(Code.MR101, path.key(), """
+                        Mirroring cannot be combined with a named cluster, here `%s`: mirrored sites are independent
+                        clusters, whereas named ones share a meta group.
+
+                        Remove `cluster` here, or remove `cluster.mirroring` and declare mirrors among the streams.""", name);
+            }
+        });
     }
 
     private void checkMapping(AccountSpec.Mapping mapping, Path path) {

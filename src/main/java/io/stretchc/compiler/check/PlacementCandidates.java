@@ -1,5 +1,9 @@
 package io.stretchc.compiler.check;
 
+import java.util.Comparator;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.Placement;
@@ -18,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * The servers on which a placement can put replicas. A server with a schema error counts as a match, so that the error
  * is reported once and not again for each stream.
  *
+ * @param cluster in a super-cluster, the one cluster whose servers count; otherwise null
  * @param matching the voters that have all tags of the placement
  * @param uniquePrefix the prefix of the cluster's {@code unique_tag}
  * @param uniqueTagEnforced false if a placement tag starts with the prefix, which disables the unique tag (all
@@ -26,16 +31,43 @@ import org.jspecify.annotations.Nullable;
  * @param maxReplicasBySite the most replicas of one stream that the matching servers of each site can hold
  */
 record PlacementCandidates(
+        @Nullable String cluster,
         List<ServerModel> matching,
         String uniquePrefix,
         boolean uniqueTagEnforced,
         int maxReplicas,
         Map<SiteName, Integer> maxReplicasBySite) {
+    /** Returns the candidates in the cluster of a placement, or else in all clusters. */
     static PlacementCandidates of(ClusterModel cluster, @Nullable Placement placement) {
+        return of(cluster, placement, placement == null ? null : placement.cluster());
+    }
+
+    /** Returns the cluster in which a stream is created. If none can hold it, that is the one that comes closest. */
+    static String findCluster(ResolvedTopology topology, StreamSpec stream) {
+        String cluster = topology.findClusterFor(stream);
+        if (topology.source().placementCluster(stream).isPresent() || topology.canHold(cluster, stream)) {
+            return cluster;
+        }
+        Placement placement = topology.source().placement(stream.placement()).orElse(null);
+        return topology.backbone().clusterNames().stream()
+                .max(Comparator.comparingInt(
+                        name -> of(topology.backbone(), placement, name).maxReplicas()))
+                .orElse(cluster);
+    }
+
+    /** Returns the cluster in which to look for the candidates of a stream; null unless there are several. */
+    static @Nullable String scopeOf(ResolvedTopology topology, StreamSpec stream) {
+        return topology.backbone().isSuperCluster() ? findCluster(topology, stream) : null;
+    }
+
+    /** Returns the candidates in one cluster of a super-cluster; in all for null. */
+    static PlacementCandidates of(ClusterModel cluster, @Nullable Placement placement, @Nullable String member) {
+        String scope = cluster.isSuperCluster() ? member : null;
         List<String> tags = placement == null ? List.of() : placement.tags();
         String prefix = cluster.uniqueTag().prefix();
         boolean unique = tags.stream().noneMatch(t -> Tag.disablesUniqueness(t, prefix));
         List<ServerModel> matching = cluster.voters().stream()
+                .filter(s -> scope == null || s.cluster().equals(scope))
                 .filter(s -> s.hasSchemaErrors() || Tag.matches(s.tags(), tags))
                 .toList();
         ToIntFunction<List<ServerModel>> maxReplicas =
@@ -45,7 +77,7 @@ record PlacementCandidates(
                 .filter(s -> s.site() != null)
                 .collect(Collectors.groupingBy(ServerModel::site, LinkedHashMap::new, Collectors.toList()))
                 .forEach((site, servers) -> bySite.put(site, maxReplicas.applyAsInt(servers)));
-        return new PlacementCandidates(matching, prefix, unique, maxReplicas.applyAsInt(matching), bySite);
+        return new PlacementCandidates(scope, matching, prefix, unique, maxReplicas.applyAsInt(matching), bySite);
     }
 
     /** Returns the unique tags of a server. Without a prefix, every server is distinct by its name. */
@@ -57,6 +89,16 @@ record PlacementCandidates(
                         .filter(t -> Tag.isUnique(t, prefix))
                         .distinct()
                         .toList();
+    }
+
+    /** Returns the words that limit a statement about servers to the cluster; empty without a super-cluster. */
+    String inCluster() {
+        return cluster == null ? "" : " in cluster " + Messages.quote(cluster);
+    }
+
+    /** Returns whether the cluster is not declared, which {@link ReferenceRules} or {@link StreamRules} reports. */
+    boolean isInUnknownCluster(ClusterModel backbone) {
+        return cluster != null && !backbone.clusterNames().contains(cluster);
     }
 
     List<String> serverNames() {

@@ -1,5 +1,6 @@
 package io.stretchc.compiler.check;
 
+import java.util.HashSet;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -36,39 +37,53 @@ final class PlacementRules implements Rule {
         if (topology.membersUnclear(topology.backbone())) {
             return;
         }
-        var byPlacement = new HashMap<@Nullable PlacementName, PlacementCandidates>();
-        byPlacement.put(null, PlacementCandidates.of(topology.backbone(), null));
+        var reliable = new HashSet<@Nullable PlacementName>();
+        reliable.add(null);
         Path.ROOT.child("placements").forEachItem(source.placements(), (placement, path) -> {
-            if (!topology.doubts().hasErrorWithin(path)) {
-                var candidates = PlacementCandidates.of(topology.backbone(), placement);
-                byPlacement.putIfAbsent(placement.name(), candidates);
+            var candidates = PlacementCandidates.of(topology.backbone(), placement);
+            if (!topology.doubts().hasErrorWithin(path) && !candidates.isInUnknownCluster(topology.backbone())) {
+                reliable.add(placement.name());
                 checkPlacement(placement, candidates, topology, path, diagnostics);
             }
         });
+        record Scope(@Nullable PlacementName placement, @Nullable String cluster) {}
+        var byScope = new HashMap<Scope, PlacementCandidates>();
+        var placed = new ArrayList<PlacedStream>();
         source.streamsByPath().forEach((path, stream) -> {
-            PlacementCandidates candidates = byPlacement.get(stream.placement());
-            if (candidates != null) {
-                checkStream(stream, candidates, source, path, diagnostics);
+            PlacementCandidates candidates = byScope.computeIfAbsent(
+                    new Scope(stream.placement(), PlacementCandidates.scopeOf(topology, stream)),
+                    scope -> PlacementCandidates.of(
+                            topology.backbone(),
+                            source.placement(scope.placement()).orElse(null),
+                            scope.cluster()));
+            if (reliable.contains(stream.placement()) && !candidates.isInUnknownCluster(topology.backbone())) {
+                if (candidates.cluster() == null || candidates.maxReplicas() >= stream.replicas()) {
+                    placed.add(new PlacedStream(stream, candidates));
+                }
+                checkStream(stream, candidates, topology, path, diagnostics);
             }
         });
         Path.ROOT
                 .child("sites")
                 .forEachItem(
                         source.sites(),
-                        (site, path) -> checkStreamQuorumAfterSiteLoss(source, byPlacement, site, path, diagnostics));
+                        (site, path) -> checkStreamQuorumAfterSiteLoss(source, placed, site, path, diagnostics));
     }
+
+    private record PlacedStream(StreamSpec stream, PlacementCandidates candidates) {}
 
     /** Reports the streams that may keep a replica but lose their quorum when this site is lost. */
     private static void checkStreamQuorumAfterSiteLoss(
             Topology source,
-            Map<@Nullable PlacementName, PlacementCandidates> byPlacement,
+            List<PlacedStream> streams,
             Site site,
             Path path,
             Diagnostics diagnostics) {
         var withoutQuorum = new ArrayList<String>();
-        for (StreamSpec stream : source.streams()) {
-            PlacementCandidates candidates = byPlacement.get(stream.placement());
-            if (candidates == null || candidates.hasDoubtfulServer()) {
+        for (PlacedStream placed : streams) {
+            StreamSpec stream = placed.stream();
+            PlacementCandidates candidates = placed.candidates();
+            if (candidates.hasDoubtfulServer()) {
                 continue;
             }
             int surviving = stream.replicas() - candidates.maxReplicasIn(site.name());
@@ -139,11 +154,16 @@ final class PlacementRules implements Rule {
                         Use a different tag for the placement, or a different unique prefix.""", tag, prefix);
             }
         });
-        if (candidates.matching().isEmpty()) {
-            diagnostics.add(Code.PL105, path.child("tags"), """
-                    No JetStream server matches placement `%s`, which requires %s.
+        if (candidates.matching().isEmpty() && placement.tags().isEmpty()) {
+            diagnostics.add(Code.PL105, path.child("cluster"), """
+                    No server matches placement `%s`: there is no JetStream server%s.
 
-                    Add these tags to servers, or correct the placement.""", placement.name(), placement.tags());
+                    Add JetStream servers, or name another cluster.""", placement.name(), candidates.inCluster());
+        } else if (candidates.matching().isEmpty()) {
+            diagnostics.add(Code.PL105, path.child("tags"), """
+                    No JetStream server%s matches placement `%s`, which requires %s.
+
+                    Add these tags to servers, or correct the placement.""", candidates.inCluster(), placement.name(), placement.tags());
         }
         boolean siteExists = topology.source().site(placement.preferredSite()).isPresent();
         if (placement.preferredSite() != null
@@ -164,7 +184,12 @@ final class PlacementRules implements Rule {
     }
 
     private static void checkStream(
-            StreamSpec stream, PlacementCandidates candidates, Topology source, Path path, Diagnostics diagnostics) {
+            StreamSpec stream,
+            PlacementCandidates candidates,
+            ResolvedTopology topology,
+            Path path,
+            Diagnostics diagnostics) {
+        Topology source = topology.source();
         Path replicasPath = path.child("replicas");
         int matching = candidates.matching().size();
         String ofPlacement = stream.placement() == null ? "" : " of placement " + Messages.quote(stream.placement());
@@ -181,13 +206,18 @@ final class PlacementRules implements Rule {
                         Stream `%s` cannot be placed: the cluster has no JetStream server that can host it.
 
                         Add JetStream servers.""", label);
+            } else if (isMatchedOnlyElsewhere(stream, topology)) {
+                diagnostics.add(Code.PL105, path.child("placement"), """
+                        Stream `%s` cannot be placed: no JetStream server%s matches placement `%s`.
+
+                        Add the tags to servers of that cluster, or name another cluster.""", label, candidates.inCluster(), stream.placement());
             }
             return;
         }
         Link link = placementLink(stream.placement(), source);
         if (matching < stream.replicas()) {
-            String shortage = describeShortage(stream, matching);
-            String remedy = stream.placement() == null ? "Add servers" : "Add the tags to more servers";
+            String shortage = describeShortage(stream, matching) + candidates.inCluster();
+            String remedy = source.placementTags(stream).isEmpty() ? "Add servers" : "Add the tags to more servers";
             diagnostics.add(
                     Code.PL103,
                     replicasPath,
@@ -217,12 +247,23 @@ final class PlacementRules implements Rule {
                     label,
                     stream.replicas(),
                     matching,
-                    ofPlacement,
+                    ofPlacement + candidates.inCluster(),
                     distinct,
                     candidates.uniquePrefix());
             return;
         }
-        checkSiteSpread(stream, candidates, source, path, link, diagnostics);
+        // A cluster in one site is meant to keep its streams there, and cannot spread them.
+        if (!StandbyCoverage.isLostWithItsCluster(candidates.matching().get(0), topology.backbone())) {
+            checkSiteSpread(stream, candidates, source, path, link, diagnostics);
+        }
+    }
+
+    /** If no server matches at all, the placement itself is reported. */
+    private static boolean isMatchedOnlyElsewhere(StreamSpec stream, ResolvedTopology topology) {
+        Placement placement = topology.source().placement(stream.placement()).orElse(null);
+        return !PlacementCandidates.of(topology.backbone(), placement)
+                .matching()
+                .isEmpty();
     }
 
     private static String describeShortage(StreamSpec stream, int matching) {

@@ -46,6 +46,7 @@ final class QuorumRules implements Rule {
         }
         checkSuperCluster(topology.backbone(), diagnostics);
         checkMetaCompaction(topology, diagnostics);
+        ClusterLossRules.checkStretchedClusters(topology.backbone(), diagnostics);
         List<SiteName> sites =
                 topology.source().sites().stream().map(Site::name).toList();
         for (int i = 0; i < sites.size(); i++) {
@@ -68,7 +69,9 @@ final class QuorumRules implements Rule {
                     all data is lost if that server is lost.
 
                     Use at least three JetStream servers.""", cluster.name(), only);
-        } else if (voters == 1 && cluster.gateway() == null) {
+        } else if (voters == 1
+                && (cluster.gateway() == null
+                        || (cluster.isSuperCluster() && cluster.externalGateways().isEmpty()))) {
             diagnostics.add(Code.QM105, path, """
                     %s can never elect a leader, so JetStream will not work: it has 1 peer, and a clustered server
                     expects at least two.
@@ -141,8 +144,9 @@ final class QuorumRules implements Rule {
         return ServerFact.EMPTY_VOTES_NEED_ALL_MEMBERS.isTrueFor(version)
                 && Objects.requireNonNullElse(declared, Technique.bestOn(version)) == Technique.STAND_INS
                 && topology.source().sites().stream()
-                        .anyMatch(site -> StandbyCoverage.forLossOf(topology.backbone(), site.name(), version)
-                                .needsQuorumRecovery());
+                        .map(site -> StandbyCoverage.forLossOf(topology.backbone(), site.name(), version))
+                        .anyMatch(coverage -> coverage.needsQuorumRecovery()
+                                && coverage.keptPeers().isEmpty());
     }
 
     private static void checkDeclaredTechnique(Topology source, Diagnostics diagnostics) {
@@ -181,6 +185,12 @@ final class QuorumRules implements Rule {
         Technique configured = Technique.of(topology.source().cluster().recovery());
         Technique declared = configured == null || !configured.worksOn(version) ? null : configured;
         boolean sufficient = declared == null ? coverage.isSufficient() : coverage.isSufficient(declared);
+        if (!coverage.keptPeers().isEmpty()) {
+            if (!sufficient) {
+                ClusterLossRules.reportSiteLoss(topology.backbone(), coverage, declared, path, diagnostics);
+            }
+            return;
+        }
         if (!sufficient) {
             String outcome = coverage.survivors() + "/" + coverage.members() + " peers left, quorum is " + needed;
             String byTechnique = declared == null ? "" : " with the technique \"" + declared.title() + "\"";
@@ -192,7 +202,9 @@ final class QuorumRules implements Rule {
 
                     Declare %s.""", site.name(), outcome, version, byTechnique, coverage.summary(), missing);
         }
+        boolean othersNeedArbiters = topology.backbone().isSuperCluster() && Technique.RESCUE.worksOn(version);
         if (coverage.arbiters() > 0
+                && !othersNeedArbiters
                 && !coverage.isSufficient(Technique.ARBITER)
                 && !coverage.isSufficient(Technique.NEW_SERVERS)
                 && !Technique.ARBITER.worksOn(version)) {

@@ -96,6 +96,30 @@ final class ReferenceRules implements Rule {
             }
         });
         checkStandIns(topology, diagnostics);
+        checkClusters(topology, diagnostics);
+    }
+
+    /** A cluster exists only through its regular servers, so neither a placement nor an arbiter can introduce one. */
+    private static void checkClusters(ResolvedTopology topology, Diagnostics diagnostics) {
+        ClusterModel backbone = topology.backbone();
+        if (topology.isMirrored() || topology.membersUnclear(backbone)) {
+            return;
+        }
+        List<String> names = backbone.clusterNames();
+        var clusters = new DeclaredNames("cluster", names, /* incomplete= */ false);
+        Path.ROOT.child("placements").forEachItem(topology.source().placements(), (placement, path) -> {
+            if (placement.cluster() != null) {
+                clusters.checkReference(placement.cluster(), names, path.child("cluster"), diagnostics);
+            }
+        });
+        for (ServerModel arbiter : backbone.standbys(Role.ARBITER)) {
+            if (!names.contains(arbiter.cluster()) && !arbiter.hasSchemaErrors()) {
+                diagnostics.add(Code.TP105, SuperClusterRules.pathOfCluster(arbiter, diagnostics), """
+                        Arbiter `%s` has no cluster to join: no server is in cluster `%s`.
+
+                        Set its `cluster` to one of %s.""", arbiter.name(), arbiter.cluster(), names);
+            }
+        }
     }
 
     /** Returns the index in {@link ResolvedTopology#clusters} of the cluster that contains this path. */
@@ -138,6 +162,12 @@ final class ReferenceRules implements Rule {
                         Move the stand-in to another site.""",
                         standIn.name(),
                         original.site());
+            } else if (original != null && StandbyCoverage.isLostWithItsCluster(original, topology.backbone())) {
+                diagnostics.add(Code.QM106, path, new Link(original.path(), "original server"), """
+                        No failover from site `%s` uses the stand-in for `%s`: all of cluster `%s` is in that site, and
+                        stand-ins would bring its streams back empty.
+
+                        Remove the stand-in.""", original.site(), standIn.name(), original.cluster());
             }
         }
     }

@@ -1,5 +1,7 @@
 package io.stretchc.compiler.check;
 
+import io.stretchc.language.topology.GatewaySpec;
+import io.stretchc.platform.text.Grouping;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.RouteAuthorization;
@@ -34,6 +36,11 @@ final class RouteSettingRules implements Rule {
             putSettings(site.standIns(), path.child("stand_ins"), backboneSettings);
         });
         checkCluster(topology.backbone(), source.cluster().routeCredentials(), backboneSettings, diagnostics);
+        GatewaySpec gateway = source.gateway();
+        if (gateway != null && gateway.credentials() != null) {
+            Path key = Path.ROOT.child("gateway").child("authorization").key();
+            backboneSettings.forEach((path, settings) -> checkDeclaredOnce("gateway", settings, path, key, diagnostics));
+        }
         for (int i = 0; i < source.leafClusters().size(); i++) {
             LeafCluster leaf = source.leafClusters().get(i);
             ClusterModel cluster = topology.leafClusters().get(i);
@@ -63,8 +70,8 @@ final class RouteSettingRules implements Rule {
 
                     Remove it, or add servers.""", cluster.name());
         } else {
-            declaredSettings.forEach((path, settings) -> checkDeclaredOnce(settings, path, key, diagnostics));
-            if (credentials.password() == null && !authenticatesByCertificate(cluster)) {
+            declaredSettings.forEach((path, settings) -> checkDeclaredOnce("cluster", settings, path, key, diagnostics));
+            if (credentials.password() == null && !authenticatesByCertificate(cluster, "cluster")) {
                 diagnostics.add(Code.TP109, key, """
                         The servers of cluster `%s` cannot connect to each other: the route user has no password, and certificates are not mapped to users.
 
@@ -73,23 +80,24 @@ final class RouteSettingRules implements Rule {
         }
     }
 
-    private static boolean authenticatesByCertificate(ClusterModel cluster) {
-        TlsBlock tls = cluster.tls().forKind("cluster");
+    /** Returns whether certificates name the user of the listener {@code cluster} or {@code gateway}. */
+    static boolean authenticatesByCertificate(ClusterModel cluster, String block) {
+        TlsBlock tls = cluster.tls().forKind(block);
         return tls != null
                 && (tls.checksKnownUrls()
                         || (tls.verifyAndMap()
                                 && cluster.all()
-                                        .allMatch(server ->
-                                                RouteAuthorization.hasUserWithoutPassword(server, "cluster"))));
+                                        .allMatch(server -> RouteAuthorization.hasUserWithoutPassword(server, block))));
     }
 
-    private static void checkDeclaredOnce(ServerSettings settings, Path path, Path key, Diagnostics diagnostics) {
-        if (settings.extra().block("cluster").get("authorization") != null) {
-            Path extra = path.child("extra").child("cluster").child("authorization");
+    private static void checkDeclaredOnce(
+            String block, ServerSettings settings, Path path, Path key, Diagnostics diagnostics) {
+        if (settings.extra().block(block).get("authorization") != null) {
+            Path extra = path.child("extra").child(block).child("authorization");
             diagnostics.add(Code.TP108, extra.key(), new Diagnostics.Link(key, "also set here"), """
-                    `cluster.authorization` in `extra` conflicts with `routes.authorization`.
+                    `%s.authorization` in `extra` conflicts with `%s.authorization`.
 
-                    Remove it from `extra`.""");
+                    Remove it from `extra`.""", block, block.equals("cluster") ? "routes" : block);
         }
     }
 
@@ -108,14 +116,20 @@ final class RouteSettingRules implements Rule {
 
     /** Reports a server whose route authorization differs from that of the others; it would never join the cluster. */
     private static void checkExtraAuthorization(ClusterModel cluster, Diagnostics diagnostics) {
-        if (authenticatesByCertificate(cluster)
-                || cluster.all().noneMatch(server -> RouteAuthorization.requiresUser(server, "cluster"))) {
+        if (!authenticatesByCertificate(cluster, "cluster")) {
+            Grouping.byKey(cluster.all().toList(), ServerModel::cluster)
+                    .forEach(servers -> checkExtraAuthorization(servers, diagnostics));
+        }
+    }
+
+    private static void checkExtraAuthorization(List<ServerModel> servers, Diagnostics diagnostics) {
+        if (servers.stream().noneMatch(server -> RouteAuthorization.requiresUser(server, "cluster"))) {
             return;
         }
-        Stream<Setting.Block> authorizations = cluster.all().flatMap(s -> Stream.ofNullable(RouteAuthorization.of(s)));
-        authorizations
+        servers.stream()
+                .flatMap(s -> Stream.ofNullable(RouteAuthorization.of(s)))
                 .findFirst()
-                .flatMap(first -> cluster.all()
+                .flatMap(first -> servers.stream()
                         .filter(s ->
                                 !first.equals(RouteAuthorization.of(s)) || RouteAuthorization.routesVariable(s) == null)
                         .findFirst())

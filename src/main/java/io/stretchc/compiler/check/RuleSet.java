@@ -22,6 +22,7 @@ public final class RuleSet {
     private static final List<Rule> RULES = List.of(
             new NameRules(),
             new ReferenceRules(),
+            new SuperClusterRules(),
             new FallbackRules(),
             new VersionRules(),
             new PortRules(),

@@ -1,5 +1,6 @@
 package io.stretchc.compiler.check;
 
+import java.util.Objects;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -21,6 +22,8 @@ import java.util.List;
  * @param arbiters the number of arbiters in other sites
  * @param standIns the servers of the lost site that have a stand-in in another site
  * @param lost the voters of the lost site
+ * @param keptPeers those of them whose whole cluster is lost, in a super-cluster. A failover neither removes them nor
+ *     starts stand-ins for them, so that their streams can return
  */
 public record StandbyCoverage(
         SiteName site,
@@ -28,19 +31,33 @@ public record StandbyCoverage(
         int members,
         int arbiters,
         List<ServerName> standIns,
-        List<ServerName> lost) {
+        List<ServerName> lost,
+        List<ServerName> keptPeers) {
     public static StandbyCoverage forLossOf(ClusterModel cluster, SiteName site, ServerVersion version) {
-        List<ServerName> lost = ServerModel.names(
-                cluster.voters().stream().filter(v -> site.equals(v.site())).toList());
+        List<ServerModel> voters =
+                cluster.voters().stream().filter(v -> site.equals(v.site())).toList();
+        List<ServerName> lost = ServerModel.names(voters);
+        List<ServerModel> kept =
+                voters.stream().filter(v -> isLostWithItsCluster(v, cluster)).toList();
         List<ServerModel> elsewhere = cluster.standbys().stream()
                 .filter(r -> r.votes() && !site.equals(r.site()))
+                .filter(r -> kept.stream().noneMatch(v -> v.cluster().equals(r.cluster())))
                 .toList();
         long arbiters = elsewhere.stream().filter(r -> r.role() == Role.ARBITER).count();
         List<ServerName> standIns = lost.stream()
                 .filter(n -> elsewhere.stream()
                         .anyMatch(r -> r.role() == Role.STAND_IN && r.name().equals(n)))
                 .toList();
-        return new StandbyCoverage(site, version, cluster.voters().size(), (int) arbiters, standIns, lost);
+        return new StandbyCoverage(
+                site, version, cluster.voters().size(), (int) arbiters, standIns, lost, ServerModel.names(kept));
+    }
+
+    /** Returns whether a server is in a cluster of a super-cluster whose voters are all in the server's site. */
+    public static boolean isLostWithItsCluster(ServerModel server, ClusterModel backbone) {
+        return backbone.isSuperCluster()
+                && backbone.serversOfCluster(server.cluster()).stream()
+                        .filter(ServerModel::votes)
+                        .allMatch(other -> Objects.equals(other.site(), server.site()));
     }
 
     /** Returns the number of voters after the loss. */
@@ -55,6 +72,10 @@ public record StandbyCoverage(
 
     /** Returns how many standby servers a technique needs to restore the quorum. */
     public int serversNeeded(Technique technique) {
+        if (technique == Technique.RESCUE && !keptPeers.isEmpty()) {
+            // A rescue lasts for minutes. Arbiters then supply the votes that the kept peers lack.
+            return Technique.ARBITER.serversNeeded(version, survivors() + keptPeers.size(), survivors());
+        }
         return technique.serversNeeded(version, members, survivors());
     }
 
@@ -69,8 +90,8 @@ public record StandbyCoverage(
         int needed = serversNeeded(technique);
         return switch (technique) {
             case ARBITER, NEW_SERVERS -> arbiters >= needed;
-            case STAND_INS -> standIns.size() >= needed;
-            case RESCUE -> survivors() > 0;
+            case STAND_INS -> keptPeers.isEmpty() && standIns.size() >= needed;
+            case RESCUE -> survivors() > 0 && arbiters >= needed;
         };
     }
 

@@ -114,7 +114,11 @@ final class StorageRules implements Rule {
             if (maxBytes == 0 || !stream.config().storage().equals("file")) {
                 continue;
             }
-            List<StoreCapacity.Shortage> shortages = findCandidates(topology.source(), stream, survivors)
+            String cluster = PlacementCandidates.scopeOf(topology, stream);
+            List<ServerModel> inCluster = survivors.stream()
+                    .filter(server -> cluster == null || server.cluster().equals(cluster))
+                    .toList();
+            List<StoreCapacity.Shortage> shortages = findCandidates(topology.source(), stream, inCluster)
                     .map(w -> capacity.reserveReplicas(w, stream.replicas(), maxBytes, List.of()))
                     .orElse(List.of());
             if (!shortages.isEmpty()) {

@@ -1,5 +1,6 @@
 package io.stretchc.compiler.check;
 
+import io.stretchc.platform.text.Grouping;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -21,23 +22,22 @@ final class TlsRules implements Rule {
     public void check(ResolvedTopology topology, Diagnostics diagnostics) {
         Topology source = topology.source();
         Path tls = Path.ROOT.child("tls");
-        if (source.sites().size() > 1 && source.tls().forKind("cluster") == null) {
+        ClusterModel backbone = topology.backbone();
+        long routedSites = countSitesWithRoutesBetweenThem(topology);
+        if (routedSites > 1 && source.tls().forKind("cluster") == null) {
             Path path = source.tls().blocks().isEmpty() ? Path.ROOT.child("sites") : tls.child("cluster");
             diagnostics.add(Code.NW201, path, """
                     Routes between the %s sites are not encrypted.
 
-                    Add `tls.cluster`, and install a certificate on every server.""", source.sites().size());
+                    Add `tls.cluster`, and install a certificate on every server.""", routedSites);
         }
-        if (source.gateway() != null && source.tls().forKind("gateway") == null) {
-            int others = source.gateway().clusters().size();
-            String subject = others == 1
-                    ? "The gateway to the other cluster is"
-                    : "Gateways to " + others + " other clusters are";
-            diagnostics.add(Code.NW201, Path.ROOT.child("gateway"), """
+        if (backbone.gateway() != null && source.tls().forKind("gateway") == null) {
+            diagnostics.add(Code.NW201, SuperClusterRules.pathOfGateways(diagnostics), """
                     %s not encrypted.
 
-                    Add `tls.gateway`.""", subject);
+                    Add `tls.gateway`.""", describeGateways(backbone));
         }
+        checkGatewaysAreAdvertised(backbone, diagnostics);
         topology.clusters().forEach(c -> checkMonitoring(c, source.lifecycle(), diagnostics));
         topology.clusters().forEach(c -> checkRoutesAreAdvertised(c, diagnostics));
         for (ClusterModel leaf : topology.leafClusters()) {
@@ -46,6 +46,53 @@ final class TlsRules implements Rule {
                     .forEachItem(
                             leaf.remotes(), (remote, path) -> checkLeafRemote(leaf, remote, source, path, diagnostics));
         }
+    }
+
+    /** In a super-cluster, routes leave a site only within a cluster that has several. */
+    private static long countSitesWithRoutesBetweenThem(ResolvedTopology topology) {
+        if (!topology.backbone().isSuperCluster()) {
+            return topology.source().sites().size();
+        }
+        return Grouping.byKey(topology.backbone().all().toList(), ServerModel::cluster).stream()
+                .map(servers ->
+                        servers.stream().map(ServerModel::site).distinct().toList())
+                .filter(sites -> sites.size() > 1)
+                .flatMap(List::stream)
+                .distinct()
+                .count();
+    }
+
+    private static String describeGateways(ClusterModel backbone) {
+        int others = backbone.externalGateways().size();
+        if (backbone.isSuperCluster()) {
+            return "Gateways between the " + (backbone.clusterNames().size() + others) + " clusters are";
+        }
+        return others == 1 ? "The gateway to the other cluster is" : "Gateways to " + others + " other clusters are";
+    }
+
+    /** Gateways discover each other as routes do. With TLS on the routes too, that finding has the same remedy. */
+    private static void checkGatewaysAreAdvertised(ClusterModel backbone, Diagnostics diagnostics) {
+        List<ServerName> names = findAnnouncedByAddress(backbone, "gateway");
+        if (backbone.isSuperCluster()
+                && backbone.tls().forKind("gateway") != null
+                && backbone.tls().forKind("cluster") == null
+                && !names.isEmpty()) {
+            diagnostics.add(Code.NW204, Path.ROOT.child("tls").child("gateway"), """
+                    Gateway TLS handshakes can fail repeatedly unless the certificates include IP addresses: without
+                    `advertise`, other clusters also connect to %s by IP address.
+
+                    Set `advertise: true` in `defaults`.""", names);
+        }
+    }
+
+    private static List<ServerName> findAnnouncedByAddress(ClusterModel cluster, String block) {
+        return cluster.all()
+                .filter(s ->
+                        !s.hasSchemaErrors() && !IP_ADDRESS.matcher(s.host()).matches())
+                .filter(s -> !s.advertise() && s.extra().block(block).get("advertise") == null)
+                .map(ServerModel::name)
+                .distinct()
+                .toList();
     }
 
     /** Reports exposed monitoring pages, if TLS for clients shows that the network is not trusted. */
@@ -80,14 +127,8 @@ final class TlsRules implements Rule {
         if (cluster.tls().forKind("cluster") == null || !cluster.hasRoutePort()) {
             return;
         }
-        List<ServerModel> announcedByAddress = cluster.all()
-                .filter(s ->
-                        !s.hasSchemaErrors() && !IP_ADDRESS.matcher(s.host()).matches())
-                .filter(s -> !s.advertise() && s.extra().block("cluster").get("advertise") == null)
-                .toList();
-        if (!announcedByAddress.isEmpty()) {
-            List<ServerName> names =
-                    ServerModel.names(announcedByAddress).stream().distinct().toList();
+        List<ServerName> names = findAnnouncedByAddress(cluster, "cluster");
+        if (!names.isEmpty()) {
             diagnostics.add(Code.NW204, cluster.settingsPath().child("tls").child("cluster"), """
                     Route TLS handshakes will fail repeatedly unless the certificates include IP addresses: without
                     `advertise`, peers connect to %s by IP address.

@@ -1,5 +1,6 @@
 package io.stretchc.render.survival;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.stretchc.change.survival.GroupOutcome;
@@ -46,7 +47,13 @@ public final class JsonSurvival {
             @JsonProperty("streams") Map<String, Integer> streams,
             @JsonProperty("consumers") Map<String, Integer> consumers,
             @JsonProperty("harmed") List<AffectedGroupJson> affectedGroups,
-            @JsonProperty("recovery") Optional<SurvivalTable.Recovery> recovery) {}
+            @JsonProperty("recovery") Optional<SurvivalTable.Recovery> recovery,
+            @JsonProperty("offline") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable OfflineJson offline) {}
+
+    /** The clusters of a super-cluster that are lost as a whole, and their streams, which also count as lost. */
+    record OfflineJson(
+            @JsonProperty("clusters") List<String> clusters,
+            @JsonProperty("streams") List<String> streams) {}
 
     record LostServersJson(
             @JsonProperty("sites") List<SiteName> sites,
@@ -123,7 +130,17 @@ public final class JsonSurvival {
                 countByOutcome(effect, RaftGroup.Kind.STREAM),
                 countByOutcome(effect, RaftGroup.Kind.CONSUMER),
                 affectedGroups,
-                Optional.ofNullable(row.recovery()));
+                Optional.ofNullable(row.recovery()),
+                toOffline(row));
+    }
+
+    private static @Nullable OfflineJson toOffline(SurvivalTable.Row row) {
+        List<String> streams = row.offline(RaftGroup.Kind.STREAM).stream()
+                .map(SurvivalDescriptions::nameOf)
+                .toList();
+        return row.lostClusters().names().isEmpty()
+                ? null
+                : new OfflineJson(row.lostClusters().names(), streams);
     }
 
     private static Map<String, Integer> countByOutcome(SurvivalAnalysis.Effect effect, RaftGroup.Kind kind) {

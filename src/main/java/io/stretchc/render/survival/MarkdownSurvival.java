@@ -21,7 +21,7 @@ public final class MarkdownSurvival {
 
     private static String render(SurvivalTable table, String heading) {
         var text = new TextLines();
-        text.addLine("%s Fault tolerance of cluster %s", heading, Markdown.escapeName(table.cluster()))
+        text.addLine("%s Fault tolerance of %s %s", heading, table.memberClusters().isEmpty() ? "cluster" : "super-cluster", Markdown.escapeName(table.cluster()))
                 .add("\n");
         text.addLine("%s.", Markdown.escapeName(SurvivalDescriptions.describeInput(table)));
         SurvivalDescriptions.findCaveat(table)
@@ -31,6 +31,8 @@ public final class MarkdownSurvival {
                 .toList();
         text.add(Markdown.table(SurvivalDescriptions.lossHeader(table), losses));
 
+        SurvivalDescriptions.explainOffline(table)
+                .ifPresent(note -> text.add("\n" + Markdown.escapeSentence(note) + "\n"));
         SurvivalDescriptions.describeObstacles(table)
                 .forEach(obstacle -> text.add("\n" + Markdown.escapeSentence(obstacle) + "\n"));
 

@@ -1,5 +1,8 @@
 package io.stretchc.render.survival;
 
+import java.util.Comparator;
+import io.stretchc.language.topology.ServerName;
+import java.util.Set;
 import io.stretchc.change.diff.TopologyDiff;
 import io.stretchc.change.survival.GroupOutcome;
 import io.stretchc.change.survival.LossCase;
@@ -68,7 +71,7 @@ public record SurvivalChange(Failure failure, String aspect, String before, Stri
                     new Failure(SurvivalDescriptions.describeLoss(row.effect().loss()), Scope.SINGLE);
             effects.put(new Key(failure, "meta group"), SurvivalDescriptions.describeMetaGroup(row.effect(), table));
             effects.put(
-                    new Key(failure, "streams"), describeStreams(row.effect().loss(), table));
+                    new Key(failure, "streams"), describeStreams(row, table));
             effects.put(new Key(failure, "recovery"), describeRecovery(row.recovery()));
         }
         for (String cluster : table.metaGroupSharedWith()) {
@@ -92,20 +95,21 @@ public record SurvivalChange(Failure failure, String aspect, String before, Stri
     }
 
     /** Names the streams that the loss harms, because counts do not show which stream has which outcome. */
-    private static String describeStreams(LossCase loss, SurvivalTable table) {
-        var streamsByOutcome = new TreeMap<GroupOutcome, SortedSet<String>>();
+    private static String describeStreams(SurvivalTable.Row row, SurvivalTable table) {
+        Set<ServerName> lost = row.effect().loss().servers();
+        var streamsByOutcome = new LinkedHashMap<String, SortedSet<String>>();
         table.breakingPoints().stream()
                 .flatMap(point -> point.groups().stream())
-                .filter(group -> group.kind() == RaftGroup.Kind.STREAM)
+                .filter(group -> group.kind() == RaftGroup.Kind.STREAM && group.outcome(lost) != GroupOutcome.SURVIVES)
+                .sorted(Comparator.comparing(group -> group.outcome(lost)))
                 .forEach(group -> streamsByOutcome
-                        .computeIfAbsent(group.outcome(loss.servers()), outcome -> new TreeSet<>())
+                        .computeIfAbsent(SurvivalDescriptions.titleOfOutcome(group, row), outcome -> new TreeSet<>())
                         .add(Messages.sanitize(StreamPath.of(group.account(), group.name()))));
-        streamsByOutcome.remove(GroupOutcome.SURVIVES);
         if (streamsByOutcome.isEmpty()) {
             return "all available";
         }
         return streamsByOutcome.entrySet().stream()
-                .map(entry -> entry.getKey().title() + ": "
+                .map(entry -> entry.getKey() + ": "
                         + Messages.joinAbbreviated(entry.getValue(), MAX_NAMED_STREAMS, MAX_NAMED_STREAMS))
                 .collect(Collectors.joining("; "));
     }

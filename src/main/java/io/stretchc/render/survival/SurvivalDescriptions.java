@@ -27,12 +27,16 @@ final class SurvivalDescriptions {
     static final List<String> GROUP_HEADER = List.of("Raft group", "Peers", "Loses quorum on the loss of");
 
     private static final int MAX_NAMES = 6;
+    private static final String OFFLINE = "offline";
 
     private SurvivalDescriptions() {}
 
     /** Describes what the table was computed from: the size of the cluster, and whether it was observed or declared. */
     static String describeInput(SurvivalTable table) {
-        String size = Messages.formatCount(table.servers(), "server") + " in "
+        String clusters = table.memberClusters().isEmpty()
+                ? ""
+                : Messages.formatCount(table.memberClusters().size(), "cluster") + " and ";
+        String size = Messages.formatCount(table.servers(), "server") + " in " + clusters
                 + Messages.formatCount(table.sites(), "site") + ", " + Messages.formatCount(table.streams(), "stream");
         String origin = table.observed()
                 ? " and " + Messages.formatCount(table.consumers(), "durable consumer") + " (observed placement)"
@@ -91,9 +95,9 @@ final class SurvivalDescriptions {
     private static List<String> effectCells(SurvivalTable.Row row, SurvivalTable table) {
         var cells = new ArrayList<String>();
         cells.add(describeMetaGroup(row.effect(), table));
-        cells.add(describeImpact(row.effect(), RaftGroup.Kind.STREAM, table.streams()));
+        cells.add(describeImpact(row, RaftGroup.Kind.STREAM, table.streams()));
         if (table.consumers() > 0) {
-            cells.add(describeImpact(row.effect(), RaftGroup.Kind.CONSUMER, table.consumers()));
+            cells.add(describeImpact(row, RaftGroup.Kind.CONSUMER, table.consumers()));
         }
         cells.add(describeRecovery(row.recovery()));
         return cells;
@@ -150,16 +154,45 @@ final class SurvivalDescriptions {
     }
 
     /** Describes how many streams or consumers have each outcome, of the {@code total} that the cluster has. */
-    static String describeImpact(SurvivalAnalysis.Effect effect, RaftGroup.Kind kind, int total) {
+    static String describeImpact(SurvivalTable.Row row, RaftGroup.Kind kind, int total) {
+        SurvivalAnalysis.Effect effect = row.effect();
         if (total == 0) {
             return "none";
         }
         if (effect.count(kind, GroupOutcome.SURVIVES) == total) {
             return "all available";
         }
-        return effect.harm().getOrDefault(kind, Collections.emptyMap()).entrySet().stream()
-                .map(entry -> describeCount(entry.getKey(), entry.getValue()))
-                .collect(Collectors.joining(", "));
+        int offline = row.offline(kind).size();
+        var parts = new ArrayList<String>();
+        for (GroupOutcome outcome : GroupOutcome.values()) {
+            int count = effect.count(kind, outcome);
+            if (outcome == GroupOutcome.LOST && offline > 0) {
+                parts.add(offline + " " + OFFLINE);
+                count -= offline;
+            }
+            if (count > 0) {
+                parts.add(describeCount(outcome, count));
+            }
+        }
+        return String.join(", ", parts);
+    }
+
+    /** Returns the outcome of a loss for one group, in one or two words. */
+    static String titleOfOutcome(RaftGroup group, SurvivalTable.Row row) {
+        return row.lostClusters().takesOffline(group)
+                ? OFFLINE
+                : group.outcome(row.effect().loss().servers()).title();
+    }
+
+    /** Explains the offline streams of the table; empty if it has none. */
+    static Optional<String> explainOffline(SurvivalTable table) {
+        if (table.losses().stream()
+                .allMatch(row -> row.offline(RaftGroup.Kind.STREAM).isEmpty())) {
+            return Optional.empty();
+        }
+        return Optional.of(Messages.joinLines("""
+                An offline stream has all its replicas in a lost cluster. It resumes with its messages when that cluster
+                returns with its disks. Until then, only a mirror in another cluster can replace it."""));
     }
 
     private static String describeCount(GroupOutcome outcome, int count) {
@@ -188,13 +221,14 @@ final class SurvivalDescriptions {
     }
 
     /** Describes the outcome of a loss for one group, and how many of its replicas remain. */
-    static String describeOutcome(RaftGroup group, LossCase loss) {
+    static String describeOutcome(RaftGroup group, SurvivalTable.Row row) {
+        LossCase loss = row.effect().loss();
         int worst = group.survivorsAtWorst(loss.servers());
         int best = group.survivorsAtBest(loss.servers());
         String remaining = worst == best
                 ? worst + "/" + group.size() + " up"
                 : worst + " to " + best + " of " + group.size() + " up, depending on placement";
-        return group.outcome(loss.servers()).title() + ", " + remaining;
+        return titleOfOutcome(group, row) + ", " + remaining;
     }
 
     static String nameOf(RaftGroup group) {

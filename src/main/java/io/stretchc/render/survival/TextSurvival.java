@@ -32,11 +32,13 @@ public final class TextSurvival {
 
     private static String renderLosses(SurvivalTable table, Screen screen) {
         var text = new TextLines();
-        text.addLine("Cluster %s: %s.", Messages.sanitize(table.cluster()), SurvivalDescriptions.describeInput(table))
+        text.addLine("%s %s: %s.", table.memberClusters().isEmpty() ? "Cluster" : "Super-cluster", Messages.sanitize(table.cluster()), SurvivalDescriptions.describeInput(table))
                 .add("\n");
         SurvivalDescriptions.findCaveat(table)
                 .ifPresent(caveat -> text.add(screen.wrapParagraph("", "", caveat) + "\n"));
         text.add(renderTable(SurvivalDescriptions.lossHeader(table), SurvivalDescriptions.lossRows(table), screen));
+        SurvivalDescriptions.explainOffline(table)
+                .ifPresent(note -> text.add("\n" + screen.wrapParagraph("", "", note)));
         SurvivalDescriptions.describeObstacles(table)
                 .forEach(obstacle -> text.add("\n" + screen.wrapParagraph("", "", obstacle)));
         return text.toString();
@@ -74,7 +76,7 @@ public final class TextSurvival {
         for (RaftGroup group : affected.stream().limit(MAX_AFFECTED_GROUPS).toList()) {
             table.addRow(
                     Messages.sanitize(SurvivalDescriptions.nameOf(group)),
-                    SurvivalDescriptions.describeOutcome(group, loss));
+                    SurvivalDescriptions.describeOutcome(group, row));
         }
         text.add(table.render("  "));
         text.addOmittedCount("  ", affected.size() - MAX_AFFECTED_GROUPS);

@@ -1,5 +1,7 @@
 package io.stretchc.render.topology;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
@@ -34,15 +36,48 @@ final class GraphLabels {
      */
     record StandbyLabel(String role, String servers) {}
 
+    /**
+     * The servers of a site that are drawn in one box.
+     *
+     * @param cluster in a super-cluster, the one cluster whose servers these are; otherwise null
+     */
+    record SitePart(Site site, @Nullable String cluster) {
+        static SitePart whole(Site site) {
+            return new SitePart(site, null);
+        }
+
+        boolean contains(ServerModel server) {
+            return site.name().equals(server.site()) && (cluster == null || cluster.equals(server.cluster()));
+        }
+    }
+
+    /** Returns the sites; in a super-cluster, the part of each site that each cluster has, ordered by cluster. */
+    static List<SitePart> siteParts(ResolvedTopology topology) {
+        ClusterModel backbone = topology.backbone();
+        List<Site> sites = topology.source().sites();
+        if (!backbone.isSuperCluster()) {
+            return sites.stream().map(SitePart::whole).toList();
+        }
+        return backbone.clusterNames().stream()
+                .flatMap(cluster -> sites.stream().map(site -> new SitePart(site, cluster)))
+                .filter(part -> backbone.all().anyMatch(part::contains))
+                .toList();
+    }
+
+    static String backboneLabel(ClusterModel backbone) {
+        return backbone.isSuperCluster() ? "super-cluster " + backbone.name() : backbone.name();
+    }
+
     static String siteLabel(Site site) {
         String dataCentre = site.dc() == null ? "" : " · dc:" + site.dc();
         String region = site.region() == null ? "" : " · region:" + site.region();
         return site.name() + dataCentre + region;
     }
 
-    static List<ServerModel> serversIn(ResolvedTopology topology, Site site) {
+    static List<ServerModel> serversIn(ResolvedTopology topology, SitePart part) {
         return topology.siteClusters().stream()
-                .flatMap(cluster -> cluster.serversIn(site.name()).stream())
+                .flatMap(cluster -> cluster.servers().stream())
+                .filter(part::contains)
                 .toList();
     }
 
@@ -64,12 +99,12 @@ final class GraphLabels {
         return Optional.of("not mirrored: " + listStreams(topology.source(), stream -> !stream.isMirrored()));
     }
 
-    static List<StandbyLabel> standbyLabels(ResolvedTopology topology, Site site) {
+    static List<StandbyLabel> standbyLabels(ResolvedTopology topology, SitePart part) {
         var labels = new ArrayList<StandbyLabel>();
         for (Role role : Role.values()) {
             List<String> names = topology.siteClusters().stream()
                     .flatMap(cluster -> cluster.standbys(role).stream())
-                    .filter(server -> site.name().equals(server.site()))
+                    .filter(part::contains)
                     .map(server -> server.name().text())
                     .toList();
             if (!names.isEmpty()) {
@@ -90,12 +125,18 @@ final class GraphLabels {
 
     /** Returns whether the server can hold replicas of streams with this placement. */
     static boolean canHost(ServerModel server, Placement placement) {
-        return server.votes() && Tag.matches(server.tags(), placement.tags());
+        return server.votes()
+                && Tag.matches(server.tags(), placement.tags())
+                && (placement.cluster() == null || placement.cluster().equals(server.cluster()));
     }
 
     static String placementLabel(ResolvedTopology topology, Placement placement) {
         String leaders = placement.preferredSite() == null ? "" : ", leaders in " + placement.preferredSite();
-        return placement.name() + " (" + String.join(", ", placement.tags()) + "): "
+        String conditions = Stream.concat(
+                        Stream.ofNullable(placement.cluster()).map(cluster -> "cluster " + cluster),
+                        placement.tags().stream())
+                .collect(Collectors.joining(", "));
+        return placement.name() + " (" + conditions + "): "
                 + listStreams(topology, placement.name()) + leaders;
     }
 

@@ -21,10 +21,12 @@ public final class MermaidGraph {
 
     private final ResolvedTopology topology;
     private final List<ServerModel> servers;
+    private final List<GraphLabels.SitePart> parts;
     private final TextLines text = new TextLines();
 
     private MermaidGraph(ResolvedTopology topology) {
         this.topology = topology;
+        this.parts = GraphLabels.siteParts(topology);
         this.servers = topology.siteClusters().stream()
                 .flatMap(cluster -> cluster.servers().stream())
                 .toList();
@@ -41,12 +43,28 @@ public final class MermaidGraph {
     }
 
     private void drawCluster() {
-        text.addLine("  subgraph cluster[%s]", quote(topology.backbone().name()));
-        List<Site> sites = topology.source().sites();
-        for (int i = 0; i < sites.size(); i++) {
-            drawSite(sites.get(i), i);
+        ClusterModel backbone = topology.backbone();
+        text.addLine("  subgraph cluster[%s]", quote(GraphLabels.backboneLabel(backbone)));
+        if (backbone.isSuperCluster()) {
+            drawMemberClusters(backbone.clusterNames());
+        } else {
+            parts.forEach(this::drawSite);
         }
         text.addLine("  end");
+    }
+
+    private void drawMemberClusters(List<String> clusters) {
+        for (int i = 0; i < clusters.size(); i++) {
+            String cluster = clusters.get(i);
+            text.addLine("   subgraph member%s[%s]", i, quote("cluster " + cluster));
+            parts.stream().filter(part -> cluster.equals(part.cluster())).forEach(this::drawSite);
+            text.addLine("   end");
+        }
+        for (int i = 0; i < clusters.size(); i++) {
+            for (int other = i + 1; other < clusters.size(); other++) {
+                text.addLine("   member%s <-->|gateway| member%s", i, other);
+            }
+        }
     }
 
     private void drawMirroredClusters(MirroredTopology mirrored) {
@@ -54,7 +72,7 @@ public final class MermaidGraph {
         for (int i = 0; i < sites.size(); i++) {
             text.addLine(
                     "  subgraph cluster%s[%s]", i, quote(GraphLabels.mirroredClusterLabel(mirrored, sites.get(i))));
-            drawSite(sites.get(i), i);
+            drawSite(parts.get(i));
             text.addLine("  end");
         }
     }
@@ -77,13 +95,15 @@ public final class MermaidGraph {
                 + topology.source().sites().stream().map(Site::name).toList().indexOf(site);
     }
 
-    private void drawSite(Site site, int index) {
+    private void drawSite(GraphLabels.SitePart part) {
+        Site site = part.site();
+        int index = parts.indexOf(part);
         text.addLine("    subgraph site%s[%s]", index, quote(GraphLabels.siteLabel(site)));
-        for (ServerModel server : GraphLabels.serversIn(topology, site)) {
+        for (ServerModel server : GraphLabels.serversIn(topology, part)) {
             String tags = String.join("\n", GraphLabels.distinguishingTags(topology, site, server));
             drawNode("      ", nodeId(server), server.name() + (tags.isEmpty() ? "" : "\n" + tags));
         }
-        String standbys = GraphLabels.standbyLabels(topology, site).stream()
+        String standbys = GraphLabels.standbyLabels(topology, part).stream()
                 .map(label -> label.role() + " " + label.servers())
                 .collect(Collectors.joining("\n"));
         if (!standbys.isEmpty()) {
@@ -108,9 +128,8 @@ public final class MermaidGraph {
     /** Returns the servers that match the placement. A site stands for its servers if all of them match. */
     private List<String> findHostNodeIds(Placement placement) {
         var nodeIds = new ArrayList<String>();
-        List<Site> sites = topology.source().sites();
-        for (int i = 0; i < sites.size(); i++) {
-            List<ServerModel> inSite = GraphLabels.serversIn(topology, sites.get(i));
+        for (int i = 0; i < parts.size(); i++) {
+            List<ServerModel> inSite = GraphLabels.serversIn(topology, parts.get(i));
             List<String> matching = inSite.stream()
                     .filter(server -> GraphLabels.canHost(server, placement))
                     .map(this::nodeId)

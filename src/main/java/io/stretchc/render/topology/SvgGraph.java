@@ -1,5 +1,7 @@
 package io.stretchc.render.topology;
 
+import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.platform.text.Grouping;
 import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -54,7 +56,7 @@ public final class SvgGraph {
     private SvgGraph(ResolvedTopology topology) {
         this.topology = topology;
         this.columns =
-                Math.max(2, Math.min(MAX_COLUMNS, topology.source().sites().size()));
+                Math.max(2, Math.min(MAX_COLUMNS, GraphLabels.siteParts(topology).size()));
         this.width = columns * (COLUMN_WIDTH + GAP) + 3 * GAP;
     }
 
@@ -97,7 +99,7 @@ public final class SvgGraph {
                     top + LINE_HEIGHT + 2,
                     GraphLabels.mirroredClusterLabel(mirrored, sites.get(i)),
                     MAX_LABEL_LENGTH);
-            nextY = Math.max(nextY, drawSite(sites.get(i), columnX(i), top + 2 * LINE_HEIGHT) + FRAME_MARGIN);
+            nextY = Math.max(nextY, drawSite(GraphLabels.SitePart.whole(sites.get(i)), columnX(i), top + 2 * LINE_HEIGHT) + FRAME_MARGIN);
         }
         for (int i = 0; i < sites.size(); i++) {
             body.insert(
@@ -155,25 +157,54 @@ public final class SvgGraph {
     private void drawCluster() {
         int top = nextY;
         int frameOffset = body.length();
-        drawText("name", 2 * GAP, nextY + LINE_HEIGHT + 2, topology.backbone().name(), MAX_LABEL_LENGTH);
+        ClusterModel backbone = topology.backbone();
+        drawText("name", 2 * GAP, nextY + LINE_HEIGHT + 2, GraphLabels.backboneLabel(backbone), MAX_LABEL_LENGTH);
         nextY += 2 * LINE_HEIGHT;
-        List<Site> sites = topology.source().sites();
-        for (int rowStart = 0; rowStart < sites.size(); rowStart += columns) {
-            int bottom = nextY;
-            for (int i = rowStart; i < Math.min(sites.size(), rowStart + columns); i++) {
-                bottom = Math.max(bottom, drawSite(sites.get(i), columnX(i - rowStart), nextY));
-            }
-            nextY = bottom + GAP;
+        List<GraphLabels.SitePart> parts = GraphLabels.siteParts(topology);
+        for (int rowStart = 0; rowStart < parts.size(); rowStart += columns) {
+            List<GraphLabels.SitePart> row = parts.subList(rowStart, Math.min(parts.size(), rowStart + columns));
+            nextY = (backbone.isSuperCluster() ? drawMemberClusters(row) : drawSites(row, nextY)) + GAP;
+        }
+        if (backbone.isSuperCluster()) {
+            drawCaption("gateways between " + String.join(", ", backbone.clusterNames()));
+            nextY += GAP;
         }
         body.insert(frameOffset, rectangle("cluster", GAP, top, width - 2 * GAP, nextY - top));
     }
 
+    /** Draws a row of sites, and returns its bottom edge. */
+    private int drawSites(List<GraphLabels.SitePart> row, int top) {
+        int bottom = top;
+        for (int column = 0; column < row.size(); column++) {
+            bottom = Math.max(bottom, drawSite(row.get(column), columnX(column), top));
+        }
+        return bottom;
+    }
+
+    /** Draws a row of sites with a frame around those of each cluster, and below it a line for the gateways. */
+    private int drawMemberClusters(List<GraphLabels.SitePart> row) {
+        int frameOffset = body.length();
+        int bottom = drawSites(row, nextY + LINE_HEIGHT + 8) + FRAME_MARGIN;
+        int column = 0;
+        for (List<GraphLabels.SitePart> parts : Grouping.byKey(row, part -> String.valueOf(part.cluster()))) {
+            int x = columnX(column);
+            int frameWidth = parts.size() * (COLUMN_WIDTH + GAP) - GAP + 2 * FRAME_MARGIN;
+            body.insert(frameOffset, rectangle("", x - FRAME_MARGIN, nextY, frameWidth, bottom - nextY));
+            drawText("name", x + 2, nextY + LINE_HEIGHT, "cluster " + parts.get(0).cluster(), MAX_LABEL_LENGTH);
+            drawVerticalLine(x + COLUMN_WIDTH / 2, bottom, bottom + GAP);
+            column += parts.size();
+        }
+        drawLine(2 * GAP, bottom + GAP, width - 2 * GAP, bottom + GAP);
+        return bottom + GAP;
+    }
+
     /** Draws a site with its servers, and returns its bottom edge. */
-    private int drawSite(Site site, int x, int top) {
+    private int drawSite(GraphLabels.SitePart part, int x, int top) {
+        Site site = part.site();
         int frameOffset = body.length();
         drawText("name", x + 10, top + LINE_HEIGHT + 2, GraphLabels.siteLabel(site), MAX_LABEL_LENGTH);
         int y = top + LINE_HEIGHT + 12;
-        for (ServerModel server : GraphLabels.serversIn(topology, site)) {
+        for (ServerModel server : GraphLabels.serversIn(topology, part)) {
             String placements = topology.source().placements().stream()
                     .filter(placement -> GraphLabels.canHost(server, placement))
                     .map(placement -> placement.name().text())
@@ -186,7 +217,7 @@ public final class SvgGraph {
                     server.name().text(),
                     List.of(tags, placements.isEmpty() ? "" : "placements: " + placements));
         }
-        for (GraphLabels.StandbyLabel standby : GraphLabels.standbyLabels(topology, site)) {
+        for (GraphLabels.StandbyLabel standby : GraphLabels.standbyLabels(topology, part)) {
             y = drawServerBox("ready", x, y, "", List.of("standby: " + standby.role(), standby.servers()));
         }
         int bottom = y + 2;

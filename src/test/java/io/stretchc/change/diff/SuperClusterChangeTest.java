@@ -1,42 +1,48 @@
 package io.stretchc.change.diff;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.stretchc.language.topology.ServerVersion;
+import java.util.Set;
+import io.stretchc.compiler.compile.SettingChange;
+import io.stretchc.language.diag.Severity;
+import io.stretchc.change.survival.SimulatedLoss;
+import io.stretchc.language.topology.SiteName;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.stretchc.Topologies;
 import io.stretchc.change.baseline.ChangePlanner;
 import io.stretchc.change.baseline.ChangeScope;
-import io.stretchc.change.baseline.PreviousConfiguration;
-import io.stretchc.change.baseline.TopologyRevisions;
-import io.stretchc.change.diff.ServerChange.Effect;
-import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.ClusterFixture;
-import io.stretchc.compiler.compile.SettingChanges;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import java.util.stream.Collectors;
+import io.stretchc.importer.ComparableSettings;
 import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.conf.ConfNormalizer;
-import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.importer.ComparableSettings;
 import io.stretchc.language.topology.GatewaySpec;
-import io.stretchc.language.topology.ServerName;
-import io.stretchc.recovery.plan.LostSite;
-import io.stretchc.recovery.plan.PlanInput;
-import io.stretchc.recovery.plan.PlanResult;
-import io.stretchc.recovery.plan.Refusal;
-import io.stretchc.recovery.plan.Scenario;
 import java.time.Instant;
+import java.util.stream.IntStream;
 import java.util.List;
 import java.util.Locale;
+import io.stretchc.recovery.plan.LostSite;
 import java.util.Map;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import io.stretchc.recovery.plan.PlanInput;
+import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.change.baseline.PreviousConfiguration;
+import io.stretchc.recovery.plan.Refusal;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.compiler.compile.SettingChanges;
+import org.junit.jupiter.api.Test;
+import io.stretchc.Topologies;
+import io.stretchc.change.baseline.TopologyRevisions;
 import org.junit.jupiter.params.provider.ValueSource;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stretchc.change.diff.ServerChange.Effect;
 
 /** Which servers of a super-cluster reload or restart, and which changes are refused. */
 final class SuperClusterChangeTest {
@@ -255,5 +261,43 @@ final class SuperClusterChangeTest {
                 .containsExactly(new RouteWarning.GatewaySecurityChanged(List.of("gateway.authorization")).text());
         assertThat(TopologyComparison.findRolloutObstacles(changes.subList(0, 1), after.backbone()))
                 .isEmpty();
+    }
+
+    @Test
+    void anotherClusterInThePlacementIsAMoveThatLosesNoFaultTolerance() {
+        String moved = THREE.replace("home, cluster: EAST", "home, cluster: WEST");
+        ResolvedTopology topology = Topologies.resolve(THREE);
+        ClusterSnapshot snapshot = SimulatedLoss.ofDeclaredCluster(topology, new ServerVersion(2, 10, 27), Set.of());
+
+        for (TopologyDiff diff :
+                List.of(Diffs.of(THREE, moved, null), Diffs.of(THREE, moved, snapshot), Diffs.of(snapshot, moved))) {
+            assertThat(diff.streams()).singleElement().satisfies(change -> {
+                assertThat(change.settings()).containsExactly(SettingChange.changed("placement.cluster", "EAST", "WEST"));
+                assertThat(change.move())
+                        .isEqualTo(new StreamChange.Move(List.of(new SiteName("east")), List.of(new SiteName("west"))));
+                assertThat(change.copies()).isEqualTo(3);
+            });
+            assertThat(diff.warnings(Severity.ERROR)).isEmpty();
+        }
+    }
+
+    @Test
+    void aStreamThatNamesItsClusterItselfMovesToo() {
+        String before = THREE.replace("placement: home", "placement_cluster: EAST");
+
+        TopologyDiff diff = Diffs.of(before, before.replace("placement_cluster: EAST", "placement_cluster: WEST"), null);
+
+        assertThat(diff.streams()).singleElement().extracting(StreamChange::copies).isEqualTo(3);
+        assertThat(diff.warnings()).isEmpty();
+    }
+
+    @Test
+    void aStreamWithoutAClusterStaysWhereItIs() {
+        String anywhere = topology(WEST + EAST + SOUTH).replace(", placement: home", "");
+        ClusterSnapshot inEast =
+                SimulatedLoss.ofDeclaredCluster(Topologies.resolve(THREE), new ServerVersion(2, 10, 27), Set.of());
+
+        assertThat(Diffs.of(inEast, anywhere).streams()).isEmpty();
+        assertThat(Diffs.of(THREE, anywhere, null).streams()).isEmpty();
     }
 }

@@ -70,11 +70,11 @@ class SurvivalTest {
     void theUniqueTagOfTheTopologyDefinesThePlacementSlots() {
         ResolvedTopology topology = Topologies.resolve(Topologies.STRETCH);
 
-        assertThat(new PlacementSlots(topology.backbone()).of(List.of("ha:1")))
+        assertThat(new PlacementSlots(topology.backbone()).of("STRETCH", List.of("ha:1")))
                 .containsExactlyInAnyOrder(names("us_1"), names("us_2"), names("emea_1"));
-        assertThat(new PlacementSlots(topology.backbone()).of(List.of("unique:us_1")))
+        assertThat(new PlacementSlots(topology.backbone()).of("STRETCH", List.of("unique:us_1")))
                 .containsExactly(names("us_1"));
-        assertThat(new PlacementSlots(topology.backbone()).of(List.of("nowhere")))
+        assertThat(new PlacementSlots(topology.backbone()).of("STRETCH", List.of("nowhere")))
                 .isEmpty();
     }
 

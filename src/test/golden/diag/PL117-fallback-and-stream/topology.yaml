@@ -1,0 +1,20 @@
+format: 1
+cluster: { name: WORLD, server_version: "2.15.4" }
+defaults: { sync_interval: always, advertise: true }
+sites:
+  - { name: east, cluster: EAST, servers: [{ name: e1, host: e1 }, { name: e2, host: e2 }, { name: e3, host: e3 }] }
+  - { name: west, cluster: WEST, servers: [{ name: w1, host: w1 }, { name: w2, host: w2 }, { name: w3, host: w3 }] }
+  - { name: south, cluster: SOUTH, servers: [{ name: s1, host: s1 }, { name: s2, host: s2 }, { name: s3, host: s3 }] }
+tls:
+  cluster: &tls { cert_file: s.crt, key_file: s.key, ca_file: ca.crt }
+  gateway: *tls
+  client: *tls
+accounts:
+  - { name: SYS, system: true, users: [{ user: sys, password: { env: SYS_PASSWORD } }] }
+  - { name: APP }
+placements:
+  - { name: east, cluster: EAST, fallbacks: [west] }
+  - { name: west, cluster: WEST }
+streams:
+  - { name: A, account: APP, replicas: 3, placement: east }
+  - { name: B, account: APP, replicas: 3, placement: west, placement_cluster: EAST }
