@@ -70,6 +70,7 @@
       <item name="Pipeline jobs" href="reference/pipeline-jobs.html"/>
       <item name="Pull request comments" href="reference/pull-requests.html"/>
       <item name="Drill scenarios" href="reference/drills.html"/>
+      <item name="One topology for each cluster" href="reference/connected-clusters.html"/>
       <item name="Lab environments" href="reference/lab-environments.html"/>
       <item name="Limits" href="reference/limits.html"/>
     </menu>

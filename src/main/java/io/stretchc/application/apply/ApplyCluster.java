@@ -1,5 +1,7 @@
 package io.stretchc.application.apply;
 
+import io.stretchc.recovery.run.PlanGoal;
+import java.util.SortedMap;
 import static io.stretchc.recovery.steps.Trait.CONFIGURES_SERVER;
 
 import io.stretchc.application.session.Connection;
@@ -76,19 +78,23 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
      * @param configurations whether snapshots have the servers' configurations, which take one more request to each server
      * @param health whether snapshots have the servers' health checks, which take another
      * @param consumerDeletions whether steps assign consumers again, which can undo their deletion
+     * @param listings whether snapshots have the streams that only the meta leader lists, which tells those of an offline
+     *     cluster from new ones
      */
     private record Needs(
             boolean configurations,
             boolean health,
             boolean runningCluster,
             boolean onlyHosts,
-            boolean consumerDeletions) {
+            boolean consumerDeletions,
+boolean listings) {
         static final Needs OF_STREAM_CHANGES = new Needs(
                 /* configurations= */ false,
                 /* health= */ false,
                 /* runningCluster= */ true,
                 /* onlyHosts= */ false,
-                /* consumerDeletions= */ false);
+                /* consumerDeletions= */ false,
+/* listings= */ false);
 
         static Needs of(Plan plan) {
             boolean configurations = plan.steps().stream()
@@ -108,7 +114,8 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
                     plan.steps().stream()
                             .map(Step::action)
                             .anyMatch(action -> action.is(Trait.CHANGES_REPLICAS)
-                                    || action.destinationTags().isPresent()));
+                                    || action.destinationTags().isPresent()),
+ PlanGoal.of(plan).changesTopology() && plan.steps().stream().anyMatch(step -> !step.action().unreachableMembers().isEmpty()));
         }
     }
 
@@ -212,8 +219,9 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
 
     private ClusterSnapshot observe(UnaryOperator<Observer> scope) throws QueryFault {
         try {
+            SortedMap<String, ClusterQuery> listed = needs.listings() ? connectAllAccounts(new ArrayList<>()) : new TreeMap<>();
             Observer observer = scope.apply(
-                    new Observer(systemConnection(), new TreeMap<>(), POLLING_TIMEOUTS, console.clock()::now));
+                    new Observer(systemConnection(), listed, POLLING_TIMEOUTS, console.clock()::now));
             ClusterSnapshot snapshot = observer.observe(LiveCluster.expected(topology));
             lastMembers = snapshot.ownClusterServers();
             return snapshot;

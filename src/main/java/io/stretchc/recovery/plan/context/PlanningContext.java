@@ -513,6 +513,11 @@ public final class PlanningContext {
                 .toList();
     }
 
+    /** Returns the running arbiters, unless a cluster outside the site stays offline, and the quorum may need them. */
+    public List<ServerName> arbitersToRemoveAfterRejoin() {
+        return keptMembers().containsAll(offlineClusters.peers()) ? runningArbiters() : List.of();
+    }
+
     public List<ServerName> reachableArbiters() {
         return reachableServers.keySet().stream()
                 .filter(server -> roleOf(server) == Role.ARBITER)

@@ -60,7 +60,7 @@ public record ReturningServers(
                 withoutReplacement,
                 List.copyOf(formerNames),
                 context.runningStandIns(),
-                context.runningArbiters());
+                context.arbitersToRemoveAfterRejoin());
     }
 
     /** The site rejoins under its own names, with its data. */
@@ -69,7 +69,7 @@ public record ReturningServers(
                 .flatMap(server -> context.model(server).stream())
                 .toList();
         return new ReturningServers(
-                originals, List.of(), List.of(), new TreeSet<>(context.standInsForSite()), context.runningArbiters());
+                originals, List.of(), List.of(), new TreeSet<>(context.standInsForSite()), context.arbitersToRemoveAfterRejoin());
     }
 
     private static List<ServerSpec> votersOfSite(PlanningContext context) {

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan.converge;
 
+import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.status.ServerPhrase;
 import io.stretchc.compiler.compile.SettingChange;
@@ -709,7 +710,10 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
             findings.warn(new ServerWarning.RemovedServersMustStayDown(leavingMembers));
         }
         warnAboutNewPasswords();
-        if (change.settings().contains("cluster.routes")) {
+        // The variable differs between the clusters of a super-cluster, so drivers derive it there.
+        boolean isVariableDerived = context.cluster().isSuperCluster()
+                && context.topology().lifecycle().kind() != Lifecycle.Kind.MANUAL;
+        if (change.settings().contains("cluster.routes") && !isVariableDerived) {
             RouteAuthorization.findRoutesVariable(context.cluster())
                     .ifPresent(variable -> findings.warn(new ServerWarning.RoutesVariableChanges(variable)));
         }

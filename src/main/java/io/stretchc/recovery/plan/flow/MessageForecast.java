@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan.flow;
 
+import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.resolve.ResolvedTopology;
@@ -55,11 +56,19 @@ public record MessageForecast(ResolvedTopology topology, ClusterSnapshot snapsho
             effects.addAll(Lists.without(ofScaling.getOrDefault(step.id(), List.of()), effects));
             if (spec != null && plan.scenario().changesTopology()) {
                 findEffects(step.action(), spec, streams, plan.version(), addedSources)
-                        .filter(effect -> !effect.count().isNone())
+                        .filter(effect -> !effect.count().isNone() && !endsCopyOfParkedStream(effect, plan))
                         .forEach(effects::add);
             }
         }
         return List.copyOf(effects);
+    }
+
+    /** The entry of a parked stream in the loss report already has the messages that its mirror lacks. */
+    private static boolean endsCopyOfParkedStream(MessageEffect effect, Plan plan) {
+        return effect.cause() == MessageEffect.Cause.COPYING_ENDS
+                && plan.losses().stream()
+                        .filter(loss -> loss.offline() == LossEntry.Offline.PARKED)
+                        .anyMatch(loss -> loss.account().equals(effect.stream().account()) && loss.stream().equals(effect.origin()));
     }
 
     /**
