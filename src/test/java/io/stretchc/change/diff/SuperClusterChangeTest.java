@@ -100,8 +100,7 @@ final class SuperClusterChangeTest {
             if (report.get("gateway") instanceof ObjectNode gateway) {
                 ArrayNode remotes = gateway.putArray("gateways");
                 for (GatewaySpec.Remote remote : topology.backbone().gatewaysOf(server)) {
-                    ArrayNode urls =
-                            remotes.addObject().put("name", remote.name()).putArray("urls");
+                    ArrayNode urls = remotes.addObject().put("name", remote.name()).putArray("urls");
                     RouteLists.urlsOf(remote.hosts()).forEach(urls::add);
                     urls.add("nats://192.0.2.1:7222");
                 }
