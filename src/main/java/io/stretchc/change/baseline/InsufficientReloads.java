@@ -56,9 +56,9 @@ final class InsufficientReloads {
         change.settingsWith(ReloadGap.ALL_CLIENTS)
                 .forEach(setting ->
                         reasons.put(setting.change().name(), setting.verdict().basis()));
-        if (change.effect() == ServerChange.Effect.RELOAD && listsGatewaysDifferently(change.name())) {
+        if (change.effect() == ServerChange.Effect.RELOAD && changesOwnGatewayEntry(change.name())) {
             reasons.put(
-                    "gateway.gateways", "nats-server does not reload a list of gateways that is written differently");
+                    "gateway.gateways", "nats-server cannot reload the addition or removal of an entry for its own cluster");
         }
         reasons.forEach((setting, reason) ->
                 settingsByReason.computeIfAbsent(reason, key -> new TreeSet<>()).add(setting));
@@ -66,13 +66,13 @@ final class InsufficientReloads {
     }
 
     /** The chart of Kubernetes, and the operator's own files, keep their lists from one configuration to the next. */
-    private boolean listsGatewaysDifferently(ServerName name) {
+    private boolean changesOwnGatewayEntry(ServerName name) {
         ClusterModel cluster = target.backbone();
         return target.source().lifecycle().kind() != Lifecycle.Kind.KUBERNETES
                 && !target.source().acceptsOtherConfigurations()
                 && cluster.server(name)
                         .flatMap(server -> snapshot.server(name)
-                                .filter(running -> GatewayLists.isListedDifferently(running, server, cluster)))
+                                .filter(running -> GatewayLists.differInOwnEntry(running, server, cluster)))
                         .isPresent();
     }
 

@@ -27,13 +27,14 @@ public final class GatewayLists {
     private GatewayLists() {}
 
     /** Replaces the variables that hold the gateways of the topology's own clusters by their addresses. */
-    static ConfBlock withDerivedAddresses(ConfBlock compiled, ClusterModel cluster) {
+    static ConfBlock withDerivedAddresses(ConfBlock compiled, ClusterModel cluster, ServerModel server) {
         ConfBlock gateway = compiled.block("gateway");
         if (!cluster.isSuperCluster() || gateway.list("gateways").isEmpty()) {
             return compiled;
         }
+        List<MemberCluster> derived = findDerived(cluster, server);
         List<Object> remotes = gateway.list("gateways").stream()
-                .map(remote -> withDerivedAddresses(remote, findDerived(cluster)))
+                .map(remote -> withDerivedAddresses(remote, derived))
                 .toList();
         return compiled.with("gateway", gateway.with("gateways", remotes));
     }
@@ -49,15 +50,18 @@ public final class GatewayLists {
         return remote;
     }
 
-    /** Returns the clusters whose gateway addresses the topology does not declare. */
-    private static List<MemberCluster> findDerived(ClusterModel cluster) {
-        List<String> declared = Stream.ofNullable(cluster.gateway())
-                .flatMap(gateway -> gateway.clusters().stream())
-                .map(GatewaySpec.Remote::name)
-                .toList();
+    /** Returns the clusters for which a server lists the derived addresses, and no declared ones in their place. */
+    private static List<MemberCluster> findDerived(ClusterModel cluster, ServerModel server) {
+        List<GatewaySpec.Remote> listed = cluster.gatewaysOf(server);
         return cluster.memberClusters().stream()
-                .filter(member -> !declared.contains(member.name()))
+                .filter(member -> listed.stream()
+                        .anyMatch(remote -> remote.name().equals(member.name())
+                                && remote.hosts().equals(textsOf(member.gateways()))))
                 .toList();
+    }
+
+    private static List<String> textsOf(List<HostPort> addresses) {
+        return addresses.stream().map(HostPort::toString).toList();
     }
 
     /**
@@ -67,13 +71,13 @@ public final class GatewayLists {
      */
     static List<SettingChange> findDropped(ServerState server, TargetConfiguration compiled, ClusterSnapshot snapshot) {
         var changes = new ArrayList<SettingChange>();
-        for (MemberCluster member : findDerived(compiled.cluster())) {
+        for (MemberCluster member : findDerived(compiled.cluster(), compiled.server())) {
             if (!listsAddressesOf(compiled.settings(), member)) {
                 continue;
             }
             Set<String> hosts = findHostsOfDroppedRoutes(member, snapshot);
             List<String> wanted =
-                    member.gateways().stream().map(HostPort::toString).toList();
+                    textsOf(member.gateways());
             List<String> dropped = server.remoteGateways().entrySet().stream()
                     .filter(entry -> entry.getValue().equals(member.name()))
                     .map(Map.Entry::getKey)
@@ -99,7 +103,7 @@ public final class GatewayLists {
     }
 
     private static Set<String> findHostsOfDroppedRoutes(MemberCluster member, ClusterSnapshot snapshot) {
-        List<String> wanted = member.routes().stream().map(HostPort::toString).toList();
+        List<String> wanted = textsOf(member.routes());
         return snapshot.servers().stream()
                 .filter(server -> server.cluster().equals(member.name()))
                 .flatMap(server -> Stream.ofNullable(server.live().settings()))
@@ -112,16 +116,15 @@ public final class GatewayLists {
     }
 
     /**
-     * Returns whether a running server lists the compiled gateways in another order, or only one of the lists has its own
-     * cluster. That means the same, but nats-server refuses to reload it (2.9 to 2.15).
+     * Returns whether only one of the running and the compiled configuration of a server lists a gateway to its own
+     * cluster. nats-server ignores that entry, but refuses a reload that adds or removes it (2.9 to 2.15).
      */
-    public static boolean isListedDifferently(ServerState running, ServerModel server, ClusterModel cluster) {
-        JsonNode settings = JsonText.parseOrMissing(
-                Objects.requireNonNullElse(running.live().settings(), "{}"));
+    public static boolean differInOwnEntry(ServerState running, ServerModel server, ClusterModel cluster) {
+        JsonNode settings =
+                JsonText.parseOrMissing(Objects.requireNonNullElse(running.live().settings(), "{}"));
         List<String> reported = settings.at("/gateway/gateways").findValuesAsText("name");
-        List<String> compiled = cluster.gatewaysOf(server).stream()
-                .map(GatewaySpec.Remote::name)
-                .toList();
-        return !reported.isEmpty() && !reported.equals(compiled);
+        boolean isCompiled = cluster.gatewaysOf(server).stream()
+                .anyMatch(remote -> remote.name().equals(server.cluster()));
+        return !reported.isEmpty() && reported.contains(server.cluster()) != isCompiled;
     }
 }

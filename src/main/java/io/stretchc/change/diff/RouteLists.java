@@ -34,7 +34,7 @@ final class RouteLists {
         ConfBlock withRoutes = block.get("routes") instanceof UnresolvedVariable
                 ? compiled.with("cluster", block.with("routes", urlsOf(cluster.routesOf(server))))
                 : compiled;
-        return GatewayLists.withDerivedAddresses(withRoutes, cluster);
+        return GatewayLists.withDerivedAddresses(withRoutes, cluster, server);
     }
 
     /** Returns addresses as a normalized configuration lists them. */

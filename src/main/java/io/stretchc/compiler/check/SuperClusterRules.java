@@ -167,7 +167,7 @@ final class SuperClusterRules implements Rule {
                     Add `password: { env: VARIABLE }`, or set `verify_and_map: true` in `tls.gateway`.""");
         } else if (gateway.credentials() == null) {
             backbone.all()
-                    .filter(server -> !server.hasSchemaErrors() && lacksCredentials(server, backbone))
+                    .filter(server -> !server.hasSchemaErrors() && lacksCredentials(server, backbone, gateway))
                     .findFirst()
                     .ifPresent(server -> diagnostics.add(Code.TP109, server.path(), """
                             Server `%s` cannot connect to the other clusters: their gateways require credentials, and
@@ -178,11 +178,13 @@ final class SuperClusterRules implements Rule {
         }
     }
 
-    private static boolean lacksCredentials(ServerModel server, ClusterModel backbone) {
-        return backbone.isSuperCluster()
-                && RouteAuthorization.variable(server, server.cluster()) == null
+    /** A server presents its own gateway credentials, unless a declared URL has others (2.9 to 2.15). */
+    private static boolean lacksCredentials(ServerModel server, ClusterModel backbone, GatewaySpec gateway) {
+        List<String> declared =
+                gateway.clusters().stream().map(GatewaySpec.Remote::name).toList();
+        return !RouteAuthorization.requiresUser(server, "gateway")
                 && backbone.servers().stream()
-                        .anyMatch(other -> !other.cluster().equals(server.cluster())
-                                && RouteAuthorization.requiresUser(other, "gateway"));
+                        .filter(other -> !other.cluster().equals(server.cluster()) && !declared.contains(other.cluster()))
+                        .anyMatch(other -> RouteAuthorization.requiresUser(other, "gateway"));
     }
 }

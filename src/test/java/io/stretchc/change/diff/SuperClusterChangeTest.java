@@ -240,12 +240,15 @@ final class SuperClusterChangeTest {
     }
 
     @Test
-    void gatewaysInAnotherOrderRestartOnlyWhenAServerMustReload() {
-        String reordered = topology(EAST + SOUTH + WEST);
-        assertThat(with(Effect.NONE, fromReports(THREE, reordered))).hasSize(9);
+    void anEntryForTheOwnClusterRestartsOnlyWhenAServerMustReload() {
+        String withEntry = topology(EAST + SOUTH + WEST) + """
+                gateway:
+                  clusters: [{ name: EAST, hosts: ["east1.example:7222", "east2.example:7222", "east3.example:7222"] }]
+                """;
+        assertThat(with(Effect.NONE, fromReports(THREE, withEntry))).hasSize(9);
 
         Scenario.Converge scenario = scenario(
-                plan(running(THREE), new PreviousConfiguration.Unknown(), reordered.replace("accounts:", NEW_ACCOUNT)));
+                plan(running(THREE), new PreviousConfiguration.Unknown(), withEntry.replace("accounts:", NEW_ACCOUNT)));
 
         assertThat(scenario.restart()).map(ServerName::text).containsExactly("east1", "east2", "east3");
         assertThat(scenario.reload()).hasSize(6);

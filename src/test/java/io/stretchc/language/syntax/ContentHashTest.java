@@ -117,7 +117,7 @@ class ContentHashTest {
         "mirrored.yaml, sha256:281f16a8f338a0ccf0099ba54502f86d6272dab9cbfd68612f75064ab74f4a35",
         "production.yaml, sha256:8ef8f3531e360b0f0d20e3b78a36afd9fc29844d2063862416acde1aae4d532f",
         "stretch.yaml, sha256:0bc9dfe2f4e83b4fc4d45c45afad729f58d614d23825bf67009a508d56ef9bc9",
-        "super-cluster.yaml, ",
+        "super-cluster.yaml, sha256:75650bea0ffb9dc3a6c3d8e91eecb7327eb0dac8f5bc5a75ceb1dbf9fa0ae4d0",
         "three-site.yaml, sha256:d4ba04cb12f5f9c7352160b80853a38dfde32811f2f9f4c2792edf894ea21b9a"
     })
     void hashOfAPublishedTopologyIsStable(String file, String hash) throws IOException {
