@@ -58,7 +58,8 @@ final class InsufficientReloads {
                         reasons.put(setting.change().name(), setting.verdict().basis()));
         if (change.effect() == ServerChange.Effect.RELOAD && changesOwnGatewayEntry(change.name())) {
             reasons.put(
-                    "gateway.gateways", "nats-server cannot reload the addition or removal of an entry for its own cluster");
+                    "gateway.gateways",
+                    "nats-server cannot reload the addition or removal of an entry for its own cluster");
         }
         reasons.forEach((setting, reason) ->
                 settingsByReason.computeIfAbsent(reason, key -> new TreeSet<>()).add(setting));

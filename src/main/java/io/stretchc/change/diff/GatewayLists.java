@@ -76,8 +76,7 @@ public final class GatewayLists {
                 continue;
             }
             Set<String> hosts = findHostsOfDroppedRoutes(member, snapshot);
-            List<String> wanted =
-                    textsOf(member.gateways());
+            List<String> wanted = textsOf(member.gateways());
             List<String> dropped = server.remoteGateways().entrySet().stream()
                     .filter(entry -> entry.getValue().equals(member.name()))
                     .map(Map.Entry::getKey)
@@ -120,8 +119,8 @@ public final class GatewayLists {
      * cluster. nats-server ignores that entry, but refuses a reload that adds or removes it (2.9 to 2.15).
      */
     public static boolean differInOwnEntry(ServerState running, ServerModel server, ClusterModel cluster) {
-        JsonNode settings =
-                JsonText.parseOrMissing(Objects.requireNonNullElse(running.live().settings(), "{}"));
+        JsonNode settings = JsonText.parseOrMissing(
+                Objects.requireNonNullElse(running.live().settings(), "{}"));
         List<String> reported = settings.at("/gateway/gateways").findValuesAsText("name");
         boolean isCompiled = cluster.gatewaysOf(server).stream()
                 .anyMatch(remote -> remote.name().equals(server.cluster()));

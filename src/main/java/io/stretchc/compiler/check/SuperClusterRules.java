@@ -1,23 +1,23 @@
 package io.stretchc.compiler.check;
 
+import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.compiler.resolve.RouteAuthorization;
+import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.diag.Code;
+import io.stretchc.language.diag.Path;
 import io.stretchc.language.jetstream.DeclaredSettings;
+import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.topology.GatewaySpec;
+import io.stretchc.language.topology.Topology;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.context.Lists;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import io.stretchc.recovery.plan.context.Lists;
-import io.stretchc.platform.text.Messages;
 import java.util.Optional;
-import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.compiler.resolve.RouteAuthorization;
 import java.util.stream.Stream;
-import io.stretchc.compiler.compile.StreamRequest;
-import io.stretchc.language.topology.Topology;
-import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.diag.Path;
-import io.stretchc.language.syntax.Diagnostics;
 
 /** Checks the clusters that sites, servers, placements and mappings name, and the gateways between them. */
 final class SuperClusterRules implements Rule {
@@ -58,10 +58,16 @@ final class SuperClusterRules implements Rule {
         for (ClusterModel leaf : topology.leafClusters()) {
             for (ServerModel server : leaf.servers()) {
                 if (!server.cluster().equals(leaf.name())) {
-                    diagnostics.add(Code.TP121, server.path().child("cluster"), """
+                    diagnostics.add(
+                            Code.TP121,
+                            server.path().child("cluster"),
+                            """
                             Server `%s` cannot be in cluster `%s`: it belongs to leaf cluster `%s`, which has no gateways.
 
-                            Remove `cluster`, or declare the server in a site or in another leaf cluster.""", server.name(), server.cluster(), leaf.name());
+                            Remove `cluster`, or declare the server in a site or in another leaf cluster.""",
+                            server.name(),
+                            server.cluster(),
+                            leaf.name());
                 }
             }
         }
@@ -113,7 +119,8 @@ final class SuperClusterRules implements Rule {
         Path.ROOT.child("accounts").forEachItem(backbone.access().accounts(), (account, accountPath) -> {
             accountPath.child("mappings").forEachItem(account.mappings(), (mapping, path) -> {
                 if (mapping.cluster() != null && !known.contains(mapping.cluster())) {
-                    diagnostics.add(Code.TP120, path.child("cluster"), """
+                    diagnostics.add(
+                            Code.TP120, path.child("cluster"), """
                             The mapping of `%s` never applies: no server is in a cluster named `%s`.
 
                             Use one of %s, or remove `cluster`.""", mapping.subject(), mapping.cluster(), known);
@@ -184,7 +191,8 @@ final class SuperClusterRules implements Rule {
                 gateway.clusters().stream().map(GatewaySpec.Remote::name).toList();
         return !RouteAuthorization.requiresUser(server, "gateway")
                 && backbone.servers().stream()
-                        .filter(other -> !other.cluster().equals(server.cluster()) && !declared.contains(other.cluster()))
+                        .filter(other ->
+                                !other.cluster().equals(server.cluster()) && !declared.contains(other.cluster()))
                         .anyMatch(other -> RouteAuthorization.requiresUser(other, "gateway"));
     }
 }

@@ -1,48 +1,48 @@
 package io.stretchc.change.diff;
 
-import io.stretchc.language.topology.ServerVersion;
-import java.util.Set;
-import io.stretchc.compiler.compile.SettingChange;
-import io.stretchc.language.diag.Severity;
-import io.stretchc.change.survival.SimulatedLoss;
-import io.stretchc.language.topology.SiteName;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import io.stretchc.change.baseline.ChangePlanner;
-import io.stretchc.change.baseline.ChangeScope;
-import io.stretchc.cluster.status.ClusterFixture;
-import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import java.util.stream.Collectors;
-import io.stretchc.importer.ComparableSettings;
-import io.stretchc.compiler.conf.ConfBlock;
-import io.stretchc.compiler.conf.ConfNormalizer;
-import io.stretchc.language.topology.GatewaySpec;
-import java.time.Instant;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Locale;
-import io.stretchc.recovery.plan.LostSite;
-import java.util.Map;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.Objects;
-import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.stretchc.recovery.plan.PlanInput;
-import io.stretchc.recovery.plan.PlanResult;
-import io.stretchc.change.baseline.PreviousConfiguration;
-import io.stretchc.recovery.plan.Refusal;
-import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.topology.ServerName;
-import io.stretchc.compiler.compile.SettingChanges;
-import org.junit.jupiter.api.Test;
-import io.stretchc.Topologies;
-import io.stretchc.change.baseline.TopologyRevisions;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.stretchc.Topologies;
+import io.stretchc.change.baseline.ChangePlanner;
+import io.stretchc.change.baseline.ChangeScope;
+import io.stretchc.change.baseline.PreviousConfiguration;
+import io.stretchc.change.baseline.TopologyRevisions;
 import io.stretchc.change.diff.ServerChange.Effect;
+import io.stretchc.change.survival.SimulatedLoss;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.status.ClusterFixture;
+import io.stretchc.compiler.compile.SettingChange;
+import io.stretchc.compiler.compile.SettingChanges;
+import io.stretchc.compiler.conf.ConfBlock;
+import io.stretchc.compiler.conf.ConfNormalizer;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.importer.ComparableSettings;
+import io.stretchc.language.diag.Severity;
+import io.stretchc.language.topology.GatewaySpec;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.plan.LostSite;
+import io.stretchc.recovery.plan.PlanInput;
+import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.Refusal;
+import io.stretchc.recovery.plan.Scenario;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which servers of a super-cluster reload or restart, and which changes are refused. */
 final class SuperClusterChangeTest {
@@ -100,7 +100,8 @@ final class SuperClusterChangeTest {
             if (report.get("gateway") instanceof ObjectNode gateway) {
                 ArrayNode remotes = gateway.putArray("gateways");
                 for (GatewaySpec.Remote remote : topology.backbone().gatewaysOf(server)) {
-                    ArrayNode urls = remotes.addObject().put("name", remote.name()).putArray("urls");
+                    ArrayNode urls =
+                            remotes.addObject().put("name", remote.name()).putArray("urls");
                     RouteLists.urlsOf(remote.hosts()).forEach(urls::add);
                     urls.add("nats://192.0.2.1:7222");
                 }
@@ -274,7 +275,8 @@ final class SuperClusterChangeTest {
         for (TopologyDiff diff :
                 List.of(Diffs.of(THREE, moved, null), Diffs.of(THREE, moved, snapshot), Diffs.of(snapshot, moved))) {
             assertThat(diff.streams()).singleElement().satisfies(change -> {
-                assertThat(change.settings()).containsExactly(SettingChange.changed("placement.cluster", "EAST", "WEST"));
+                assertThat(change.settings())
+                        .containsExactly(SettingChange.changed("placement.cluster", "EAST", "WEST"));
                 assertThat(change.move())
                         .isEqualTo(new StreamChange.Move(List.of(new SiteName("east")), List.of(new SiteName("west"))));
                 assertThat(change.copies()).isEqualTo(3);
@@ -287,9 +289,13 @@ final class SuperClusterChangeTest {
     void aStreamThatNamesItsClusterItselfMovesToo() {
         String before = THREE.replace("placement: home", "placement_cluster: EAST");
 
-        TopologyDiff diff = Diffs.of(before, before.replace("placement_cluster: EAST", "placement_cluster: WEST"), null);
+        TopologyDiff diff =
+                Diffs.of(before, before.replace("placement_cluster: EAST", "placement_cluster: WEST"), null);
 
-        assertThat(diff.streams()).singleElement().extracting(StreamChange::copies).isEqualTo(3);
+        assertThat(diff.streams())
+                .singleElement()
+                .extracting(StreamChange::copies)
+                .isEqualTo(3);
         assertThat(diff.warnings()).isEmpty();
     }
 
