@@ -48,8 +48,8 @@ public sealed interface IncompleteComparison extends Warning {
         @Override
         public String text() {
             return Messages.format("""
-                    The servers of %s were not compared, because only one of the topologies declares them. To compare
-                    the running servers, run `stretchc drift TOPOLOGY`.""", Messages.quoteAfterNoun("cluster", clusters));
+                    The servers of %s were not compared, because only one of the topologies declares them. Their
+                    streams are shown as added or removed. To compare with the running servers, run `stretchc drift TOPOLOGY`.""", Messages.quoteAfterNoun("cluster", clusters));
         }
     }
 

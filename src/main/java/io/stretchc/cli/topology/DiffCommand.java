@@ -207,6 +207,7 @@ public final class DiffCommand extends AbstractCommand {
         }
         ClusterSnapshot snapshot = SnapshotFile.read(oldFile, console);
         LiveTopology after = LiveTopology.load(newFile, console);
+        PartialSnapshot.refuse(snapshot, after.topology());
         SurvivalTable survival = SiteLossTables.ofObserved(after.topology(), snapshot);
         return Comparisons.of(console).of(snapshot, null, after.topology(), after.declaredVersion(), survival);
     }

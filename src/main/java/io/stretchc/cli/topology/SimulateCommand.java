@@ -209,7 +209,9 @@ public final class SimulateCommand extends AbstractCommand {
     private @Nullable ClusterSnapshot findSnapshot(Console console, LiveTopology topology)
             throws QueryFault, CredentialsException {
         if (snapshotFile != null) {
-            return SnapshotFile.read(snapshotFile, console);
+            ClusterSnapshot snapshot = SnapshotFile.read(snapshotFile, console);
+            PartialSnapshot.refuse(snapshot, topology.topology());
+            return snapshot;
         }
         if (!observesLive) {
             return null;

@@ -14,7 +14,6 @@ import io.stretchc.language.topology.GatewaySpec;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Topology;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.release.ServerFact;
 import java.util.HashMap;
 import java.util.List;
@@ -75,9 +74,11 @@ final class NameRules implements Rule {
     private static void checkSuperCluster(ResolvedTopology topology, NameRegistry clusters, Diagnostics diagnostics) {
         ClusterModel backbone = topology.backbone();
         List<String> members = topology.source().namesClusters() ? backbone.clusterNames() : List.of();
-        for (String member : Lists.without(members, List.of(backbone.name()))) {
-            ServerModel first = backbone.serversOfCluster(member).get(0);
-            clusters.register(Code.TP110, member, SuperClusterRules.pathOfCluster(first, diagnostics));
+        for (String member : members) {
+            if (!member.equals(backbone.name())) {
+                ServerModel first = backbone.serversOfCluster(member).get(0);
+                clusters.register(Code.TP110, member, SuperClusterRules.pathOfCluster(first, diagnostics));
+            }
         }
         var gateways = new NameRegistry(diagnostics, "gateway", ANY_NAME, "");
         GatewaySpec gateway = Objects.requireNonNullElse(backbone.gateway(), GatewaySpec.DEFAULT);

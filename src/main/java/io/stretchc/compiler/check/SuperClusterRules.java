@@ -12,7 +12,6 @@ import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.topology.GatewaySpec;
 import io.stretchc.language.topology.Topology;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.recovery.plan.context.Lists;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -109,13 +108,18 @@ final class SuperClusterRules implements Rule {
         });
     }
 
+    /** Returns the clusters of the topology, and those of other topologies to which it has gateways. */
+    private static List<String> findAllClusters(ClusterModel backbone) {
+        return Stream.concat(
+                        backbone.clusterNames().stream(),
+                        backbone.externalGateways().stream().map(GatewaySpec.Remote::name))
+                .distinct()
+                .toList();
+    }
+
     /** A mapping for a cluster applies only on the servers that have exactly this cluster name (2.9 to 2.15). */
     private static void checkMappings(ClusterModel backbone, Diagnostics diagnostics) {
-        List<String> known = Lists.concat(
-                backbone.clusterNames(),
-                backbone.externalGateways().stream()
-                        .map(GatewaySpec.Remote::name)
-                        .toList());
+        List<String> known = findAllClusters(backbone);
         Path.ROOT.child("accounts").forEachItem(backbone.access().accounts(), (account, accountPath) -> {
             accountPath.child("mappings").forEachItem(account.mappings(), (mapping, path) -> {
                 if (mapping.cluster() != null && !known.contains(mapping.cluster())) {
@@ -144,9 +148,7 @@ final class SuperClusterRules implements Rule {
                 .ifPresent(variable -> usesByVariable.put(variable, "the routes"));
         RouteAuthorization.findPasswordVariable(server)
                 .ifPresent(variable -> usesByVariable.put(variable, "the route password"));
-        var clusters = new LinkedHashSet<>(backbone.clusterNames());
-        backbone.externalGateways().forEach(remote -> clusters.add(remote.name()));
-        for (String cluster : clusters) {
+        for (String cluster : findAllClusters(backbone)) {
             String variable = RouteAuthorization.variable(server, cluster);
             String other = variable == null
                     ? null
