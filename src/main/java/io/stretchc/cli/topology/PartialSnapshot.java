@@ -1,13 +1,13 @@
 package io.stretchc.cli.topology;
 
-import io.stretchc.compiler.resolve.ClusterModel;
-import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.application.session.CommandExitException;
 import io.stretchc.application.session.ExitCode;
-import java.util.List;
-import io.stretchc.platform.text.Messages;
-import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.platform.text.Messages;
+import java.util.List;
 
 /** Guards against a snapshot that has the streams of only some clusters of a super-cluster. */
 final class PartialSnapshot {
@@ -22,7 +22,8 @@ final class PartialSnapshot {
                 .distinct()
                 .toList();
         if (backbone.isSuperCluster() && !missing.isEmpty()) {
-            throw new CommandExitException(ExitCode.INVALID, Messages.format("""
+            throw new CommandExitException(
+                    ExitCode.INVALID, Messages.format("""
                     the snapshot lacks the streams of %s
 
                     It was taken without the topology of the whole super-cluster. Take one with

@@ -13,7 +13,6 @@ import io.stretchc.language.topology.GatewaySpec;
 import io.stretchc.language.topology.Topology;
 import io.stretchc.platform.text.Messages;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,20 +1,20 @@
 package io.stretchc.cli.topology;
 
-import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.application.session.CommandExitException;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.language.topology.ServerVersion;
-import java.util.Set;
-import io.stretchc.change.survival.SimulatedLoss;
-import org.junit.jupiter.api.Test;
-import io.stretchc.Topologies;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.stretchc.Topologies;
+import io.stretchc.application.session.CommandExitException;
+import io.stretchc.change.survival.SimulatedLoss;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.language.topology.ServerVersion;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
 
 final class PartialSnapshotTest {
     @Test
