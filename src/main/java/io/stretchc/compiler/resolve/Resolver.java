@@ -21,7 +21,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -131,21 +131,21 @@ public record Resolver(Topology topology, Doubts doubts) {
     }
 
     private boolean hasSeveralClusters() {
-        return declaredClusters(server -> true).distinct().count() > 1;
+        return declaredClusters(site -> site.servers().stream()).distinct().count() > 1;
     }
 
-    /** A stand-in joins the cluster of the server that it is declared for. */
+    /** A stand-in joins the cluster of the server or arbiter that it is declared for. */
     private String clusterOf(ServerName declared) {
-        return declaredClusters(server -> server.name().equals(declared))
+        return declaredClusters(site -> Stream.concat(site.servers().stream(), site.arbiters().stream())
+                        .filter(server -> server.name().equals(declared)))
                 .findFirst()
                 .orElse(topology.cluster().name());
     }
 
-    private Stream<String> declaredClusters(Predicate<ServerSpec> filter) {
+    private Stream<String> declaredClusters(Function<Site, Stream<ServerSpec>> selection) {
         return topology.sites().stream()
-                .flatMap(site -> site.servers().stream()
-                        .filter(filter)
-                        .map(server -> server.settings().inheritFrom(site.defaults())))
+                .flatMap(site ->
+                        selection.apply(site).map(server -> server.settings().inheritFrom(site.defaults())))
                 .map(settings -> Objects.requireNonNullElse(
                         settings.cluster(), topology.cluster().name()));
     }

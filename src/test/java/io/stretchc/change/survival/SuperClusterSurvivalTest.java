@@ -1,18 +1,20 @@
 package io.stretchc.change.survival;
 
-import org.junit.jupiter.params.provider.CsvSource;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stretchc.Topologies;
 import io.stretchc.compiler.check.DerivedStandbys;
-import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
+import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
-import java.util.Set;
 import io.stretchc.language.topology.SiteName;
+import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
-import io.stretchc.Topologies;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the loss of a site does to a super-cluster, and which standbys it needs. */
 final class SuperClusterSurvivalTest {
@@ -32,9 +34,11 @@ final class SuperClusterSurvivalTest {
               - { name: WESTERN, account: APP, subjects: [b], replicas: 3, placement: west }
             """;
     private static final String WITH_STRETCHED = TWO.replace("e3 }]", "e3 }, { name: x1, host: x1, cluster: GLOBAL }]")
-            .replace("w3 }]", "w3 }, { name: x2, host: x2, cluster: GLOBAL }]")
-            .replace("accounts:", "  - { name: south, cluster: GLOBAL, servers: [{ name: x3, host: x3 }] }\naccounts:")
-            .replace("WEST }]\nstreams:", "WEST }, { name: global, cluster: GLOBAL }]\nstreams:")
+                    .replace("w3 }]", "w3 }, { name: x2, host: x2, cluster: GLOBAL }]")
+                    .replace(
+                            "accounts:",
+                            "  - { name: south, cluster: GLOBAL, servers: [{ name: x3, host: x3 }] }\naccounts:")
+                    .replace("WEST }]\nstreams:", "WEST }, { name: global, cluster: GLOBAL }]\nstreams:")
             + "  - { name: EVERYWHERE, account: APP, subjects: [c], replicas: 3, placement: global }\n";
 
     @Test
@@ -94,5 +98,15 @@ final class SuperClusterSurvivalTest {
         assertThat(SiteLossTables.ofDeclared(Topologies.resolve(withArbiters.replace("2.15.4", "2.12.15")))
                         .losses())
                 .allMatch(row -> row.recoveryObstacle().isPresent());
+    }
+
+    @Test
+    void aStandInForAnArbiterJoinsTheClusterOfThatArbiter() {
+        String text = TWO.replace("e3 }]", "e3 }], arbiters: [{ name: e4, host: e4 }]")
+                .replace("w3 }]", "w3 }], stand_ins: [{ for: e4, host: w4 }]");
+
+        assertThat(Topologies.resolve(text).backbone().standbys(Role.STAND_IN))
+                .map(ServerModel::cluster)
+                .containsExactly("EAST");
     }
 }
