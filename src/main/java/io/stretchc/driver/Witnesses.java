@@ -1,5 +1,6 @@
 package io.stretchc.driver;
 
+import io.stretchc.cluster.host.FailureDomains;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -28,6 +29,7 @@ public record Witnesses(List<ServerModel> servers) {
                 .filter(other ->
                         other.isDeclared() && other.votes() && !other.name().equals(self.name()))
                 .filter(other -> Objects.equals(other.declaredSite(), self.declaredSite()))
+                .filter(other -> !FailureDomains.canBeLostWithout(cluster, self, other))
                 .filter(other ->
                         other.role() == Role.SERVER || (other.role() == Role.REPLACEMENT && self.role() != Role.SERVER))
                 .toList()));

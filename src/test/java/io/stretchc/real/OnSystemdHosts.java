@@ -37,6 +37,10 @@ abstract class OnSystemdHosts {
         return new SshOperator(hosts, home.resolve("operator"), sites, serversPerSite, version);
     }
 
+    SshOperator createOperator(SystemdHosts hosts, String topology) throws IOException, InterruptedException {
+        return new SshOperator(hosts, home.resolve("operator"), topology);
+    }
+
     static void assertExit(ExitCode expected, CommandRun run) {
         assertThat(run.code()).as("%s", run).isEqualTo(expected.number());
     }

@@ -17,7 +17,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
- * A client of the stream ORDERS that runs on the operator's machine: {@code write|read HOST...}. Both modes print a
+ * A client of the stream ORDERS that runs on the operator's machine: {@code write|read|read=STREAM HOST...}. Both modes print a
  * line {@code SEQUENCE ID} for each message that the cluster has acknowledged, or holds.
  */
 @SuppressWarnings("SystemOut") // the test reads the output of this program
@@ -39,7 +39,9 @@ final class OrdersClient {
             write(connection, 0);
             write(connect(arguments, NEXT_PASSWORD), 1);
         } else {
-            read(connection.jetStreamManagement());
+            read(
+                    connection.jetStreamManagement(),
+                    arguments[0].equals("read") ? "ORDERS" : arguments[0].substring("read=".length()));
         }
         connection.close();
     }
@@ -86,11 +88,11 @@ final class OrdersClient {
         }
     }
 
-    private static void read(JetStreamManagement streams) throws IOException, JetStreamApiException {
-        long last = streams.getStreamInfo("ORDERS").getStreamState().getLastSequence();
+    private static void read(JetStreamManagement streams, String name) throws IOException, JetStreamApiException {
+        long last = streams.getStreamInfo(name).getStreamState().getLastSequence();
         for (long sequence = 1; sequence <= last; sequence++) {
             System.out.println(sequence + " "
-                    + new String(streams.getMessage("ORDERS", sequence).getData(), StandardCharsets.UTF_8));
+                    + new String(streams.getMessage(name, sequence).getData(), StandardCharsets.UTF_8));
         }
     }
 }

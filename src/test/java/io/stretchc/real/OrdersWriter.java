@@ -60,12 +60,21 @@ final class OrdersWriter implements AutoCloseable {
     }
 
     void assertNoAcknowledgedMessageIsLost() throws IOException {
+        assertAcknowledgedMessagesAreIn(List.of("ORDERS"));
+    }
+
+    /** Checks that each message is in one of these streams. */
+    void assertAcknowledgedMessagesAreIn(List<String> streams) throws IOException {
         List<String> expected = readAcknowledged().stream()
                 .filter(line -> !atRisk.contains(line))
                 .toList();
-        CommandRun stored = operator.runWrapped(client("read"));
-        assertThat(stored.code()).as("%s", stored).isZero();
-        assertThat(stored.out().lines()).containsAll(expected);
+        var held = new HashSet<String>();
+        for (String stream : streams) {
+            CommandRun stored = operator.runWrapped(client("read=" + stream));
+            assertThat(stored.code()).as("%s", stored).isZero();
+            stored.out().lines().forEach(held::add);
+        }
+        assertThat(held).containsAll(expected);
     }
 
     /** Returns the times of more than a second without an acknowledgement, in order. */

@@ -32,15 +32,28 @@ final class SshOperator extends Operator {
                 "--server-version",
                 version);
         assertThat(init.code()).as("%s", init).isZero();
-        authority = Certificates.createAuthority(home.resolve("authority"));
-        Files.copy(
-                authority.directory().resolve("ca.crt"),
-                Files.createDirectories(home.resolve("secrets")).resolve("ca.crt"));
+        authority = createAuthority(home);
         for (int index = 0; index < sites.size() * serversPerSite; index++) {
             String host = "h" + (index + 1);
             edit(sites.get(index / serversPerSite) + "-" + (index % serversPerSite + 1) + ".example.com", host);
             issueCertificate(host, host, 90);
         }
+    }
+
+    /** Takes a topology, whose hosts have no certificates yet. */
+    SshOperator(SystemdHosts hosts, Path home, String topology) throws IOException, InterruptedException {
+        super(home);
+        this.hosts = hosts;
+        authority = createAuthority(home);
+        Files.writeString(file(TOPOLOGY), topology);
+    }
+
+    private static Certificates createAuthority(Path home) throws IOException, InterruptedException {
+        Certificates created = Certificates.createAuthority(home.resolve("authority"));
+        Files.copy(
+                created.directory().resolve("ca.crt"),
+                Files.createDirectories(home.resolve("secrets")).resolve("ca.crt"));
+        return created;
     }
 
     @Override
@@ -49,12 +62,17 @@ final class SshOperator extends Operator {
     }
 
     void issueCertificate(String host, String subjectName, int days) throws IOException, InterruptedException {
+        issueCertificate("server", host, subjectName, days);
+    }
+
+    void issueCertificate(String fileName, String host, String subjectName, int days)
+            throws IOException, InterruptedException {
         authority.issue(host, "DNS:" + subjectName, days);
         Path directory = Files.createDirectories(file("secrets").resolve(host));
         for (String extension : List.of(".crt", ".key")) {
             Files.copy(
                     authority.directory().resolve(host + extension),
-                    directory.resolve("server" + extension),
+                    directory.resolve(fileName + extension),
                     StandardCopyOption.REPLACE_EXISTING);
         }
     }

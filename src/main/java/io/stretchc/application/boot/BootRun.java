@@ -110,7 +110,7 @@ public record BootRun(
         if (topology.leafClusters().stream().anyMatch(leaf -> leaf.name().equals(config.cluster()))) {
             return new Decision(Outcome.START, "It belongs to a leaf cluster, which has no failover.");
         }
-        if (!topology.backbone().name().equals(config.cluster())) {
+        if (topology.backbone().all().noneMatch(server -> server.cluster().equals(config.cluster()))) {
             throw new ConfException(config.file(), "the server's cluster is not in the topology.");
         }
         String store = config.settings().block("jetstream").text("store_dir");

@@ -1,5 +1,6 @@
 package io.stretchc.application.mirroring;
 
+import io.stretchc.application.plan.LocalDeployment;
 import io.stretchc.application.plan.PlanCreator;
 import io.stretchc.application.plan.PlanRequest;
 import io.stretchc.application.session.CommandExitException;
@@ -18,7 +19,6 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.compiler.mirroring.SiteView;
 import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.text.Messages;
@@ -28,7 +28,6 @@ import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.plan.Refusal;
-import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.hosts.HostDiagnosis;
 import io.stretchc.recovery.plan.hosts.HostDiagnosis.StartDecision;
 import io.stretchc.recovery.plan.hosts.HostSteps;
@@ -36,8 +35,6 @@ import io.stretchc.recovery.simulate.PlanVerifier;
 import io.stretchc.recovery.steps.HostAction;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -57,7 +54,8 @@ record LiveSitePlanner(
     @Override
     public Downtime inspect(SiteName site) {
         return askHosts(site, hosts -> findDowntime(site, hosts.diagnose()))
-                .orElseGet(() -> isNewOnThisMachine(load(SiteView.ofServers(site))) ? Downtime.NEW : Downtime.UNKNOWN);
+                .orElseGet(() ->
+                        LocalDeployment.isPending(load(SiteView.ofServers(site))) ? Downtime.NEW : Downtime.UNKNOWN);
     }
 
     private Downtime findDowntime(SiteName site, HostDiagnosis diagnosis) {
@@ -100,19 +98,12 @@ record LiveSitePlanner(
         }
     }
 
-    /** The process driver starts servers from compiled files, which cannot deny writes, so it only deploys. */
-    private static boolean isNewOnThisMachine(LiveTopology topology) {
-        return topology.localCluster().isEmpty()
-                && topology.topology().source().lifecycle().kind() == Lifecycle.Kind.PROCESS
-                && topology.topology().backbone().servers().stream()
-                        .noneMatch(server -> Files.exists(Path.of(server.storeDir(), "jetstream")));
-    }
-
     @Override
     public PlanResult plan(SiteView view) throws QueryFault {
         LiveTopology topology = load(view);
-        if (!responding.contains(view.site()) && isNewOnThisMachine(topology)) {
-            return planFirstStart(topology.topology());
+        if (!responding.contains(view.site()) && LocalDeployment.isPending(topology)) {
+            // The process driver starts servers from compiled files, which cannot deny writes, so it only deploys.
+            return LocalDeployment.plan(inputWithoutCluster(topology.topology()), new PlanVerifier());
         }
         Optional<PlanResult> start = view.deniesWrites() ? askHosts(view.site(), this::planStart) : Optional.empty();
         return nameSite(view.site(), start.isPresent() ? start.get() : planGoal(view));
@@ -168,14 +159,6 @@ record LiveSitePlanner(
                         Messages.format("Site `%s`: %s", site, refusal.problem()),
                         refusal.suggestedRemedy().render(arguments)))
                 .toList());
-    }
-
-    private PlanResult planFirstStart(ResolvedTopology topology) {
-        PlanInput input = inputWithoutCluster(topology);
-        List<ServerLocation> servers =
-                topology.backbone().servers().stream().map(ServerLocation::of).toList();
-        return new PlanVerifier()
-                .verify(input, Planner.plan(input, new Scenario.Start(servers, /* isFirstDeployment= */ true, null)));
     }
 
     @Override

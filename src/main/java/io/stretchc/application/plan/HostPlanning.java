@@ -31,6 +31,7 @@ import io.stretchc.recovery.plan.hosts.Generations;
 import io.stretchc.recovery.plan.hosts.HostDiagnosis;
 import io.stretchc.recovery.plan.hosts.HostDiagnosis.StartDecision;
 import io.stretchc.recovery.plan.hosts.HostSteps;
+import io.stretchc.recovery.plan.hosts.LostClusterHosts;
 import io.stretchc.recovery.simulate.PlanVerifier;
 import io.stretchc.recovery.steps.HostAction.FenceServers.Cause;
 import io.stretchc.recovery.steps.ShellWord;
@@ -46,6 +47,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>No server runs, or the first deployment is unfinished: deploy or start the cluster.
  *   <li>Servers are stopped although they are still members: start them.
  *   <li>The hosts of members were wiped: rebuild those under their names.
+ *   <li>A cluster of a super-cluster is declared lost: see {@link LostClusterPlanning}.
  *   <li>The plan for the cluster, with the steps that its hosts need.
  * </ol>
  *
@@ -92,9 +94,9 @@ record HostPlanning(Console console, PlanVerifier verifier, ClusterPlanning clus
         if (answers.lost().isEmpty()) {
             mentionEmptyStores();
         }
-        Result result = cluster.plan(goal, input);
+        Result result = new LostClusterPlanning(console, cluster, hosts, input).plan(goal);
         if (!(result.result() instanceof PlanResult.Refused refused)) {
-            return orHostUpdate(result);
+            return fenceUnrecordedCluster(answers, result.result()).orElseGet(() -> orHostUpdate(result));
         }
         boolean isPartitioned =
                 refused.reasons().stream().anyMatch(refusal -> refusal.reason() == Refusal.Reason.PARTITIONED);
@@ -216,6 +218,20 @@ record HostPlanning(Console console, PlanVerifier verifier, ClusterPlanning clus
         }
     }
 
+    /** After a temporary failover, the cluster needs no step to lose a cluster, but the hosts need the record. */
+    private Optional<Result> fenceUnrecordedCluster(Answers answers, PlanResult result) {
+        var lostClusters = new LostClusterHosts(hosts.topology(), hosts.inventory());
+        if (answers.lost().isEmpty()
+                || (result instanceof PlanResult.Planned planned && HostSteps.isAttested(planned.plan()))) {
+            return Optional.empty();
+        }
+        SiteName scope = FailureScope.encode(answers.lost());
+        return lostClusters.isLossUnrecorded(scope)
+                ? fencePartitioned(answers)
+                        .or(() -> fence(lostClusters.findServersIfWholeCluster(scope), Cause.FAILOVER))
+                : Optional.empty();
+    }
+
     private Optional<Result> fencePartitioned(Answers answers) {
         return answers.lost().isEmpty()
                 ? Optional.empty()
@@ -237,6 +253,11 @@ record HostPlanning(Console console, PlanVerifier verifier, ClusterPlanning clus
     private Result withHostSteps(Result planning) {
         PlanInput input = planning.input();
         if (planning.result() instanceof PlanResult.Planned planned) {
+            Optional<Refusal> missingStores =
+                    new LostClusterHosts(hosts.topology(), hosts.inventory()).findMissingStores(planned.plan());
+            if (missingStores.isPresent()) {
+                return new Result(input, new PlanResult.Refused(List.of(missingStores.get())));
+            }
             if (planned.plan().scenario().changesTopology()) {
                 warnOfUnreachableHosts(planning.input());
             }

@@ -13,7 +13,9 @@ import io.stretchc.application.session.WriteDenial;
 import io.stretchc.backups.store.BackupException;
 import io.stretchc.change.baseline.DrainPlanner;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.status.DisplayedArgument;
+import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.driver.Capability;
 import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.language.topology.ServerVersion;
@@ -268,7 +270,7 @@ public final class PlanCreator {
         if (!isLive || !LiveHosts.areUsedBy(topology)) {
             ClusterPlanning cluster = new ClusterPlanning(console, request, verifier, topology, technique, backups)
                     .atRunningGenerations(goal);
-            return complete(goal, cluster.topology(), cluster.plan(goal, cluster.observe()));
+            return complete(goal, cluster.topology(), planWithoutHosts(goal, cluster));
         }
         try (LiveHosts hosts = LiveHosts.inspectWithDerivedStandbys(console, topology.topology(), request.file())) {
             ClusterPlanning cluster = new ClusterPlanning(
@@ -276,6 +278,24 @@ public final class PlanCreator {
                     .atRunningGenerations(goal);
             LiveHosts current = cluster.topology().hosts().orElseThrow();
             return complete(goal, cluster.topology(), new HostPlanning(console, verifier, cluster, current).plan(goal));
+        }
+    }
+
+    private ClusterPlanning.Result planWithoutHosts(Goal goal, ClusterPlanning cluster)
+            throws QueryFault, CredentialsException, BackupException, ClusterPlanning.LostServersRunException {
+        try {
+            return cluster.plan(goal, cluster.observe());
+        } catch (QueryFault e) {
+            ResolvedTopology declared = cluster.topology().topology();
+            boolean canDeploy = e.reason() == QueryFault.Reason.UNREACHABLE
+                    && goal.findAnswers().equals(Optional.of(RecommendationPresenter.Answers.NONE))
+                    && declared.backbone().version() != null
+                    && !declared.backbone().isMirroredSite();
+            if (!canDeploy || !LocalDeployment.isPending(cluster.topology())) {
+                throw e;
+            }
+            PlanInput input = cluster.inputFor(declared, ClusterSnapshot.ofStoppedCluster(declared.backbone()));
+            return new ClusterPlanning.Result(input, LocalDeployment.plan(input, verifier));
         }
     }
 

@@ -48,8 +48,14 @@ public record HostInventory(SortedMap<String, HostState> hosts, SortedMap<String
      */
     public boolean isLost(ServerLocation location) {
         long startEpoch = find(location).map(InstalledServer::epoch).orElse(0L);
+        return lossEpoch(location) > startEpoch;
+    }
+
+    /** Returns the epoch in which a server was last declared lost, even if it has started since; 0 if it never was. */
+    public long lossEpoch(ServerLocation location) {
         return hosts.values().stream()
-                .anyMatch(host -> host.lossEpochs().getOrDefault(location.instance(), 0L) > startEpoch);
+                .mapToLong(host -> host.lossEpochs().getOrDefault(location.instance(), 0L))
+                .reduce(0, Math::max);
     }
 
     /** Returns the servers that were declared lost, and that run or still try to start when their hosts boot. */

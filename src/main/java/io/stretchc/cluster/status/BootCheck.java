@@ -1,5 +1,6 @@
 package io.stretchc.cluster.status;
 
+import io.stretchc.cluster.host.FailureDomains;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.Evidence;
 import io.stretchc.cluster.snapshot.MetaGroup;
@@ -25,7 +26,8 @@ import java.util.stream.Stream;
  *   <li>A meta leader with a quorum lists it as a member, and no unreachable site can have failed over from it.
  * </ul>
  *
- * The servers of a lost site can give each other neither, even if they are a majority and someone starts them.
+ * The servers of a lost site can give each other neither, even if they are a majority and someone starts them. A lost
+ * cluster of a super-cluster keeps its peers, so there the meta leader must also reach another server of the cluster.
  */
 public final class BootCheck {
     public enum Outcome {
@@ -168,13 +170,32 @@ public final class BootCheck {
     /** A standby server runs among the survivors: in any site but the one whose name it has. */
     private boolean isNeighbour(ServerState server) {
         boolean regular = siteOf(server.name()).isPresent() && !standbys.isStandIn(server);
-        return regular && (isStandby ? !inSameSite(server.name()) : inSameSite(server.name()));
+        return regular
+                && (isStandby ? !inSameSite(server.name()) : inSameSite(server.name()) && !canBeLostWithout(server));
+    }
+
+    private boolean canBeLostWithout(ServerState other) {
+        return standbys.findRegular(candidate.name())
+                .flatMap(self -> standbys.findRegular(other.name())
+                        .filter(model -> FailureDomains.canBeLostWithout(standbys.cluster(), self, model)))
+                .isPresent();
+    }
+
+    private boolean mayBeInLostCluster(Partition partition) {
+        if (isStandby || !standbys.cluster().isSuperCluster()) {
+            return false;
+        }
+        Optional<String> cluster = standbys.findRegular(candidate.name()).map(ServerModel::cluster);
+        return partition.servers().stream()
+                .filter(server -> !standbys.isStandIn(server) && !standbys.isArbiter(server))
+                .noneMatch(server -> cluster.equals(Optional.of(server.cluster())));
     }
 
     private Optional<Decision> startIfLeaderConfirms(Partition partition) {
         return partition
                 .metaLeader()
                 .filter(leader -> !isFailoverVisible(partition) && !otherSiteMayHaveFailedOver(partition))
+                .filter(leader -> !mayBeInLostCluster(partition))
                 .map(leader -> new Decision(
                         Outcome.START,
                         Messages.format("The meta leader `%s` has a quorum and lists it as a peer.", leader)));

@@ -12,12 +12,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends binaries to hosts. An upload is verified by checksum, and stays outside the cluster's directory until a step installs it. */
+/** Sends binaries to hosts. An upload is verified by checksum, and stays outside the cluster's directory, to which a step copies it. */
 final class BinaryUploads {
     private static final Logger LOG = LoggerFactory.getLogger(BinaryUploads.class);
     private static final Duration UPLOAD_TIMEOUT = Duration.ofMinutes(10);
@@ -43,8 +44,9 @@ final class BinaryUploads {
 
     /** Returns the path of a version on a host: where it is installed, or else where it has now been uploaded to. */
     String provide(HostReport host, ServerVersion version) throws HostException {
-        if (host.hasBinary(version)) {
-            return layout.binary(version);
+        Optional<String> installed = host.findBinary(version);
+        if (installed.isPresent()) {
+            return installed.get();
         }
         var upload = new Upload(host.host(), layout.scratch("nats-server-" + version));
         if (!uploads.contains(upload)) {
@@ -74,8 +76,8 @@ final class BinaryUploads {
         }
     }
 
-    /** Deletes the uploads that no step has installed, as after a dry run. */
-    void deleteUnused() {
+    /** Deletes the uploads. */
+    void deleteAll() {
         for (Upload upload : uploads) {
             try {
                 transport.run(

@@ -5,8 +5,13 @@ import io.stretchc.driver.CompiledServer;
 import io.stretchc.language.topology.ServerVersion;
 import java.util.ArrayList;
 
-/** Where the driver keeps the servers of a cluster on a host. */
-record HostLayout(String cluster) {
+/**
+ * Where the driver keeps the servers of a cluster on a host. Each cluster of a super-cluster has its own directory, so
+ * nothing moves when topologies are merged.
+ *
+ * @param identifier the name of the directory
+ */
+record HostLayout(String identifier) {
     /** The working directory of servers, against which the relative paths of a topology are resolved. */
     static final String HOME = "/var/lib/nats";
 
@@ -15,13 +20,21 @@ record HostLayout(String cluster) {
 
     static final String ACCOUNTS = "accounts.conf";
 
+    static HostLayout of(String cluster) {
+        return new HostLayout(ServerLocation.toIdentifier(cluster));
+    }
+
     String root() {
-        return "/opt/stretchc/" + ServerLocation.toIdentifier(cluster);
+        return "/opt/stretchc/" + identifier;
     }
 
     /** Returns the directory of the start permits, which every boot empties. */
     String permits() {
-        return "/run/stretchc/" + ServerLocation.toIdentifier(cluster);
+        return "/run/stretchc/" + identifier;
+    }
+
+    String lockFile() {
+        return "/run/stretchc-" + identifier + "-apply.lock";
     }
 
     String permit(ServerLocation server) {
@@ -42,7 +55,7 @@ record HostLayout(String cluster) {
 
     /** Returns a path outside the root for what a check needs temporarily. Unlike /tmp, it allows executables. */
     String scratch(String name) {
-        return "/opt/.stretchc-" + ServerLocation.toIdentifier(cluster) + "-" + name;
+        return "/opt/.stretchc-" + identifier + "-" + name;
     }
 
     static String resolve(String path) {

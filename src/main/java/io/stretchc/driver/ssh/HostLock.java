@@ -1,6 +1,5 @@
 package io.stretchc.driver.ssh;
 
-import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.driver.HostException;
 import io.stretchc.driver.Hosts;
 import io.stretchc.platform.system.Threads;
@@ -8,7 +7,9 @@ import io.stretchc.platform.text.Messages;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -33,9 +34,42 @@ public final class HostLock implements Hosts.Lock {
         this.session = session;
     }
 
+    /** Acquires the lock of each cluster on its host; empty if another run holds one. */
+    static Optional<Hosts.Lock> acquireAll(SshTransport transport, Map<HostLayout, String> hosts) throws HostException {
+        var held = new Several(new ArrayList<>());
+        try {
+            for (Map.Entry<HostLayout, String> entry : hosts.entrySet()) {
+                Optional<Hosts.Lock> lock = acquire(transport, entry.getValue(), entry.getKey());
+                if (lock.isEmpty()) {
+                    held.close();
+                    return Optional.empty();
+                }
+                held.locks().add(lock.get());
+            }
+            return Optional.of(held);
+        } catch (HostException e) {
+            held.close();
+            throw e;
+        }
+    }
+
+    private record Several(List<Hosts.Lock> locks) implements Hosts.Lock {
+        @Override
+        public void check() throws HostException {
+            for (Hosts.Lock lock : locks) {
+                lock.check();
+            }
+        }
+
+        @Override
+        public void close() {
+            locks.forEach(Hosts.Lock::close);
+        }
+    }
+
     /** Acquires the lock; empty if another run holds it. */
-    static Optional<Hosts.Lock> acquire(SshTransport transport, String host, String cluster) throws HostException {
-        String file = "/run/stretchc-" + ServerLocation.toIdentifier(cluster) + "-apply.lock";
+    static Optional<Hosts.Lock> acquire(SshTransport transport, String host, HostLayout layout) throws HostException {
+        String file = layout.lockFile();
         try {
             Process session = transport.start(
                     host,

@@ -158,7 +158,7 @@ public final class HostPreflight {
     /** The unit keeps its own working directory, so a relative path of the topology would mean another file. */
     private List<HostProblem> checkAdoption(HostReport host, CompiledServer server) throws HostException {
         String subject = "The " + server.location().describe() + " cannot be adopted";
-        if (Adoption.find(hosts.layout(), server, host).isEmpty()) {
+        if (Adoption.find(hosts.layoutOf(server.location(), host), server, host).isEmpty()) {
             return List.of(HostProblem.of(
                     host.host(),
                     Kind.NOT_MANAGED,
@@ -298,9 +298,10 @@ public final class HostPreflight {
     private List<HostProblem> runTrial(
             HostReport host, CompiledServer server, @Nullable ServerVersion version, @Nullable Revision content)
             throws HostException {
-        String directory = hosts.layout().scratch("trial");
+        HostLayout layout = hosts.layoutOf(server.location(), host);
+        String directory = layout.scratch("trial");
         HostScript script = hosts.newScript(server.location(), host).call("begin_trial", directory);
-        Adoption.find(hosts.layout(), server, host).ifPresent(adoption -> adoption.addTrialTo(script, directory));
+        Adoption.find(layout, server, host).ifPresent(adoption -> adoption.addTrialTo(script, directory));
         if (version != null) {
             try {
                 script.call("stage_binary", version, hosts.binaries().provide(host, version));

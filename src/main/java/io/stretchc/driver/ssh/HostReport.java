@@ -81,8 +81,9 @@ record HostReport(String host, List<ServerModel> declared, Map<String, ReportSec
         return section(STORE_HEADING + server.instance()).number("free") * BYTES_PER_KIB;
     }
 
-    boolean hasBinary(ServerVersion version) {
-        return section("host").all("binary").contains(version.toString());
+    /** Returns the path at which a version is installed. */
+    Optional<String> findBinary(ServerVersion version) {
+        return Optional.ofNullable(section("host").pairs("binary").get(version.toString()));
     }
 
     Set<Integer> listeningPorts() {
@@ -153,9 +154,10 @@ record HostReport(String host, List<ServerModel> declared, Map<String, ReportSec
             }
         });
         var lossEpochs = new TreeMap<String, Long>();
-        section("host")
-                .pairs("lost")
-                .forEach((instance, epoch) -> lossEpochs.put(instance, ReportSection.toNumber(epoch)));
+        for (String loss : section("host").all("lost")) { // Each cluster of the host has a record.
+            int space = loss.lastIndexOf(' ');
+            lossEpochs.merge(loss.substring(0, space), ReportSection.toNumber(loss.substring(space + 1)), Math::max);
+        }
         return new HostState(installedServers(), stores, lossEpochs, listeningPorts());
     }
 }

@@ -46,11 +46,18 @@ final class HostScript {
 
     private final StringBuilder calls = new StringBuilder();
 
+    private final HostLayout layout;
+
     HostScript(HostLayout layout) {
+        this.layout = layout;
         set("root", layout.root());
         set("permits", layout.permits());
         set("home", HostLayout.HOME);
         Stream.of(Exit.values()).forEach(exit -> set(exit.name(), String.valueOf(exit.code)));
+    }
+
+    HostLayout layout() {
+        return layout;
     }
 
     @CanIgnoreReturnValue

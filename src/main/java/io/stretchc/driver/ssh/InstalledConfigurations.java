@@ -23,7 +23,7 @@ record InstalledConfigurations(SshHosts hosts) {
         for (CompiledServer server : findRunningServers()) {
             ServerInspection installed =
                     hosts.findReport(server.host()).orElseThrow().server(server.location());
-            String revision = hosts.layout().currentRevision(server.location());
+            String revision = hosts.setupOf(server).layout().currentRevision(server.location());
             Optional<String> path = installed.isManaged()
                     ? Optional.of(revision + "/" + HostLayout.CONFIGURATION)
                     : installed.findConfigurationPath();

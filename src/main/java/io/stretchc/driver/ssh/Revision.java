@@ -154,7 +154,7 @@ record Revision(
     static void addBinaryTo(HostScript script, SshHosts hosts, HostReport host, ServerVersion version)
             throws HostException {
         script.call("install_binary", version, hosts.binaries().provide(host, version))
-                .call("stage_binary", version, hosts.layout().binary(version));
+                .call("stage_binary", version, script.layout().binary(version));
     }
 
     /** Adds the content to a trial revision. New certificates go there too, and the configuration refers to them. */

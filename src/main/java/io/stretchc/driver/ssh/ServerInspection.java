@@ -57,6 +57,11 @@ record ServerInspection(ReportSection section) {
         return new ServerLocation(new ServerName(section.text("name")), role, host);
     }
 
+    /** Returns where a managed server is installed. */
+    Optional<HostLayout> layout() {
+        return section.all("cluster").stream().findFirst().map(HostLayout::new);
+    }
+
     SiteName site() {
         return new SiteName(section.text("site"));
     }

@@ -18,7 +18,12 @@ import java.util.stream.Collectors;
  * The files of a server besides its revisions: its systemd units, and the boot check with its witnesses. Replacing them
  * does not affect a running server.
  */
-record ServerSetup(ClusterModel cluster, boolean isFencingEnabled, SshSettings settings, CompiledServer server) {
+record ServerSetup(
+        ClusterModel cluster,
+        HostLayout layout,
+        boolean isFencingEnabled,
+        SshSettings settings,
+        CompiledServer server) {
     /** A unit in this directory can be masked, unlike one in /etc. */
     private static final String UNIT_DIRECTORY = "/usr/local/lib/systemd/system/";
 
@@ -26,10 +31,6 @@ record ServerSetup(ClusterModel cluster, boolean isFencingEnabled, SshSettings s
 
     static final String BOOT_CHECK = "#!/bin/sh\n" + WITNESS_SEARCH + "\n" + LostSites.SHELL_FUNCTIONS + "\n"
             + PackagedText.read("driver/ssh/boot-check.sh");
-
-    private HostLayout layout() {
-        return new HostLayout(cluster.name());
-    }
 
     /** Returns the unit under which the server may have been installed without stretchc. */
     Optional<String> findUnmanagedUnit() {
@@ -50,7 +51,7 @@ record ServerSetup(ClusterModel cluster, boolean isFencingEnabled, SshSettings s
                 HostLayout.storeOf(server),
                 String.valueOf(needsStore()),
                 String.valueOf(findWitnesses()),
-                listOtherSites());
+                listOtherSites() + findSuperCluster().orElse(""));
         return Sha256.hex(
                 text.lines().filter(line -> !line.strip().startsWith("#")).collect(Collectors.joining("\n")));
     }
@@ -71,6 +72,7 @@ record ServerSetup(ClusterModel cluster, boolean isFencingEnabled, SshSettings s
                 .call("write_setting", "store", HostLayout.storeOf(server))
                 .call("write_setting", "hosts", listHosts())
                 .call("write_setting", "other-sites", listOtherSites());
+        findSuperCluster().ifPresent(name -> writeFile(script, layout.root() + "/super-cluster", name));
         findWitnesses()
                 .ifPresentOrElse(
                         witnesses -> script.call("write_setting", "witnesses", witnesses),
@@ -87,6 +89,14 @@ record ServerSetup(ClusterModel cluster, boolean isFencingEnabled, SshSettings s
 
     static void writeFile(HostScript script, String path, String text) {
         script.call("write_file", path, "644", "0", HostScript.encode(text));
+    }
+
+    /** By this name, a later plan finds the directory of a cluster that the topology no longer has. */
+    private Optional<String> findSuperCluster() {
+        HostLayout ofTopology = HostLayout.of(cluster.name());
+        return cluster.isSuperCluster() || !layout.equals(ofTopology)
+                ? Optional.of(ofTopology.identifier())
+                : Optional.empty();
     }
 
     /** A later plan finds a server on these hosts, even if the topology no longer has its host. */

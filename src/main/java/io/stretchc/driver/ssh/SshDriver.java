@@ -129,7 +129,7 @@ public final class SshDriver implements ServerRuntime {
             CompiledServer server = locator.compiled(location);
             HostReport report = hosts.refresh(host);
             HostScript script = newScript(location, report);
-            Optional<Adoption> adoption = Adoption.find(hosts.layout(), server, report);
+            Optional<Adoption> adoption = Adoption.find(script.layout(), server, report);
             if (adoption.isPresent()) {
                 adoption.get().addTo(script, hosts.setupOf(server));
             } else {
@@ -180,8 +180,10 @@ public final class SshDriver implements ServerRuntime {
             }
             new SiteRecords(hosts).recordBeforeStartOf(server.model());
             // A unit that was never adopted stays fenced, and the server gets one of the driver's.
-            HostScript script =
-                    hosts.newScript().set("plan", planId).call("lock_host").call("select_server", location.instance());
+            HostScript script = hosts.newScript(hosts.layoutOf(location, report))
+                    .set("plan", planId)
+                    .call("lock_host")
+                    .call("select_server", location.instance());
             script.call("exit_if_running").call("stop_boot_check");
             Optional<Revision> revision = Revision.forStart(hosts, server, report, action, plan.version());
             if (revision.isPresent()) {
@@ -190,6 +192,8 @@ public final class SshDriver implements ServerRuntime {
             }
             if (action.needsEmptyStore()) {
                 script.call("set_aside_store", HostLayout.storeOf(server));
+            } else if (server.model().votes() && hosts.inventory().isLost(location)) {
+                script.call("require_data", HostLayout.storeOf(server));
             }
             ProcessResult result = run(location, script.call("start_server", epoch));
             toStartResult(result).requireUp(describePlace(location));

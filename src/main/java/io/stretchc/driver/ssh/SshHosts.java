@@ -30,6 +30,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -40,6 +41,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
+import java.util.stream.Stream;
 
 /** The hosts of a cluster. All are inspected in parallel from the start, so that only those who need one wait for it. */
 public final class SshHosts implements Hosts {
@@ -86,7 +88,7 @@ public final class SshHosts implements Hosts {
             throws IOException {
         SshSettings settings = topology.source().lifecycle().ssh();
         this.topology = topology;
-        layout = new HostLayout(topology.backbone().name());
+        layout = HostLayout.of(topology.backbone().clusterNames().get(0));
         servers = CompiledServer.compileAll(topology.backbone(), compiler);
         secrets = new LocalSecrets(
                 workstation.environment(),
@@ -149,14 +151,24 @@ public final class SshHosts implements Hosts {
         return new HostInventory(inspected, unreachable);
     }
 
-    /** Locks the first inspected host for this run; empty if another run holds that lock. */
+    /**
+     * Locks the first inspected host of each cluster for this run, as a topology of only that cluster does. Empty if
+     * another run holds one of these locks.
+     */
     @Override
     public Optional<Lock> lock() throws HostException {
         SortedMap<String, HostState> inspected = inventory().hosts();
         if (inspected.isEmpty()) {
             throw new HostException("No host is reachable.");
         }
-        return HostLock.acquire(transport, inspected.firstKey(), layout.cluster());
+        var firstHosts = new TreeMap<HostLayout, String>(Comparator.comparing(HostLayout::identifier));
+        for (String host : inspected.keySet()) {
+            serversOn(host).forEach(server -> firstHosts.putIfAbsent(declaredLayoutOf(server), host));
+        }
+        if (firstHosts.isEmpty() || !cluster().isSuperCluster()) {
+            firstHosts.put(layout, inspected.firstKey());
+        }
+        return HostLock.acquireAll(transport, firstHosts);
     }
 
     /** Inspects all hosts again. */
@@ -197,7 +209,7 @@ public final class SshHosts implements Hosts {
         HostScript script = newScript().call("inspect_host", HostReport.OLDEST_SYSTEMD);
         for (CompiledServer server : hosted) {
             String instance = server.location().instance();
-            setupOf(server)
+            setupOf(server, declaredLayoutOf(server))
                     .findUnmanagedUnit()
                     .ifPresent(unit -> script.call("inspect_unmanaged_server", instance, unit));
             script.call("inspect_store", instance, HostLayout.storeOf(server));
@@ -244,14 +256,24 @@ public final class SshHosts implements Hosts {
         return new HostException("Interrupted.");
     }
 
+    /** Begins a script that installs no server. */
     HostScript newScript() {
-        return new HostScript(layout)
-                .set("service_user", topology.source().lifecycle().ssh().serviceUser());
+        return newScript(layout);
+    }
+
+    HostScript newScript(HostLayout selected) {
+        Stream<String> roots = Stream.concat(Stream.of(layout), servers.stream().map(this::declaredLayoutOf))
+                .map(HostLayout::root)
+                .distinct();
+        String name = HostLayout.of(cluster().name()).identifier();
+        return new HostScript(selected)
+                .set("service_user", topology.source().lifecycle().ssh().serviceUser())
+                .callWithAll("find_roots", Stream.concat(Stream.of(name), roots).toList());
     }
 
     /** Begins a script that changes a server. It works on the server's own unit if that is not adopted yet. */
     HostScript newScript(ServerLocation location, HostReport host) {
-        return selectServer(newScript().call("lock_host"), location, host);
+        return selectServer(newScript(layoutOf(location, host)).call("lock_host"), location, host);
     }
 
     HostScript selectServer(HostScript script, ServerLocation location, HostReport host) {
@@ -281,8 +303,16 @@ public final class SshHosts implements Hosts {
         return topology.backbone();
     }
 
-    HostLayout layout() {
-        return layout;
+    /** Returns where a server is installed on its host, or else where it will be. */
+    HostLayout layoutOf(ServerLocation server, HostReport host) {
+        return host.server(server)
+                .layout()
+                .or(() -> findCompiled(server).map(this::declaredLayoutOf))
+                .orElse(layout);
+    }
+
+    private HostLayout declaredLayoutOf(CompiledServer server) {
+        return cluster().isSuperCluster() ? HostLayout.of(server.model().cluster()) : layout;
     }
 
     LocalSecrets secrets() {
@@ -308,9 +338,18 @@ public final class SshHosts implements Hosts {
     }
 
     ServerSetup setupOf(CompiledServer server) {
+        return setupOf(
+                server,
+                findReport(server.host())
+                        .map(host -> layoutOf(server.location(), host))
+                        .orElseGet(() -> declaredLayoutOf(server)));
+    }
+
+    private ServerSetup setupOf(CompiledServer server, HostLayout place) {
         Topology source = topology.source();
         return new ServerSetup(
                 cluster(),
+                place,
                 source.cluster().isFencingEnabled(),
                 source.lifecycle().ssh(),
                 server);
@@ -360,7 +399,7 @@ public final class SshHosts implements Hosts {
     public void close() {
         if (ownsTransport) {
             threads.shutdownNow();
-            binaries.deleteUnused();
+            binaries.deleteAll();
             transport.close();
         }
     }

@@ -93,6 +93,15 @@ set_aside_store() {
     fi
 }
 
+# Ends the script if a store is empty, since its streams would come back without their messages.
+require_data() {
+    mount_store "$1"
+    if ! has_data "$1"; then
+        echo "The store $1 is empty or not mounted."
+        exit 1
+    fi
+}
+
 # Ends the script if the server runs, since its store and its revision must then stay as they are.
 exit_if_running() {
     if is_running; then
@@ -173,7 +182,9 @@ fence_server() {
     require_stopped
 }
 
-# record_loss INSTANCE EPOCH
+# record_loss INSTANCE EPOCH. A boot check reads the record in the directory of its own cluster.
 record_loss() {
-    write_file "$root/lost/$1" 644 0 "$(printf %s "$2" | base64)"
+    for cluster_root in ${roots:-$root}; do
+        write_file "$cluster_root/lost/$1" 644 0 "$(printf %s "$2" | base64)"
+    done
 }

@@ -31,20 +31,28 @@ inspect_host() {
     list_listeners | while read -r port _; do
         report port $((0x$port))
     done
-    for file in "$root"/binaries/*/nats-server; do
-        [ ! -x "$file" ] || report binary "$(basename "$(dirname "$file")")"
+    for cluster_root in $roots; do
+        inspect_cluster "$cluster_root"
     done
-    for file in "$root"/lost/*; do
+    for cluster_root in $roots; do
+        for file in "$cluster_root"/servers/*/unit; do
+            if [ -f "$file" ]; then
+                select_server "$(basename "$(dirname "$file")")"
+                inspect_managed_server
+            fi
+        done
+    done
+}
+
+inspect_cluster() {
+    for file in "$1"/binaries/*/nats-server; do
+        [ ! -x "$file" ] || report binary "$(basename "$(dirname "$file")") $file"
+    done
+    for file in "$1"/lost/*; do
         case $file in
         *.stretchc-new) ;;
         *) [ ! -f "$file" ] || report lost "${file##*/} $(cat "$file")" ;;
         esac
-    done
-    for file in "$root"/servers/*/unit; do
-        if [ -f "$file" ]; then
-            select_server "$(basename "$(dirname "$file")")"
-            inspect_managed_server
-        fi
     done
 }
 
@@ -66,6 +74,7 @@ list_peers() {
 inspect_managed_server() {
     echo "[server $instance]"
     report managed true
+    report cluster "${root##*/}"
     inspect_process
     for setting in name role site hosts; do
         read_setting "$setting" | report_text "$setting"
@@ -136,6 +145,11 @@ exchange_bytes() {
     echo '[exchange]'
     timeout 10 bash -c 'exec 3<>"/dev/tcp/$1/$2" && { [ "$3" = false ] || read -r _ <&3; } &&
         printf %s "$4" | base64 -d >&3 && cat <&3' bash "$@" | report_text response
+}
+
+# Prints a line if a port accepts a connection from this host: probe_port HOST PORT.
+probe_port() {
+    timeout 3 bash -c ': <"/dev/tcp/$1/$2" && echo open' bash "$1" "$2" 2>/dev/null || true
 }
 
 # Reports the value that a variable has in the running server. Only a rotation of passwords needs that.

@@ -23,11 +23,13 @@ create_user() {
     [ -d "$home" ] || install -d -m 750 -o "$user" -g "$group" "$home"
 }
 
-# Moves an uploaded binary to its place: install_binary VERSION UPLOAD.
+# Copies an uploaded binary, or that of another cluster, to its place: install_binary VERSION PATH.
 install_binary() {
     if [ ! -x "$root/binaries/$1/nats-server" ]; then
         mkdir -p "$root/binaries/$1"
-        mv -f "$2" "$root/binaries/$1/nats-server"
+        cp -p "$2" "$root/binaries/$1/nats-server.stretchc-new"
+        sync "$root/binaries/$1/nats-server.stretchc-new"
+        mv -f "$root/binaries/$1/nats-server.stretchc-new" "$root/binaries/$1/nats-server"
     fi
 }
 
@@ -93,7 +95,7 @@ inherit_variable() (
 
 # Takes an included file from another server of this host: inherit_file PATH INSTANCE.
 inherit_file() {
-    content=$(base64 <"$root/servers/$2/current/$1")
+    content=$(select_server "$2" && base64 <"$directory/current/$1")
     stage_file "$1" "$content"
 }
 

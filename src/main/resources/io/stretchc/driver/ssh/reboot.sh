@@ -13,13 +13,14 @@ reboot_host() {
     [ "$(systemctl is-system-running)" != stopping ] || return 0
     mkdir -p "$permits"
     : >"$permits/.before-reboot"
-    write_file "$root/rebooted-by" 644 0 "$(printf %s "$plan" | base64)"
+    record=$root/rebooted-by
+    write_file "$record" 644 0 "$(printf %s "$plan" | base64)"
     for name; do
         select_server "$name"
         stop_unit
     done
     ! systemctl --no-block reboot 2>&1 || return 0
-    rm -f "$root/rebooted-by"
+    rm -f "$record"
     for name; do
         select_server "$name"
         start_unit || echo "$unit did not start again."

@@ -5,9 +5,30 @@ PATH=$PATH:/usr/sbin:/sbin
 LC_ALL=C
 export PATH LC_ALL
 
-# Selects the server that the following functions work on.
+# Sets $roots to the directories that this host has of a topology: find_roots NAME DIRECTORY... Each cluster of a
+# super-cluster has its own. One that the topology no longer declares is found by the name that it has recorded.
+roots=
+find_roots() {
+    topology=$1
+    shift
+    for candidate in "${root%/*}"/*; do
+        case " $* " in
+        *" $candidate "*) ;;
+        *) [ -f "$candidate/super-cluster" ] && [ "$(cat "$candidate/super-cluster")" = "$topology" ] || continue ;;
+        esac
+        roots="$roots $candidate"
+    done
+}
+
+# Selects the server that the following functions work on. One that is installed stays in its directory.
 select_server() {
     instance=$1
+    for candidate in $roots; do
+        if [ -e "$candidate/servers/$instance/unit" ]; then
+            root=$candidate
+            permits=${permits%/*}/${root##*/}
+        fi
+    done
     directory=$root/servers/$instance
     permit=$permits/$instance
     boot_unit=nats-$instance-boot.service
@@ -16,9 +37,10 @@ select_server() {
 
 # Selects the unit of a server that was installed without stretchc, unless another server has adopted that unit.
 select_unmanaged_unit() {
-    if [ ! -e "$directory/unit" ] && ! grep -qsxF -- "$1" "$root"/servers/*/unit; then
-        unit=$1
-    fi
+    for candidate in ${roots:-$root}; do
+        ! grep -qsxF -- "$1" "$candidate"/servers/*/unit || return 0
+    done
+    [ -e "$directory/unit" ] || unit=$1
 }
 
 read_setting() {

@@ -31,6 +31,6 @@ class HostLayoutTest {
     void namesCannotLeaveTheirDirectory() {
         var server = new ServerLocation(new ServerName("a/b c"), Role.STAND_IN, "host");
 
-        assertThat(new HostLayout("x/y").directory(server)).isEqualTo("/opt/stretchc/x:2Fy/servers/a:2Fb:20c-stand-in");
+        assertThat(HostLayout.of("x/y").directory(server)).isEqualTo("/opt/stretchc/x:2Fy/servers/a:2Fb:20c-stand-in");
     }
 }

@@ -208,6 +208,56 @@ class HostScriptTest {
         assertThat(run(stop.formatted(1)).isSuccess()).isFalse();
     }
 
+    @Test
+    void aServerIsFoundInTheDirectoryOfItsClusterEvenIfThatIsRetired() throws IOException {
+        ProcessResult result = run("""
+                for name in EAST/servers/e1 OLD/servers/o1 FOREIGN/servers/f1; do
+                    mkdir -p "opt/$name" && : >"opt/$name/unit"
+                done
+                printf WORLD >opt/OLD/super-cluster
+                printf OTHER >opt/FOREIGN/super-cluster
+                root=opt/WEST
+                find_roots WORLD opt/WEST opt/EAST
+                for name in e1 o1 f1; do (select_server $name && echo "$directory $permit"); done
+                chgrp() { :; }
+                record_loss w1 3
+                echo opt/*/lost/w1""");
+
+        assertThat(result.out().lines())
+                .containsExactly(
+                        "opt/EAST/servers/e1 /run/stretchc/EAST/e1",
+                        "opt/OLD/servers/o1 /run/stretchc/OLD/o1",
+                        "opt/WEST/servers/f1 /run/stretchc/PROD/f1",
+                        "opt/EAST/lost/w1 opt/OLD/lost/w1");
+    }
+
+    @Test
+    void theLatestLossInAnyRecordOfAHostCounts() throws HostException {
+        HostReport report = parse("[host]\nsystemd 252\nlost e1 3\nlost e1 1\n");
+
+        assertThat(report.toState().lossEpochs()).isEqualTo(Map.of("e1", 3L));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "[nats://r:p@[::1]:2,nats://r:p@h1:1]",
+                "[ \\\"nats-route://r:a%40b@h1:1\\\", \\\"nats://r:a@b@[::1]:2\\\" ]"
+            })
+    void thePeersOfAVariableDoNotDependOnItsSpellingOrPassword(String urls) throws IOException {
+        Files.writeString(directory.resolve("line"), "X_ROUTES=\"" + urls + "\"\n");
+
+        assertThat(run("list_peers <line").out()).isEqualTo("r@::1:2\nr@h1:1\n");
+    }
+
+    @Test
+    void aServerThatNeedsItsDataDoesNotStartOnAnEmptyStore() throws IOException {
+        String check = "mount_store() { :; }; mkdir -p store/jetstream/%s; require_data store";
+
+        assertThat(run(check.formatted("")).isSuccess()).isFalse();
+        assertThat(run(check.formatted("APP")).isSuccess()).isTrue();
+    }
+
     @CanIgnoreReturnValue
     private static HostReport parse(String report) throws HostException {
         return HostReport.parse("h1", List.of(), report, Instant.EPOCH, Instant.EPOCH);

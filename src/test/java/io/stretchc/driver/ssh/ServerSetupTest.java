@@ -32,7 +32,8 @@ class ServerSetupTest {
     @Test
     void optingOutOfFencingRemovesTheBootCheckFromTheHosts() {
         ServerSetup fenced = setupOf("us_1", Role.SERVER);
-        var unfenced = new ServerSetup(CLUSTER, /* isFencingEnabled= */ false, fenced.settings(), fenced.server());
+        var unfenced = new ServerSetup(
+                CLUSTER, fenced.layout(), /* isFencingEnabled= */ false, fenced.settings(), fenced.server());
 
         assertThat(unfenced.findWitnesses()).isEmpty();
         assertThat(unfenced.digest()).isNotEqualTo(fenced.digest());
@@ -59,6 +60,7 @@ class ServerSetupTest {
                         compiled.location().equals(new ServerLocation(new ServerName(name), role, "127.0.0.1")))
                 .findFirst()
                 .orElseThrow();
-        return new ServerSetup(CLUSTER, /* isFencingEnabled= */ true, SshSettings.DEFAULT, server);
+        return new ServerSetup(
+                CLUSTER, HostLayout.of(CLUSTER.name()), /* isFencingEnabled= */ true, SshSettings.DEFAULT, server);
     }
 }

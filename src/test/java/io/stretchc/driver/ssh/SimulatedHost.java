@@ -110,7 +110,7 @@ final class SimulatedHost {
     }
 
     private String describe() {
-        var report = new StringBuilder("[host]\nsystemd 252\nbinary 2.12.15\n");
+        var report = new StringBuilder("[host]\nsystemd 252\nbinary 2.12.15 /nats-server\n");
         losses.forEach((server, epoch) -> report.append("lost " + server + " " + epoch + "\n"));
         if (!current.isEmpty()) {
             report.append("[server %s]\nmanaged true\nenabled true\nname %s\nsite %s\nconfiguration %s\n"

@@ -94,13 +94,14 @@ class SshTransportTest {
         write("login", "echo Authorized use only");
         writeProgram("flock", "exit 75");
 
-        assertThat(HostLock.acquire(transport, "h1", "PROD")).isEmpty();
+        assertThat(HostLock.acquire(transport, "h1", HostLayout.of("PROD"))).isEmpty();
     }
 
     @Test
     void aLockEndsWithItsSession() throws Exception {
         writeProgram("flock", "echo $$ >pid; shift 5; exec \"$@\"");
-        try (Hosts.Lock lock = HostLock.acquire(transport, "h1", "PROD").orElseThrow()) {
+        try (Hosts.Lock lock =
+                HostLock.acquire(transport, "h1", HostLayout.of("PROD")).orElseThrow()) {
             lock.check();
 
             ProcessHandle.of(Long.parseLong(

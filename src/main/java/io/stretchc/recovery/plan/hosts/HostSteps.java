@@ -4,6 +4,7 @@ import io.stretchc.cluster.host.HostInventory;
 import io.stretchc.cluster.host.InstalledServer;
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
@@ -89,8 +90,11 @@ public record HostSteps(
     }
 
     private static boolean isCheck(Action action) {
-        return action.is(Trait.CHECKS_REACHABILITY)
-                || action.completionEvidence() == Action.CompletionEvidence.OPERATOR_CONFIRMATION;
+        return action.is(Trait.CHECKS_REACHABILITY) || isAttestation(action);
+    }
+
+    private static boolean isAttestation(Action action) {
+        return action.completionEvidence() == Action.CompletionEvidence.OPERATOR_CONFIRMATION;
     }
 
     private Optional<Step> fenceStep(Plan plan) {
@@ -102,7 +106,7 @@ public record HostSteps(
         if (!restarted.isEmpty()) {
             return Optional.of(fenceStep(restarted, FenceServers.Cause.PARTITIONED));
         }
-        List<ServerLocation> declaredLost = findServersDeclaredLost(plan.scenario());
+        List<ServerLocation> declaredLost = findServersDeclaredLost(plan);
         if (!declaredLost.isEmpty()) {
             return Optional.of(fenceStep(declaredLost, FenceServers.Cause.FAILOVER));
         }
@@ -112,7 +116,11 @@ public record HostSteps(
         return returned.isEmpty() ? Optional.empty() : Optional.of(fenceStep(returned, FenceServers.Cause.RETURNED));
     }
 
-    private List<ServerLocation> findServersDeclaredLost(Scenario scenario) {
+    private List<ServerLocation> findServersDeclaredLost(Plan plan) {
+        Scenario scenario = plan.scenario();
+        if (scenario instanceof Scenario.Converge change) {
+            return isAttested(plan) ? findUnrecordedLoss(change) : List.of();
+        }
         SiteName site = scenario.lost();
         if (!scenario.assumesPermanentLoss()) {
             return List.of();
@@ -126,6 +134,18 @@ public record HostSteps(
                         || (site != null && site.equals(model.site()) && mayHaveRun(model)))
                 .map(ServerLocation::of)
                 .toList();
+    }
+
+    /** Returns whether the operator confirms in a plan that the unreachable servers are down. */
+    public static boolean isAttested(Plan plan) {
+        return plan.steps().stream().anyMatch(step -> isAttestation(step.action()));
+    }
+
+    /** A change can replace the streams of a lost cluster without an earlier failover. */
+    private List<ServerLocation> findUnrecordedLoss(Scenario.Converge change) {
+        var lostClusters = new LostClusterHosts(input.topology(), inventory);
+        SiteName scope = FailureScope.encode(change.lostServers());
+        return lostClusters.isLossUnrecorded(scope) ? lostClusters.findServersIfWholeCluster(scope) : List.of();
     }
 
     private boolean mayHaveRun(ServerModel model) {
