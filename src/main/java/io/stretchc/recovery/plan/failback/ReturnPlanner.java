@@ -56,6 +56,7 @@ public final class ReturnPlanner extends AbstractScenarioPlanner {
             awaitRescueExpiry();
         }
         boolean mustExcludeRescue = !siteAlreadyRuns && ServerFact.META_RESCUE.isTrueFor(context.version());
+        startOfflineServersWithoutJetStream();
         for (ServerModel server : returningServers.servers()) {
             steps.servers()
                     .start(server, Store.KEPT, Readiness.REACHABLE)
@@ -82,6 +83,18 @@ public final class ReturnPlanner extends AbstractScenarioPlanner {
         String nothingToDoReason = "The rejoin of " + context.describeScope()
                 + " is complete: all streams are fully replicated, and no standby server is left.";
         return finishWithLeadersAndVerification(LeaderScope.ALL, strategy, nothingToDoReason);
+    }
+
+    /** They start first, because nothing shows that they are missing once the peers are back. */
+    private void startOfflineServersWithoutJetStream() {
+        List<ServerName> offline = context.offlineClusters().servers();
+        for (ServerModel server : context.cluster().servers()) {
+            if (!server.votes() && offline.contains(server.name()) && context.isInSite(server.name())) {
+                steps.servers()
+                        .start(server, Store.KEPT, Readiness.REACHABLE)
+                        .addWithReason("The server has no JetStream, and was lost with its cluster.");
+            }
+        }
     }
 
     private void awaitRescueExpiry() {
