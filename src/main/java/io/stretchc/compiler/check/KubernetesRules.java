@@ -1,6 +1,7 @@
 package io.stretchc.compiler.check;
 
 import io.stretchc.compiler.compile.AccountsArchive;
+import io.stretchc.compiler.compile.PodLayout;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
@@ -10,16 +11,20 @@ import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Path;
 import io.stretchc.language.diag.Severity;
 import io.stretchc.language.syntax.Diagnostics;
+import io.stretchc.language.topology.KubernetesSettings;
 import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.Topology;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Checks that the servers of a topology with the Kubernetes driver can be pods of StatefulSets. */
 final class KubernetesRules implements Rule {
@@ -41,6 +46,8 @@ final class KubernetesRules implements Rule {
         checkMonitoring(topology.backbone().servers(), diagnostics);
         checkHostsDiffer(servers, diagnostics);
         checkReleases(servers.stream().filter(Workload::canRun).toList(), diagnostics);
+        checkClustersOfReleases(servers.stream().filter(Workload::canRun).toList(), diagnostics);
+        checkSecretNames(topology, servers, diagnostics);
         checkSecretSize(topology, servers, diagnostics);
     }
 
@@ -150,6 +157,57 @@ final class KubernetesRules implements Rule {
                         `store_dir`.
 
                         Give them the same values, or rename one so that it belongs to another release.""", first.name(), server.name(), release);
+            }
+        }
+    }
+
+    private static void checkClustersOfReleases(List<ServerModel> servers, Diagnostics diagnostics) {
+        var firstByRelease = new HashMap<String, ServerModel>();
+        for (ServerModel server : servers) {
+            ServerModel first = firstByRelease.putIfAbsent(Workload.of(server).statefulSet(), server);
+            if (first != null
+                    && first.site() != null
+                    && first.site().equals(server.site())
+                    && !first.cluster().equals(server.cluster())) {
+                diagnostics.add(
+                        Code.TP116,
+                        server.path(),
+                        """
+                        `%s` and `%s` are pods of one Helm release, but are in the clusters `%s` and `%s`.
+
+                        Give each cluster of the site its own release: rename `%s`, for example to `%s`.""",
+                        first.name(),
+                        server.name(),
+                        first.cluster(),
+                        server.cluster(),
+                        server.name(),
+                        Workload.suggestPod(server));
+            }
+        }
+    }
+
+    /** Names of objects are in lower case, so different names of clusters or sites can result in the same one. */
+    private static void checkSecretNames(
+            ResolvedTopology topology, List<ServerModel> servers, Diagnostics diagnostics) {
+        KubernetesSettings settings = topology.source().lifecycle().kubernetes();
+        if (!topology.backbone().isSuperCluster()
+                && settings.sites().values().stream().allMatch(target -> target.formerName() == null)) {
+            return;
+        }
+        var firstByPlace = new LinkedHashMap<List<String>, ServerModel>();
+        servers.forEach(server ->
+                firstByPlace.putIfAbsent(List.of(server.cluster(), String.valueOf(server.declaredSite())), server));
+        var firstBySecret = new HashMap<List<@Nullable String>, ServerModel>();
+        for (ServerModel server : firstByPlace.values()) {
+            KubernetesSettings.Target target = settings.targetOf(server.declaredSite());
+            String secret = PodLayout.of(topology, server).serversSecret();
+            ServerModel other =
+                    firstBySecret.putIfAbsent(Arrays.asList(target.context(), target.namespace(), secret), server);
+            if (other != null) {
+                diagnostics.add(Code.TP116, server.path(), """
+                        `%s` and `%s` differ in their site or cluster, but would share the Secret `%s`.
+
+                        Rename a site or a cluster, or give the sites different namespaces.""", other.name(), server.name(), secret);
             }
         }
     }

@@ -15,7 +15,6 @@ import io.stretchc.language.topology.UserSpec;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -52,7 +51,7 @@ public final class DriverHelmValues {
         this.release = release;
         this.servers = servers;
         this.first = servers.get(0);
-        this.layout = new PodLayout(topology.name(), Objects.requireNonNull(first.declaredSite()));
+        this.layout = PodLayout.of(topology, first);
     }
 
     /** Returns whether the driver operates a cluster: the backbone, or either of two mirrored clusters. */
@@ -109,7 +108,7 @@ public final class DriverHelmValues {
     }
 
     private boolean sharesNamespace(ServerModel server) {
-        return kubernetes.targetOf(server.declaredSite()).equals(kubernetes.targetOf(layout.site()));
+        return kubernetes.targetOf(server.declaredSite()).isSameNamespace(kubernetes.targetOf(first.declaredSite()));
     }
 
     /** Selects the pods by a label that they all have, so that the budget needs no restart. */

@@ -5,17 +5,22 @@ import io.stretchc.compiler.conf.ConfBlock.UnresolvedVariable;
 import io.stretchc.compiler.conf.YamlText;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.HostPort;
+import io.stretchc.compiler.resolve.RouteAuthorization;
 import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.compiler.resolve.Workload;
 import io.stretchc.language.topology.Access;
 import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +55,7 @@ public final class HelmValues {
             The chart stops servers within 30 s (`lame_duck_duration`).""";
 
     private final ClusterModel cluster;
+    private final ServerModel first;
     private final String release;
     private final int pods;
 
@@ -58,8 +64,9 @@ public final class HelmValues {
 
     private final Set<String> mountedDirectories = new TreeSet<>();
 
-    private HelmValues(ClusterModel cluster, String release, int pods) {
+    private HelmValues(ClusterModel cluster, ServerModel first, String release, int pods) {
         this.cluster = cluster;
+        this.first = first;
         this.release = release;
         this.pods = pods;
     }
@@ -76,6 +83,7 @@ public final class HelmValues {
     public static Values of(ClusterModel cluster, ConfigCompiler compiler) {
         String accounts = compiler.accounts(cluster).text();
         var releases = new LinkedHashMap<String, Map<Integer, ConfBlock>>();
+        var firstServers = new HashMap<String, ServerModel>();
         var obstacles = new ArrayList<String>();
         for (ServerModel server : cluster.servers()) {
             Matcher pod = POD_SERVER_NAME.matcher(server.name().text());
@@ -83,6 +91,10 @@ public final class HelmValues {
                 obstacles.add("Server " + Messages.quote(server.name())
                         + " needs a pod name such as `nats-0`, because the chart names servers after their pods.");
                 continue;
+            }
+            ServerModel first = firstServers.computeIfAbsent(pod.group(1), release -> server);
+            if (!first.cluster().equals(server.cluster())) {
+                obstacles.add(describeMixedRelease(first, server));
             }
             String text = compiler.servers(cluster, server::equals).get(0).text();
             Pattern name = Pattern.compile("(?<![A-Za-z0-9-])" + Pattern.quote(pod.group()) + "(?![A-Za-z0-9-])");
@@ -114,10 +126,17 @@ public final class HelmValues {
             if (obstacles.isEmpty()) {
                 files.add(new ConfigFile(
                         cluster.directory() + "/helm/" + release + ".yaml",
-                        new HelmValues(cluster, release, pods.size()).toYaml(common)));
+                        new HelmValues(cluster, Objects.requireNonNull(firstServers.get(release)), release, pods.size())
+                                .toYaml(common)));
             }
         });
         return new Values(obstacles.isEmpty() ? files : List.of(), obstacles);
+    }
+
+    private static String describeMixedRelease(ServerModel first, ServerModel other) {
+        return "All servers of a Helm release must be in one cluster, but " + Messages.quote(first.name()) + " and "
+                + Messages.quote(other.name()) + " are not. Rename " + Messages.quote(other.name())
+                + ", for example to " + Messages.quote(Workload.suggestPod(other)) + ".";
     }
 
     /** Replaces {@code listen} by {@code host} and {@code port}: the host can differ between pods, the port cannot. */
@@ -248,12 +267,30 @@ public final class HelmValues {
                         ? "Create the Secret `" + secretName("variables")
                                 + "` with the variables under `container.env`.\n"
                         : "")
+                + describeUrlVariables()
                 + (mountedDirectories.isEmpty() ? "" : "Create the Secrets named under `tls` with the certificates.\n")
                 + (includesOperatorFile ? """
                                 Install with `--set-file 'configMap.merge.data.operator\\.conf=operator.conf'`, using the name of your
                                 included file. Its resolver can store accounts in /data/resolver, where the chart mounts a volume.
                                 """ : "")
                 + CHART_LIMITATIONS;
+    }
+
+    /** The lists of URLs differ between the clusters of a super-cluster, so each file shows its own. */
+    private String describeUrlVariables() {
+        if (!cluster.isSuperCluster()) {
+            return "";
+        }
+        var forms = new StringBuilder();
+        BiConsumer<@Nullable String, List<?>> describe = (variable, addresses) -> {
+            if (variable != null) {
+                forms.append(variable + "='" + RouteAuthorization.urlListTemplate(addresses) + "'\n");
+            }
+        };
+        describe.accept(RouteAuthorization.routesVariable(first), cluster.routesOf(first));
+        cluster.gatewaysOf(first)
+                .forEach(remote -> describe.accept(RouteAuthorization.variable(first, remote.name()), remote.hosts()));
+        return forms.toString();
     }
 
     private Map<String, @Nullable Object> listenerValues(String name, ConfBlock block) {
@@ -401,10 +438,10 @@ public final class HelmValues {
 
     /** Returns a variable name that is unused, or that already has this value. */
     private String chooseVariableName(String path, @Nullable String text) {
-        String first = path.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]+", "_");
-        String name = first;
+        String stem = path.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]+", "_");
+        String name = stem;
         for (int i = 2; environment.containsKey(name) && !environment.get(name).equals(text); i++) {
-            name = first + "_" + i;
+            name = stem + "_" + i;
         }
         return name;
     }
@@ -415,7 +452,7 @@ public final class HelmValues {
 
     /** Returns the name of a Kubernetes secret that the operator must create. */
     private String secretName(String purpose) {
-        return cluster.name().toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-") + "-" + purpose;
+        return first.cluster().toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-") + "-" + purpose;
     }
 
     /** Adds the host that a block listens on, unless it is the wildcard address. */

@@ -1,24 +1,31 @@
 package io.stretchc.compiler.compile;
 
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.compiler.resolve.Workload;
+import io.stretchc.language.topology.KubernetesSettings;
 import io.stretchc.language.topology.SiteName;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * How a pod of the Kubernetes driver finds its configuration. The Helm values and the driver both build on this.
  *
- * <p>Each site has a Secret with one file for each pod that is to run a server. The container waits until its file
+ * <p>Each site has a Secret for each of its clusters, with one file for each pod that is to run a server. The container waits until its file
  * exists. So removing the file fences a server, whatever Helm does, and the driver can reach the store of a pod before
  * its server starts. A file can come with a boot check, which the container must pass first. Every pod also serves its
  * site's record of lost servers, for the boot checks of the other sites.
  *
- * @param cluster the declared name, which two mirrored clusters share
+ * <p>No name depends on the super-cluster, so a release stays as it is when its topology is merged into another.
+ *
+ * @param cluster the cluster of the servers; for mirrored clusters, the declared name that both share
+ * @param site the name of the site in those of its objects
  */
-public record PodLayout(String cluster, SiteName site) {
+public record PodLayout(String cluster, String site) {
     public static final String CONTAINER = "nats";
     public static final String VOLUME = "stretchc";
     public static final String DIRECTORY = "/etc/stretchc";
@@ -54,6 +61,18 @@ public record PodLayout(String cluster, SiteName site) {
 
     private static final String ACCOUNTS_INCLUDE = "include \"../accounts.conf\"";
     private static final Pattern INCLUDE_DIRECTORY = Pattern.compile("(?m)^(\\s*include\\s+\"?)[^\"\\s]*/");
+
+    /** Returns the layout of the pod of a declared server. */
+    public static PodLayout of(ResolvedTopology topology, ServerModel server) {
+        KubernetesSettings settings = topology.source().lifecycle().kubernetes();
+        SiteName site = Objects.requireNonNull(server.declaredSite());
+        String cluster = topology.isMirrored() ? topology.name() : server.cluster();
+        return of(settings.mirrored() == null ? cluster : settings.mirrored().name(), site, settings.targetOf(site));
+    }
+
+    public static PodLayout of(String cluster, SiteName site, KubernetesSettings.Target target) {
+        return new PodLayout(cluster, Objects.requireNonNullElse(target.formerName(), site.text()));
+    }
 
     /** Returns the Secret with the configurations, which stretchc owns. */
     public String serversSecret() {

@@ -70,6 +70,11 @@ public record Workload(String statefulSet, int ordinal, boolean isStandby) {
         return text.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceAll("^-|-$", "");
     }
 
+    /** Returns a name for a server whose cluster needs a release of its own in its site. */
+    public static String suggestPod(ServerModel server) {
+        return toObjectName(server.cluster() + "-" + server.declaredSite()) + "-0";
+    }
+
     public String pod() {
         return statefulSet + "-" + ordinal;
     }

@@ -4,6 +4,7 @@ import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.compile.AccountsArchive;
 import io.stretchc.compiler.compile.PodLayout;
 import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.HostPort;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.driver.LostSites;
@@ -13,11 +14,11 @@ import io.stretchc.language.topology.KubernetesSettings.MirroredSites;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.template.PackagedText;
 import io.stretchc.recovery.steps.ShellWord;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.StringJoiner;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>One of its {@link Witnesses} is running.
  *   <li>Every other site serves a record of lost servers that does not have it. {@link LostSites} need not answer.
  * </ul>
+ *
+ * <p>A record begins with the cluster of the pod that serves it. Clusters can share the address of a load balancer, so
+ * the check accepts only the record of the cluster that it has asked.
  *
  * <p>The same script extracts the {@link AccountsArchive} first.
  *
@@ -47,8 +51,8 @@ record BootChecks(
     private static final String RECORD_FOOTER = "(end)";
 
     /** Brings the record and the checks in the Secret of a site up to date with its entries. */
-    void writeTo(ServersSecret secret) {
-        var record = new StringBuilder(recordHeader() + "\n");
+    void writeTo(ServersSecret secret, PodLayout layout) {
+        var record = new StringBuilder("(lost servers of " + ServerLocation.toIdentifier(layout.cluster()) + ")\n");
         secret.losses().forEach((instance, epoch) -> record.append(formatLoss(instance, epoch) + "\n"));
         secret.setLossRecord(record + RECORD_FOOTER + "\n");
         String sitesRecord =
@@ -73,9 +77,17 @@ record BootChecks(
         return instance + " " + epoch;
     }
 
-    private String recordHeader() {
-        return "(lost servers of " + ServerLocation.toIdentifier(mirrored == null ? cluster.name() : mirrored.name())
-                + ")";
+    /** Returns whether the check of a pod asks the other sites of the topology, or need not. */
+    boolean asksOtherSites(ServersSecret secret, String pod) {
+        return !isFencingEnabled
+                || secret
+                        .entry(pod)
+                        .filter(entry -> secret.file(pod).isPresent() && !needsNoWitness(entry))
+                        .flatMap(this::findServer)
+                        .stream()
+                        .allMatch(server -> secret.bootCheck(pod)
+                                .orElse("")
+                                .endsWith(" " + ShellWord.quote(listOtherSites(server)) + "\n"));
     }
 
     private boolean needsNoWitness(Entry entry) {
@@ -112,7 +124,6 @@ record BootChecks(
         return FUNCTIONS
                 + "PERMIT=" + PERMIT + "\n"
                 + "LOSS_RECORD_PORT=" + PodLayout.LOSS_RECORD_PORT + "\n"
-                + "RECORD_HEADER=" + ShellWord.quote(recordHeader()) + "\n"
                 + "RECORD_FOOTER=" + ShellWord.quote(RECORD_FOOTER) + "\n"
                 + "OWN_RECORD=" + ShellWord.quote(ownRecord) + "\n"
                 + "HOSTING_SITE=" + ShellWord.quote(hostingSite) + "\n"
@@ -121,16 +132,39 @@ record BootChecks(
 
     private String listOtherSites(ServerModel self) {
         if (mirrored != null) {
-            return LostSites.identifierOf(mirrored.otherSite()) + " " + String.join(" ", mirrored.otherHosts());
+            return LostSites.identifierOf(mirrored.otherSite()) + " "
+                    + mirrored.otherHosts().stream()
+                            .map(host -> toSource(host, mirrored.name()))
+                            .collect(Collectors.joining(" "));
         }
-        var hostsBySite = new TreeMap<SiteName, StringJoiner>();
-        cluster.servers().stream()
-                .filter(other -> !Objects.equals(other.declaredSite(), self.declaredSite()))
-                .forEach(other -> hostsBySite
-                        .computeIfAbsent(
-                                Objects.requireNonNull(other.declaredSite()),
-                                site -> new StringJoiner(" ").add(LostSites.identifierOf(site)))
-                        .add(other.host()));
-        return hostsBySite.values().stream().map(StringJoiner::toString).collect(Collectors.joining("\n"));
+        return cluster.servers().stream()
+                .flatMap(other -> Stream.ofNullable(other.declaredSite()))
+                .filter(site -> !site.equals(self.declaredSite()))
+                .distinct()
+                .sorted()
+                .map(site -> LostSites.identifierOf(site) + " " + listSources(site, self))
+                .collect(Collectors.joining("\n"));
+    }
+
+    /** The addresses of the gateways come first: behind a load balancer, other sites may not reach the pods. */
+    private String listSources(SiteName site, ServerModel self) {
+        Stream<String> gateways = cluster.gatewaysOf(self).stream()
+                .filter(remote -> isOnlyIn(remote.name(), site))
+                .flatMap(remote ->
+                        remote.hosts().stream().map(address -> toSource(HostPort.parseHost(address), remote.name())));
+        Stream<String> pods = cluster.servers().stream()
+                .filter(server -> site.equals(server.declaredSite()))
+                .map(server -> toSource(server.host(), server.cluster()));
+        return Stream.concat(gateways, pods).distinct().collect(Collectors.joining(" "));
+    }
+
+    /** The load balancer of a stretched cluster may lead to any of its sites, even to the one that asks. */
+    private boolean isOnlyIn(String clusterName, SiteName site) {
+        List<ServerModel> servers = cluster.serversOfCluster(clusterName);
+        return !servers.isEmpty() && servers.stream().allMatch(server -> site.equals(server.declaredSite()));
+    }
+
+    private static String toSource(String host, String clusterName) {
+        return host + "/" + ServerLocation.toIdentifier(clusterName);
     }
 }

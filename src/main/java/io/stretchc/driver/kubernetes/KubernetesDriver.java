@@ -2,6 +2,7 @@ package io.stretchc.driver.kubernetes;
 
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.compile.TagsLine;
+import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.driver.Capability;
 import io.stretchc.driver.Fencing;
 import io.stretchc.driver.HostException;
@@ -110,8 +111,24 @@ final class KubernetesDriver implements ServerRuntime {
                     secret.setFile(server.pod(), configuration);
                 }
             });
+        } else if (hosts.cluster().isSuperCluster()) {
+            updateBootCheck(server, objects);
         }
         return "";
+    }
+
+    /** Until its pod has the new check, a server would restart without asking the other clusters. */
+    private static void updateBootCheck(ServerPod server, KubernetesSite.Objects objects) throws HostException {
+        if (!server.site().knowsOtherSites(objects.secret(), server.location())) {
+            server.site().update(secret -> {});
+        }
+        Optional<String> check = server.site().read().secret().bootCheck(server.pod());
+        if (check.isPresent()
+                && objects.pod(server.workload())
+                        .filter(pod -> pod.isRunning() && pod.template().hasBootCheck())
+                        .isPresent()) {
+            server.shell().awaitBootCheck(check.get());
+        }
     }
 
     @Override
@@ -135,6 +152,9 @@ final class KubernetesDriver implements ServerRuntime {
                         Pod `%s` still has the configuration of another server, or of one that was declared lost. Create
                         a new plan, which fences it first.""", server.pod()));
             }
+            if (!action.needsEmptyStore()) {
+                requireStoreIfLost(server, objects.secret());
+            }
             new PodFencing(hosts).recordReturns(server);
             if (server.workload().isStandby()
                     && objects.statefulSet(server.workload()).isEmpty()) {
@@ -149,12 +169,28 @@ final class KubernetesDriver implements ServerRuntime {
         });
     }
 
+    /** The volumes of a lost cluster have the only replicas of its streams. */
+    private void requireStoreIfLost(ServerPod server, ServersSecret secret) throws HostException {
+        if (!hosts.cluster().isSuperCluster()
+                || server.workload().isStandby()
+                || server.findEntry(secret).filter(hosts::isLost).isEmpty()) {
+            return;
+        }
+        ServerModel model = server.compiled().model();
+        control(server).awaitRunning();
+        if (model.votes() && !server.shell().hasData(model.storeDir())) {
+            throw new HostException(Messages.format("""
+                    Streams could come back empty: pod `%s` has no data in `%s`. Give it its former volume claim, then
+                    apply again.""", server.pod(), model.storeDir()));
+        }
+    }
+
     private enum Store {
         EMPTY,
         KEPT
     }
 
-    /** A server that keeps its store also keeps the file that it was stopped with. */
+    /** A server that keeps its store also keeps the file that it was stopped with, except for the passwords in URLs. */
     private void startInWaitingPod(ServerPod server, ServersSecret before, Store store) throws HostException {
         control(server).awaitRunning();
         if (server.shell().runsServer()) {
@@ -169,9 +205,8 @@ final class KubernetesDriver implements ServerRuntime {
         }
         Optional<String> kept = before.previousFile(server.pod())
                 .filter(text -> store == Store.KEPT && server.findEntry(before).isPresent());
-        String configuration = kept.isPresent()
-                ? kept.get()
-                : server.configuration(server.site().read());
+        KubernetesSite.Objects objects = server.site().read();
+        String configuration = kept.isPresent() ? objects.urls().addTo(kept.get()) : server.configuration(objects);
         server.site().update(secret -> {
             secret.setFile(server.pod(), configuration);
             secret.setEntry(server.pod(), Entry.of(server.location(), Status.STARTED, epoch));

@@ -12,6 +12,7 @@ import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
+import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.compiler.resolve.Workload;
 import io.stretchc.driver.CompiledServer;
 import io.stretchc.driver.HostException;
@@ -20,32 +21,38 @@ import io.stretchc.driver.ServerRuntime;
 import io.stretchc.driver.ServerStore;
 import io.stretchc.language.topology.KubernetesSettings;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.system.Threads;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.run.Clock;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
-import java.util.concurrent.locks.Lock;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The pods of a cluster that uses the Kubernetes driver. Each site is inspected by itself, so none delays another. */
 public final class KubernetesHosts implements Hosts {
     private final ClusterModel cluster;
     private final Clock clock;
-    private final List<KubernetesSite> sites = new ArrayList<>();
+    private final List<KubernetesSite> sites = new CopyOnWriteArrayList<>();
+    private final KubectlProcess kubectl;
+    private final BootChecks bootChecks;
 
     /** The other mirrored site; null for a stretched cluster. It is contacted only for the record of this one's loss. */
     private final @Nullable KubernetesSite otherSite;
 
-    private final Map<SiteName, Future<SiteInspection>> inspections = new ConcurrentHashMap<>();
+    private final Map<KubernetesSite.Id, Future<SiteInspection>> inspections = new ConcurrentHashMap<>();
     private final ExecutorService threads = Threads.growingPool("kubernetes");
 
     public KubernetesHosts(
@@ -63,25 +70,67 @@ public final class KubernetesHosts implements Hosts {
         this.clock = clock;
         KubernetesSettings settings = topology.source().lifecycle().kubernetes();
         KubernetesSettings.MirroredSites mirrored = settings.mirrored();
-        String name = mirrored == null ? cluster.name() : mirrored.name();
-        var bootChecks = new BootChecks(cluster, topology.source().cluster().isFencingEnabled(), mirrored);
-        var link = new LinkUrls(cluster, environment);
-        var servers = new TreeMap<SiteName, List<CompiledServer>>();
+        this.kubectl = kubectl;
+        this.bootChecks = new BootChecks(cluster, topology.source().cluster().isFencingEnabled(), mirrored);
+        List<KnownSite> superCluster = KnownSite.listOf(cluster, settings);
+        var servers = new TreeMap<KubernetesSite.Id, List<CompiledServer>>(KubernetesSite.Id.ORDER);
         for (CompiledServer server : CompiledServer.compileAll(cluster, compiler)) {
-            servers.computeIfAbsent(Objects.requireNonNull(server.model().declaredSite()), site -> new ArrayList<>())
-                    .add(server);
+            var id = new KubernetesSite.Id(
+                    Objects.requireNonNull(server.model().declaredSite()), PodLayout.of(topology, server.model()));
+            servers.computeIfAbsent(id, key -> new ArrayList<>()).add(server);
         }
-        servers.forEach((site, ofSite) -> sites.add(new KubernetesSite(
-                new Kubectl(kubectl, settings.targetOf(site)), new PodLayout(name, site), ofSite, bootChecks, link)));
+        servers.forEach((id, ofSite) -> sites.add(new KubernetesSite(
+                id.name(),
+                new Kubectl(kubectl, settings.targetOf(id.name())),
+                id.layout(),
+                ofSite,
+                bootChecks,
+                superCluster,
+                new UrlVariables(cluster, ofSite, environment))));
         this.otherSite = mirrored == null
                 ? null
-                : new KubernetesSite(
-                        new Kubectl(kubectl, mirrored.otherTarget()),
-                        new PodLayout(name, mirrored.otherSite()),
-                        List.of(),
-                        bootChecks,
-                        link);
+                : siteWithoutServers(mirrored.name(), mirrored.otherSite(), mirrored.otherTarget());
         refreshAll();
+    }
+
+    private KubernetesSite siteWithoutServers(String clusterName, SiteName name, KubernetesSettings.Target target) {
+        return new KubernetesSite(
+                name,
+                new Kubectl(kubectl, target),
+                PodLayout.of(clusterName, name, target),
+                List.of(),
+                bootChecks,
+                List.of(),
+                new UrlVariables(cluster, List.of(), Map.of()));
+    }
+
+    @Override
+    public void addHosts(Collection<String> hosts) {
+        if (!hosts.isEmpty()) {
+            addRetiredSites(site -> !Collections.disjoint(site.hosts(), hosts));
+        }
+    }
+
+    @Override
+    public void addKnownHosts() {
+        addRetiredSites(site -> true);
+    }
+
+    /** Begins to inspect sites that the Secrets list, and of whose servers the topology has none. */
+    private void addRetiredSites(Predicate<KnownSite> filter) {
+        List<String> declared = cluster.all().map(ServerModel::host).toList();
+        List<KubernetesSite> retired = reachableSites().stream()
+                .flatMap(site -> site.objects().secret().knownSites().stream())
+                .filter(filter)
+                .filter(known -> Collections.disjoint(known.hosts(), declared))
+                .map(known -> siteWithoutServers(known.cluster(), new SiteName(known.site()), known.target()))
+                .toList();
+        for (KubernetesSite site : retired) {
+            if (!inspections.containsKey(site.id())) {
+                refresh(site);
+                sites.add(site);
+            }
+        }
     }
 
     ClusterModel cluster() {
@@ -107,13 +156,13 @@ public final class KubernetesHosts implements Hosts {
 
     /** Begins to inspect a site again. */
     void refresh(KubernetesSite site) {
-        inspections.put(site.name(), threads.submit(() -> SiteInspection.of(site)));
+        inspections.put(site.id(), threads.submit(() -> SiteInspection.of(site)));
     }
 
     /** Returns the latest inspection of a site, or throws why it failed. */
     SiteInspection inspection(KubernetesSite site) throws HostException {
         return Threads.await(
-                Objects.requireNonNull(inspections.get(site.name())),
+                Objects.requireNonNull(inspections.get(site.id())),
                 HostException.class,
                 () -> new HostException("Interrupted."));
     }
@@ -198,7 +247,7 @@ public final class KubernetesHosts implements Hosts {
                         .secret()
                         .file(pod.name())
                         .filter(text -> pod.template().isManaged())
-                        .map(LinkUrls::removeFrom)
+                        .map(UrlVariables::removeFrom)
                         .ifPresent(text -> sources.add(new ConfigurationSource(
                                 server.server(), path, file -> file.equals(path) ? text : null)));
             }
@@ -206,7 +255,7 @@ public final class KubernetesHosts implements Hosts {
         return sources;
     }
 
-    /** Finds the servers whose claims have grown beyond their storage limits, or whose links have other URLs. */
+    /** Finds the servers whose claims have grown beyond their storage limits, or whose files have other URLs than those derived. */
     @Override
     public List<InstalledChange> findChanges() throws HostException {
         var changes = new ArrayList<InstalledChange>();
@@ -224,7 +273,7 @@ public final class KubernetesHosts implements Hosts {
                     changes.add(new InstalledChange(location.server(), change, /* needsRestart= */ true));
                 }
                 String file = site.objects().secret().file(server.pod()).orElse("");
-                for (String variable : site.objects().link().findOutdated(file)) {
+                for (String variable : site.objects().urls().findOutdated(file)) {
                     SettingChange change =
                             SettingChange.changed(SettingChange.nameOfVariable(variable), "(in the pod)", "(derived)");
                     changes.add(new InstalledChange(location.server(), change, /* needsRestart= */ true));
@@ -256,6 +305,48 @@ public final class KubernetesHosts implements Hosts {
             }
         }
         return outdated;
+    }
+
+    /** Finds the running servers of a super-cluster whose Secrets do not know all other sites. */
+    @Override
+    public List<ServerLocation> findUnprepared(ServerVersion version) {
+        return cluster.isSuperCluster()
+                ? reachableSites().stream()
+                        .flatMap(site -> findUnprepared(site).stream())
+                        .toList()
+                : List.of();
+    }
+
+    private static List<ServerLocation> findUnprepared(SiteInspection site) {
+        ServersSecret secret = site.objects().secret();
+        return findRunningServers(site).stream()
+                .filter(server -> secret.file(workloadOf(server).pod()).isPresent())
+                .filter(server -> !site.site().knowsOtherSites(secret, server))
+                .toList();
+    }
+
+    /** Only a lost cluster of a super-cluster returns with its stores, and could so serve behind a partition. */
+    @Override
+    public boolean isPartitioned(ServerLocation location) throws HostException {
+        ServerModel model = cluster.servers().stream()
+                .filter(server ->
+                        cluster.isSuperCluster() && ServerLocation.of(server).isSameInstance(location))
+                .findFirst()
+                .orElse(null);
+        if (model == null) {
+            return false;
+        }
+        ServerPod server = ServerPod.of(location.server(), location.role(), this);
+        List<String> gateways = cluster.gatewaysOf(model).stream()
+                .filter(remote -> !remote.name().equals(model.cluster()))
+                .flatMap(remote -> remote.hosts().stream())
+                .toList();
+        return inspection(server.site())
+                        .objects()
+                        .pod(server.workload())
+                        .filter(Pod::isRunning)
+                        .isPresent()
+                && server.shell().reachesNoneOf(gateways);
     }
 
     /** Returns the running servers and stand-ins. */

@@ -2,6 +2,7 @@ package io.stretchc.driver.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.compile.PodLayout;
 import io.stretchc.compiler.resolve.Workload;
 import io.stretchc.driver.CompiledServer;
@@ -10,25 +11,35 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.process.ProcessResult;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
- * Reads and changes the Kubernetes objects of one site.
+ * Reads and changes the Kubernetes objects of one site. A site with servers of several clusters has one of these for each.
  *
  * @param servers the regular and standby servers that the topology puts into the site
- * @param link with the operator's password, for pods that do not get theirs from the Secret of variables
+ * @param superCluster the sites that its Secret must list
+ * @param urls with the operator's password of the link, for pods that do not get theirs from the Secret of variables
  */
 record KubernetesSite(
-        Kubectl kubectl, PodLayout layout, List<CompiledServer> servers, BootChecks bootChecks, LinkUrls link) {
+        SiteName name,
+        Kubectl kubectl,
+        PodLayout layout,
+        List<CompiledServer> servers,
+        BootChecks bootChecks,
+        List<KnownSite> superCluster,
+        UrlVariables urls) {
     private static final int SAVE_ATTEMPTS = 3;
 
     /** The objects of a site at one moment, by name. */
-    record Objects(ServersSecret secret, Map<String, StatefulSet> statefulSets, Map<String, Pod> pods, LinkUrls link) {
+    record Objects(
+            ServersSecret secret, Map<String, StatefulSet> statefulSets, Map<String, Pod> pods, UrlVariables urls) {
         Optional<Pod> pod(Workload workload) {
             return Optional.ofNullable(pods.get(workload.pod()));
         }
@@ -38,8 +49,14 @@ record KubernetesSite(
         }
     }
 
-    SiteName name() {
-        return layout.site();
+    /** What tells the sites of a topology apart. */
+    record Id(SiteName name, PodLayout layout) {
+        static final Comparator<Id> ORDER =
+                Comparator.comparing(Id::name).thenComparing(id -> id.layout().cluster());
+    }
+
+    Id id() {
+        return new Id(name, layout);
     }
 
     boolean isMirrored() {
@@ -56,7 +73,7 @@ record KubernetesSite(
                 servers.stream().map(server -> Workload.of(server.model())).toList();
         var names = new TreeSet<>(objectNames(declared));
         names.add("secret/" + layout.serversSecret());
-        if (link.areNeeded()) {
+        if (urls.areNeeded()) {
             names.add("secret/" + layout.variablesSecret());
         }
         var found = new ArrayList<>(kubectl.get(names));
@@ -76,7 +93,12 @@ record KubernetesSite(
         ofKind(found, "StatefulSet").forEach((name, json) -> statefulSets.put(name, new StatefulSet(json)));
         var pods = new TreeMap<String, Pod>();
         ofKind(found, "Pod").forEach((name, json) -> pods.put(name, new Pod(json)));
-        return new Objects(secret, statefulSets, pods, link.preferring(ServersSecret.decode(variables)));
+        List<PodTemplate> releases = declared.stream()
+                .filter(workload -> !workload.isStandby())
+                .flatMap(workload -> Stream.ofNullable(statefulSets.get(workload.statefulSet())))
+                .map(StatefulSet::template)
+                .toList();
+        return new Objects(secret, statefulSets, pods, urls.withSecret(ServersSecret.decode(variables), releases));
     }
 
     private static Collection<String> objectNames(List<Workload> workloads) {
@@ -107,11 +129,12 @@ record KubernetesSite(
 
     /** Edits the site's Secret in one request. If somebody else has changed it meanwhile, the edit is repeated. */
     void update(Consumer<ServersSecret> edit) throws HostException {
-        String name = layout.serversSecret();
+        String secretName = layout.serversSecret();
         for (int attempt = 1; ; attempt++) {
-            ServersSecret secret = ServersSecret.read(name, kubectl.find("secret/" + name));
+            ServersSecret secret = ServersSecret.read(secretName, kubectl.find("secret/" + secretName));
             edit.accept(secret);
-            bootChecks.writeTo(secret);
+            secret.remember(superCluster);
+            bootChecks.writeTo(secret, layout);
             ProcessResult result = kubectl.save(secret.toManifest());
             if (result.isSuccess()) {
                 return;
@@ -122,9 +145,19 @@ record KubernetesSite(
         }
     }
 
+    /**
+     * Returns whether the Secret knows the other sites, for the sake of a server. It does not after a merge of topologies,
+     * which changes no configuration.
+     */
+    boolean knowsOtherSites(ServersSecret secret, ServerLocation server) {
+        return secret.knownSites().containsAll(superCluster)
+                && bootChecks.asksOtherSites(
+                        secret, SiteInspection.workloadOf(server).pod());
+    }
+
     /** Hides the values of the servers' variables, which nats-server quotes in some errors. */
     String redact(String output) throws HostException {
-        String redacted = LinkUrls.redact(output);
+        String redacted = UrlVariables.redact(output);
         for (String value : readSecret(layout.variablesSecret()).values()) {
             redacted = value.isBlank() ? redacted : redacted.replace(value.strip(), "***");
         }

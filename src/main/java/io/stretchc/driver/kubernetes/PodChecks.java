@@ -89,7 +89,19 @@ final class PodChecks {
             }
             throw new ProblemException(Kind.NOT_MANAGED, "The pod does not exist. %s", HELM_REMEDY);
         }
-        Optional<String> deviation = findDeviation(set, server.site().layout());
+        PodLayout layout = server.site().layout();
+        if (set.template().isManaged() && !set.template().mounts(layout.serversSecret())) {
+            throw new ProblemException(
+                    Kind.NOT_MANAGED,
+                    """
+                    The StatefulSet `%s` does not take its configurations from the Secret `%s`. If you have renamed its site,
+                    set `lifecycle.sites.%s.former_name` and plan again. Otherwise: %s""",
+                    set.name(),
+                    layout.serversSecret(),
+                    server.site().name(),
+                    HELM_REMEDY);
+        }
+        Optional<String> deviation = findDeviation(set, layout);
         if (deviation.isPresent()) {
             throw new ProblemException(
                     Kind.NOT_MANAGED, "The StatefulSet `%s` %s. %s", set.name(), deviation.get(), HELM_REMEDY);
@@ -117,7 +129,7 @@ final class PodChecks {
     }
 
     private static Optional<String> findDeviation(StatefulSet set, PodLayout layout) {
-        if (!set.template().isManaged() || !set.template().mounts(layout.serversSecret())) {
+        if (!set.template().isManaged()) {
             return Optional.of(
                     "does not take its configurations from the Secret " + Messages.quote(layout.serversSecret()));
         }
@@ -180,7 +192,7 @@ final class PodChecks {
         var variables = new TreeMap<>(site.readSecret(site.layout().variablesSecret()));
         variables.keySet().retainAll(compiled.variables());
         List<String> missing = compiled.variables().stream()
-                .filter(name -> !site.link().hasVariable(name))
+                .filter(name -> !objects.urls().hasVariable(name))
                 .filter(name -> !variables.containsKey(name)
                         && !release.statefulSet().template().variables().contains(name))
                 .toList();

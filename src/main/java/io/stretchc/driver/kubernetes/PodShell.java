@@ -3,6 +3,7 @@ package io.stretchc.driver.kubernetes;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.stretchc.compiler.compile.AccountsArchive;
 import io.stretchc.compiler.compile.PodLayout;
+import io.stretchc.compiler.resolve.HostPort;
 import io.stretchc.driver.Deadlines;
 import io.stretchc.driver.HostException;
 import io.stretchc.platform.hash.Sha256;
@@ -68,15 +69,20 @@ record PodShell(Kubectl kubectl, String pod) {
 
     /** Waits until the container sees a configuration, with its accounts. */
     void awaitFile(String text) throws HostException {
-        String digest = Sha256.hex(new AccountsArchive().pack(text));
         syncFile(text);
         run(
-                "until sha256sum %s 2>/dev/null | grep -q ^%s; do sleep 0.2; done\n%s"
-                        .formatted(
-                                PodLayout.DIRECTORY + "/" + PodLayout.fileOf(pod),
-                                digest,
-                                AccountsArchive.EXTRACT_SCRIPT),
+                awaitContent(PodLayout.fileOf(pod), new AccountsArchive().pack(text)) + AccountsArchive.EXTRACT_SCRIPT,
                 FILE_TIMEOUT);
+    }
+
+    void awaitBootCheck(String script) throws HostException {
+        kubectl.annotate(List.of("pod/" + pod), "stretchc.io/boot-check=" + Sha256.hex(script));
+        run(awaitContent(PodLayout.fileOf(pod) + PodLayout.BOOT_CHECK_SUFFIX, script), FILE_TIMEOUT);
+    }
+
+    private static String awaitContent(String file, String text) {
+        return "until sha256sum %s 2>/dev/null | grep -q ^%s; do sleep 0.2; done\n"
+                .formatted(PodLayout.DIRECTORY + "/" + file, Sha256.hex(text));
     }
 
     /** Waits until the record of lost servers that the pod serves to other sites has these lines. */
@@ -101,6 +107,22 @@ record PodShell(Kubectl kubectl, String pod) {
                 trap 'rm -f %1$s' EXIT
                 await_start is_listening print_pid || exit %3$s""".formatted(BootChecks.PERMIT, listener, STALLED),
                 Deadlines.OPERATION);
+    }
+
+    /** Returns whether none of these addresses accepts a connection. Without {@code nc}, that is not known. */
+    boolean reachesNoneOf(List<String> addresses) throws HostException {
+        String probes = addresses.stream()
+                .map(address -> ShellWord.joinQuoted(
+                                "probe", HostPort.parseHost(address), String.valueOf(HostPort.parsePort(address)))
+                        + " &\n")
+                .collect(Collectors.joining());
+        return !addresses.isEmpty()
+                && hasProgram("nc")
+                && run(
+                                "probe() { ! timeout 3 nc \"$1\" \"$2\" >/dev/null 2>&1 || echo reached; }\n" + probes
+                                        + "wait",
+                                TIMEOUT)
+                        .isBlank();
     }
 
     boolean hasProgram(String name) throws HostException {

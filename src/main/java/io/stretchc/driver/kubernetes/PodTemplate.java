@@ -60,6 +60,11 @@ record PodTemplate(JsonNode spec) {
         return container().path("envFrom").size() > 1;
     }
 
+    /** Returns whether the container can get a variable from elsewhere than the Secret of variables. */
+    boolean mayDefine(String variable) {
+        return variables().contains(variable) || importsSeveralSources();
+    }
+
     static JsonNode findNamed(JsonNode list, String name) {
         return list.valueStream()
                 .filter(item -> item.path("name").asText().equals(name))

@@ -11,10 +11,12 @@ import java.util.Optional;
  */
 record Release(KubernetesSite site, StatefulSet statefulSet, Pod runningPod) {
 
-    /** Finds the release of a regular server, or else one of its site, or else any. */
+    /** Finds the release of a regular server, or else one of its cluster and site, of its site, or any. */
     static Release findNear(ServerPod server, KubernetesHosts hosts) throws HostException {
         Comparator<Release> nearestFirst = Comparator.comparing(
                         (Release release) -> !release.site.equals(server.site()))
+                .thenComparing(
+                        release -> !release.site.name().equals(server.site().name()))
                 .thenComparing(release ->
                         !release.statefulSet.name().equals(server.workload().statefulSet()))
                 .thenComparing(release -> !release.statefulSet.isCurrent(release.runningPod));

@@ -1,6 +1,9 @@
 package io.stretchc.driver.kubernetes;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -15,7 +18,9 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -86,7 +91,10 @@ final class ServersSecret {
     private record State(
             @JsonProperty("format") int format,
             @JsonProperty(value = "pods", required = true) SortedMap<String, Entry> pods,
-            @JsonProperty(value = "losses", required = true) SortedMap<String, Long> losses) {}
+            @JsonProperty(value = "losses", required = true) SortedMap<String, Long> losses,
+
+            @JsonProperty("sites") @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            List<KnownSite> sites) {}
 
     private final ObjectNode manifest;
     private final SortedMap<String, String> files;
@@ -105,7 +113,7 @@ final class ServersSecret {
         String text = files.remove(STATE_KEY);
         try {
             State state = text == null
-                    ? new State(FORMAT, new TreeMap<>(), new TreeMap<>())
+                    ? new State(FORMAT, new TreeMap<>(), new TreeMap<>(), new ArrayList<>())
                     : JSON.readValue(text, State.class);
             if (state != null && state.format() == FORMAT) {
                 return new ServersSecret(manifest, files, state);
@@ -179,6 +187,20 @@ final class ServersSecret {
 
     Map<String, Long> losses() {
         return state.losses();
+    }
+
+    List<KnownSite> knownSites() {
+        return state.sites();
+    }
+
+    /** Keeps the sites that are no longer declared: their servers may still run. */
+    void remember(List<KnownSite> declared) {
+        state.sites().removeIf(earlier -> declared.stream().anyMatch(site -> site.replaces(earlier)));
+        state.sites().addAll(declared);
+    }
+
+    Optional<String> bootCheck(String pod) {
+        return Optional.ofNullable(files.get(PodLayout.fileOf(pod) + PodLayout.BOOT_CHECK_SUFFIX));
     }
 
     Optional<String> file(String pod) {

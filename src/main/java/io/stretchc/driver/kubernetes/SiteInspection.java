@@ -5,6 +5,7 @@ import io.stretchc.cluster.host.InstalledServer;
 import io.stretchc.cluster.host.InstalledServer.State;
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.cluster.host.StoreDirectory;
+import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.Workload;
 import io.stretchc.driver.CompiledServer;
@@ -44,6 +45,11 @@ record SiteInspection(KubernetesSite site, KubernetesSite.Objects objects, Map<S
                     .filter(pod -> mayBeWaiting(pod, objects.secret()))
                     .ifPresent(pod -> tasks.putIfAbsent(pod.name(), () -> inspect(site, objects.secret(), server)));
         }
+        for (Pod pod : objects.pods().values()) {
+            if (objects.secret().file(pod.name()).isPresent() && mayBeWaiting(pod, objects.secret())) {
+                tasks.putIfAbsent(pod.name(), () -> inspectUndeclared(site, pod.name()));
+            }
+        }
         var contents = new HashMap<String, Content>();
         Threads.runAll(
                         "stores",
@@ -75,6 +81,15 @@ record SiteInspection(KubernetesSite site, KubernetesSite.Objects objects, Map<S
         }
     }
 
+    /** The topology no longer says where its store is, so it counts as having data. */
+    private static Map<String, Content> inspectUndeclared(KubernetesSite site, String pod) {
+        try {
+            return Map.of(pod, site.shell(pod).runsServer() ? Content.SERVER : Content.ONLY_DATA);
+        } catch (HostException e) {
+            return Map.of();
+        }
+    }
+
     /** Returns one server for each pod: the one that its entry names, or else the declared one. */
     List<ServerLocation> occupants() {
         var byPod = new TreeMap<String, ServerLocation>();
@@ -102,7 +117,8 @@ record SiteInspection(KubernetesSite site, KubernetesSite.Objects objects, Map<S
         boolean isLost = losses.getOrDefault(server.instance(), 0L)
                 > entry.map(Entry::epoch).orElse(0L);
         boolean needsPod = hasFile || (entry.isEmpty() && !workload.isStandby());
-        if ((!needsPod || isLost) && !isFencedMirroredSite()) {
+        boolean returnsWithStore = isFencedMirroredSite() || (isLost && isLostWithItsCluster(server, losses));
+        if ((!needsPod || isLost) && !returnsWithStore) {
             return Optional.empty();
         }
         Pod pod = objects.pod(workload).orElse(null);
@@ -126,6 +142,17 @@ record SiteInspection(KubernetesSite site, KubernetesSite.Objects objects, Map<S
         return site.isMirrored()
                 && !entries.isEmpty()
                 && entries.stream().allMatch(entry -> entry.status() == ServersSecret.Status.FENCED);
+    }
+
+    /** The same holds for a whole cluster of a super-cluster. */
+    private boolean isLostWithItsCluster(ServerLocation server, Map<String, Long> losses) {
+        ClusterModel cluster = site.bootChecks().cluster();
+        long epoch = losses.getOrDefault(server.instance(), 0L);
+        return cluster.isSuperCluster()
+                && server.role() == Role.SERVER
+                && cluster.serversOfCluster(site.layout().cluster()).stream()
+                        .allMatch(peer ->
+                                losses.getOrDefault(ServerLocation.of(peer).instance(), 0L) >= epoch);
     }
 
     /** @param epoch the epoch of the cluster, which names the directory of a store that is set aside */

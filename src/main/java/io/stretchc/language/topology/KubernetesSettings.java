@@ -3,6 +3,7 @@ package io.stretchc.language.topology;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,9 +33,21 @@ public record KubernetesSettings(
      *
      * @param context the context of kubectl; null for the current one
      * @param namespace null for that of the context
+     * @param formerName the name of the site when its Secrets were created; null if it has not changed
      */
-    public record Target(@Nullable String context, @Nullable String namespace) {
+    public record Target(
+            @Nullable String context,
+            @Nullable String namespace,
+            @Nullable String formerName) {
         public static final Target CURRENT = new Target(null, null);
+
+        public Target(@Nullable String context, @Nullable String namespace) {
+            this(context, namespace, null);
+        }
+
+        public boolean isSameNamespace(Target other) {
+            return Objects.equals(context, other.context) && Objects.equals(namespace, other.namespace);
+        }
 
         /** Returns the command that runs kubectl for this namespace. */
         public List<String> kubectl(List<String> arguments) {

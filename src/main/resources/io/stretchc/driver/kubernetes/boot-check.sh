@@ -1,15 +1,15 @@
 # Succeeds if the server of a pod may start: check_evidence INSTANCE EPOCH WITNESSES OTHER_SITES. Each line of
-# OTHER_SITES has the name of one site, and its hosts.
+# OTHER_SITES has the name of one site, and its sources as HOST/CLUSTER.
 read_greeting() {
     timeout 3 nc "$1" "$2" </dev/null | head -n 1
 }
 
-# Prints the first complete record of lost servers that one of these hosts serves.
+# Prints the first complete record of lost servers that one of these sources serves.
 read_loss_record() {
-    for host in "$@"; do
-        record=$(timeout 3 nc "$host" "$LOSS_RECORD_PORT" </dev/null)
+    for source in "$@"; do
+        record=$(timeout 3 nc "${source%/*}" "$LOSS_RECORD_PORT" </dev/null)
         case $record in
-        "$RECORD_HEADER"*"$RECORD_FOOTER")
+        "(lost servers of ${source##*/})"*"$RECORD_FOOTER")
             printf '%s\n' "$record"
             return 0
             ;;
@@ -21,10 +21,10 @@ read_loss_record() {
 # Any other site can have recorded a failover, so all must answer, except those that this site knows to be lost. No
 # record names a stand-in: it is lost with HOSTING_SITE.
 ask_other_sites() {
-    while read -r site hosts; do
-        [ -n "$hosts" ] || continue
+    while read -r site sources; do
+        [ -n "$sources" ] || continue
         # The shell itself reports each `nc` that times out, which would bury the reason in the log of the pod.
-        if record=$(read_loss_record $hosts 2>/dev/null); then
+        if record=$(read_loss_record $sources 2>/dev/null); then
             if [ "$(read_epoch "$1" "$record")" -gt "$2" ] || is_site_lost "$HOSTING_SITE" "$record"; then
                 echo "This server was declared lost."
                 return 1

@@ -54,7 +54,7 @@ class LinkUrlsTest {
 
     @Test
     void theOutputOfAServerLosesTheEncodedPassword() {
-        assertThat(LinkUrls.redact("cannot parse " + URL))
+        assertThat(UrlVariables.redact("cannot parse " + URL))
                 .contains("link-APP:***@east-0")
                 .doesNotContain("Secret");
     }

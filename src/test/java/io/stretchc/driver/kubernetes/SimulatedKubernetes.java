@@ -9,7 +9,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.compiler.compile.PodLayout;
 import io.stretchc.driver.CallFaults;
 import io.stretchc.driver.SimulatedServers;
-import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.process.ProcessResult;
 import io.stretchc.platform.process.ProcessResult.Ending;
@@ -38,10 +37,13 @@ final class SimulatedKubernetes implements KubectlProcess, Clock {
 
     private final Map<String, ObjectNode> objects = new HashMap<>();
     private final Map<String, Container> containers = new HashMap<>();
+    private final Map<String, String> secretsByRelease = new HashMap<>();
     private final Set<String> unreachableSites = new HashSet<>();
     private final Set<String> readOnlySites = new HashSet<>();
     private final Set<String> podsWithOutdatedFiles = new HashSet<>();
     private final Set<String> podsWithoutPermit = new HashSet<>();
+    private final Set<String> podsWithData = new HashSet<>();
+    private final Set<String> isolatedPods = new HashSet<>();
     private final Set<String> podsStoppedAtOnce = new HashSet<>();
     private final Thread testThread = Thread.currentThread();
     private int version;
@@ -55,8 +57,21 @@ final class SimulatedKubernetes implements KubectlProcess, Clock {
 
     SimulatedKubernetes() {
         for (String site : List.of("east", "west")) {
-            IntStream.range(0, 3).forEach(number -> containers.put(site + "-" + number, new Container(++version, 0)));
+            install(site, "prod-" + site + "-servers");
         }
+    }
+
+    /** Creates or replaces the three pods of a release, which read their files from a Secret. */
+    synchronized void install(String release, String secret) {
+        secretsByRelease.put(release, secret);
+        IntStream.range(0, 3).forEach(number -> containers.put(release + "-" + number, new Container(++version, 0)));
+    }
+
+    /** Returns the id of each pod, which changes with each restart. */
+    synchronized Map<String, Integer> podIds() {
+        return containers.entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, pod -> pod.getValue().uid()));
     }
 
     synchronized void cutOff(String site) {
@@ -80,11 +95,11 @@ final class SimulatedKubernetes implements KubectlProcess, Clock {
     /** Returns the limit in the file of a pod; 0 if it has none. */
     synchronized int installedLimit(String pod) {
         return SimulatedServers.limitIn(
-                secretOf(pod.substring(0, pod.indexOf('-'))).getOrDefault(pod + ".conf", ""));
+                secretOf(pod.substring(0, pod.lastIndexOf('-'))).getOrDefault(pod + ".conf", ""));
     }
 
-    synchronized Map<String, String> secretOf(String site) {
-        JsonNode secret = objects.get("secret/prod-" + site + "-servers");
+    synchronized Map<String, String> secretOf(String release) {
+        JsonNode secret = objects.get("secret/" + secretsByRelease.get(release));
         return secret == null ? Map.of() : ServersSecret.decode(secret);
     }
 
@@ -95,6 +110,15 @@ final class SimulatedKubernetes implements KubectlProcess, Clock {
         containers.keySet().stream().filter(pod -> pod.startsWith(podOrSite)).forEach(podsWithoutPermit::add);
     }
 
+    synchronized void storeData(String pod) {
+        podsWithData.add(pod);
+    }
+
+    /** Keeps a pod from connecting to others. */
+    synchronized void isolate(String pod) {
+        isolatedPods.add(pod);
+    }
+
     synchronized void removePod(String pod) {
         containers.remove(pod);
     }
@@ -103,11 +127,17 @@ final class SimulatedKubernetes implements KubectlProcess, Clock {
         unreachableSites.remove(site);
     }
 
-    synchronized void setVariable(String name, String value) {
+    void setVariable(String name, String value) {
+        setVariables("prod-variables", Map.of(name, value));
+    }
+
+    synchronized void setVariables(String secretName, Map<String, String> variables) {
         ObjectNode secret = JSON.createObjectNode().put("kind", "Secret");
-        secret.putObject("metadata").put("name", "prod-variables");
-        secret.putObject("data").put(name, Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8)));
-        objects.put("secret/prod-variables", secret);
+        secret.putObject("metadata").put("name", secretName);
+        ObjectNode data = secret.putObject("data");
+        variables.forEach((name, value) ->
+                data.put(name, Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8))));
+        objects.put("secret/" + secretName, secret);
     }
 
     /** Returns the pods whose servers were told to stop without lame duck mode. */
@@ -174,7 +204,7 @@ final class SimulatedKubernetes implements KubectlProcess, Clock {
         Container container = container(name);
         ObjectNode pod = JSON.createObjectNode().put("kind", "Pod");
         pod.putObject("metadata").put("name", name).put("uid", container.uid());
-        ObjectNode spec = JSON.valueToTree(new PodLayout("PROD", new SiteName("east")).containerFields());
+        ObjectNode spec = JSON.valueToTree(new PodLayout("PROD", "east").containerFields());
         pod.putObject("spec").putArray("containers").add(spec.put("name", PodLayout.CONTAINER));
         pod.putObject("status")
                 .putArray("containerStatuses")
@@ -222,6 +252,11 @@ final class SimulatedKubernetes implements KubectlProcess, Clock {
         }
         if (script.contains(PodLayout.PLANNED_STOP_FILE)) {
             podsStoppedAtOnce.add(pod);
+        }
+        if (script.contains("command -v nc")
+                || (script.contains("probe ") && !isolatedPods.contains(pod))
+                || (script.contains("ls -A jetstream") && podsWithData.contains(pod))) {
+            return success(PodShell.OUTPUT_MARKER + "found\n");
         }
         boolean listsRunningServer = limit != 0 && script.contains("/comm");
         return success(PodShell.OUTPUT_MARKER + (listsRunningServer ? "nats-server\n" : ""));

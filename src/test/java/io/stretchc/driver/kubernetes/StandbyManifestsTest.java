@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.stretchc.compiler.compile.PodLayout;
 import io.stretchc.compiler.resolve.Role;
-import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.recovery.plan.LostSite;
 import org.junit.jupiter.api.Test;
@@ -29,7 +28,7 @@ class StandbyManifestsTest {
                             .filter(server -> server.role() == Role.STAND_IN)
                             .findFirst()
                             .orElseThrow(),
-                    new PodLayout("PROD", new SiteName("west")),
+                    new PodLayout("PROD", "west"),
                     RELEASE,
                     "nats:2.12.15-alpine")
             .toList();
