@@ -66,6 +66,7 @@ public record LifecycleChange(
         lifecycle.kubernetes().sites().forEach((site, target) -> {
             values.put("sites." + site + ".context", asValue(target.context()));
             values.put("sites." + site + ".namespace", asValue(target.namespace()));
+            values.put("sites." + site + ".former_name", asValue(target.formerName()));
         });
         return values;
     }

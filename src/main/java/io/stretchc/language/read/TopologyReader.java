@@ -292,7 +292,8 @@ public final class TopologyReader {
             Fields site = sites.child(name);
             targets.put(
                     new SiteName(name),
-                    new KubernetesSettings.Target(site.getString("context"), site.getString("namespace")));
+                    new KubernetesSettings.Target(
+                            site.getString("context"), site.getString("namespace"), site.getString("former_name")));
         }
         return new KubernetesSettings(targets);
     }
