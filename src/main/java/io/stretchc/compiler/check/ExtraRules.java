@@ -272,7 +272,7 @@ record ExtraRules(
             boolean notGenerated = switch (name) {
                 case "remotes" -> isLeafnodes && !remotesConflict;
                 case "authorization" -> isLeafnodes && !hasLeafAccount;
-                case ADVERTISE -> isLeftToExtra(ADVERTISE, block);
+                case ADVERTISE -> block.equals("gateway") || isLeftToExtra(ADVERTISE, block);
                 default -> false;
             };
             if (GeneratedSettings.isGenerated(block, name) && !mqttWithoutPort && !notGenerated) {

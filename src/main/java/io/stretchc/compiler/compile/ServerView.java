@@ -97,7 +97,9 @@ final class ServerView {
             boolean undeclared = block.equals("gateway") && gateway == null;
             putQuoted(
                     values, block + "_listen", port == null || undeclared ? null : listenAddress(server, block, port));
-            putQuoted(values, block + "_advertise", advertisedAddress(server, port));
+            boolean advertisesLoadBalancer =
+                    block.equals("gateway") && server.extra().block(block).get("advertise") != null;
+            putQuoted(values, block + "_advertise", advertisesLoadBalancer ? null : advertisedAddress(server, port));
             values.put("extra_" + block, extra.insideBlock(block));
             ClientVerification verification = verificationOf(server, block);
             put(

@@ -36,6 +36,16 @@ class AdvertiseTest {
         assertThat(files.get("C/arbiters/a_3.conf")).contains("client_advertise: \"[2001:db8::5]:4222\"");
     }
 
+    @Test
+    void theGatewayCanAdvertiseALoadBalancerInsteadOfTheHost() {
+        String text = server("advertise: true, extra: { gateway: { advertise: \"lb.example:7222\" } }");
+
+        assertThat(text)
+                .containsPattern(advertised("cluster", 4240))
+                .contains("advertise: \"lb.example:7222\"")
+                .doesNotContain("nats-1.us.example:7240");
+    }
+
     private static String advertised(String block, int port) {
         return "(?m)^" + block + " \\{\n(  .*\n)*?  advertise: \"nats-1\\.us\\.example:" + port + "\"$";
     }
