@@ -6,6 +6,7 @@ import io.stretchc.compiler.compile.ConfigCompiler;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.SettingChanges;
 import io.stretchc.compiler.conf.ConfBlock;
+import io.stretchc.compiler.conf.ConfNormalizer;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
@@ -82,7 +83,8 @@ public final class ConfComparison {
                 .filter(f -> !f.isEmpty() && known.stream().noneMatch(k -> ("/" + k).endsWith("/" + f)))
                 .forEach(newFiles::add);
         ServerChange result = change;
-        for (ConfBlock part : parts) {
+        // The running settings are normalized, and so lack the variable of a gateway to the server's own cluster.
+        for (ConfBlock part : List.of(ConfNormalizer.normalize(parts.get(0)), parts.get(1))) {
             for (ClassifiedChange variable : ClassifiedChange.ofNewVariables(part, running.environmentVariables())) {
                 result = result.withSetting(variable);
             }
