@@ -118,15 +118,19 @@ final class KubernetesCluster implements AutoCloseable {
 
     /** Gives a site the certificate {@code tls} of an authority. */
     void setCertificate(String namespace, Certificates authority) {
+        setCertificate(namespace, "prod-files", authority);
+    }
+
+    void setCertificate(String namespace, String secret, Certificates authority) {
         saveSecret(
                 namespace,
-                "prod-files",
+                secret,
                 Stream.of("tls.crt", "tls.key", "ca.crt")
                         .map(name -> "--from-file=" + authority.directory().resolve(name))
                         .toList());
     }
 
-    private void saveSecret(String namespace, String name, List<String> sources) {
+    void saveSecret(String namespace, String name, List<String> sources) {
         List<String> create =
                 List.of("kubectl", "create", "secret", "generic", name, "--dry-run=client", "--output=json");
         apply(namespace, run(concat(create, sources), ""));

@@ -33,13 +33,15 @@ final class KubernetesOperator extends Operator {
         edit("2.12.15", version);
         Files.copy(cluster.kubeconfig(), file("kubeconfig"));
         environment.put("KUBECONFIG", file("kubeconfig").toString());
-        for (String site : SITES) {
-            configure("set-context", site, "--cluster=local", "--user=admin");
-            cluster.createSite(namespaceOf(site));
-        }
+        SITES.forEach(this::createSite);
         issueCertificate(
                 Certificates.createAuthority(file("route-authority")),
                 SITES.stream().map(site -> "*." + namespaceOf(site) + ".svc").toList());
+    }
+
+    void createSite(String site) {
+        configure("set-context", site, "--cluster=local", "--user=admin");
+        cluster.createSite(namespaceOf(site));
     }
 
     static String namespaceOf(String site) {
@@ -124,7 +126,7 @@ final class KubernetesOperator extends Operator {
         syncReleases(sites, "out/PROD/SITE/helm/SITE.yaml");
     }
 
-    private void syncReleases(List<String> sites, String valuesFile) {
+    void syncReleases(List<String> sites, String valuesFile) {
         CommandRun compile = run("compile", TOPOLOGY, "--format", "helm");
         assertThat(compile.code()).as("%s", compile).isZero();
         sites.forEach(site -> cluster.installRelease(site, namespaceOf(site), file(valuesFile.replace("SITE", site))));

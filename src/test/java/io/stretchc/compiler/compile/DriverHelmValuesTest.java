@@ -64,6 +64,38 @@ class DriverHelmValuesTest {
                 .isFalse();
     }
 
+    @Test
+    void aReleaseOfASuperClusterOpensTheGatewayPortAndHasTheSecretsOfItsCluster() throws IOException {
+        List<ConfigFile> values = valuesOf(superClusterExample());
+
+        assertThat(values)
+                .hasSize(3)
+                .allMatch(file -> parse(file).at("/config/gateway/port").asInt() == 7222);
+        assertThat(values.get(1).text()).contains("`west-west-servers`", "`west-variables`", "`west-files`");
+    }
+
+    @Test
+    void mergingTopologiesChangesNoValues() throws IOException {
+        String single = superClusterExample()
+                .replaceFirst("(?s)  - name: west\n.*?\n\n", "\n")
+                .replaceAll("(?m)^.*(west|south|cluster: EAST|ORDERS|streams:).*\n", "")
+                .replaceFirst("(?s)placements:.*?\n\n", "")
+                .replace("name: WORLD", "name: EAST")
+                .replace("  advertise: true", "  ports: { gateway: 7222 }\n  advertise: true")
+                .replace("- name: east\n", "- name: main\n")
+                .replace("east: { context", "main: { context");
+        String merged =
+                superClusterExample().replace("namespace: nats-east", "namespace: nats-east, former_name: main");
+
+        assertThat(valuesOf(single)).hasSize(1);
+        assertThat(valuesOf(merged).get(0).text())
+                .isEqualTo(valuesOf(single).get(0).text());
+    }
+
+    private static String superClusterExample() throws IOException {
+        return Files.readString(Path.of("src/docs/examples/kubernetes-super-cluster.yaml"));
+    }
+
     private static String mirroredExample() throws IOException {
         return Files.readString(Path.of("src/docs/examples/kubernetes-mirrored.yaml"));
     }

@@ -71,9 +71,29 @@ class HelmValuesTest {
               - { name: b, servers: [{ name: b-0, host: b-0.example, listen: b-0.example }] }
             """;
 
+    private static final String SUPER_CLUSTER = """
+            format: 1
+            cluster:
+              name: WORLD
+              server_version: 2.12.15
+              routes: { authorization: { user: route, password: { env: ROUTE } } }
+            gateway:
+              authorization: { user: gateway, password: { env: GW } }
+              clusters: [{ name: B, hosts: ["b.example:7222"] }]
+            defaults: { store_dir: /data, advertise: true }
+            tls: { gateway: { cert_file: /certs/g/tls.crt, key_file: /certs/g/tls.key } }
+            sites:
+              - { name: a, cluster: A, servers: [{ name: a-0, host: a-0.example }, { name: a-1, host: a-1.example }] }
+              - name: b
+                cluster: B
+                defaults: { extra: { gateway: { advertise: "b.example:7222" } } }
+                servers: [{ name: b-0, host: b-0.example }, { name: b-1, host: b-1.example }]
+            accounts: [{ name: SYS, system: true, users: [{ user: sys, password: { env: SYS_PASSWORD } }] }]
+            """;
+
     /** The chart adds two settings for stopping servers; all others must be as compiled. */
     @ParameterizedTest
-    @ValueSource(strings = {EVERYTHING, OPERATOR_MODE, DIFFERENT_PODS})
+    @ValueSource(strings = {EVERYTHING, OPERATOR_MODE, DIFFERENT_PODS, SUPER_CLUSTER})
     void chartRendersTheCompiledConfigurationsFromTheValues(String text) throws Exception {
         ResolvedTopology topology = Topologies.resolve(text);
         var compiler = new ConfigCompiler(Topologies.templates());
@@ -103,6 +123,24 @@ class HelmValuesTest {
                 .singleElement()
                 .asString()
                 .contains("`port`", "`cluster.port`", "`jetstream.store_dir`");
+    }
+
+    @Test
+    void eachClusterHasItsOwnSecretsAndListsOfUrls() {
+        assertThat(values(SUPER_CLUSTER).files().get(0).text())
+                .contains(
+                        "`a-variables`",
+                        "a-gateway-tls",
+                        "ROUTE_ROUTES='[nats://USER:PASSWORD@a-0.example:6222, nats://USER:PASSWORD@a-1.example:6222]'",
+                        "GW_B='[nats://USER:PASSWORD@b.example:7222]'");
+    }
+
+    @Test
+    void podsOfOneReleaseCannotBeInDifferentClusters() {
+        HelmValues.Values values = values(SUPER_CLUSTER.replace("name: a-1,", "name: a-1, cluster: B,"));
+
+        assertThat(values.files()).isEmpty();
+        assertThat(values.obstacles().get(0)).contains("`a-1`", "`b-a-0`");
     }
 
     @Test
