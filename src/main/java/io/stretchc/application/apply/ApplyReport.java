@@ -124,8 +124,12 @@ record ApplyReport(Console console, ApplyOptions options, Plan plan) {
             return;
         }
         String names = Messages.format("stretchc has not fenced the lost [server|servers] %s.", unfenced);
-        String warning =
-                "Warning: " + names + " A lost server that starts can acknowledge messages and then lose them. ";
+        boolean stayPeers = plan.steps().stream()
+                .anyMatch(step -> step.action().unreachableMembers().containsAll(unfenced));
+        String risk = stayPeers
+                ? "A lost server that starts accepts writes, also to a stream that its mirror has replaced. "
+                : "A lost server that starts can acknowledge messages and then lose them. ";
+        String warning = "Warning: " + names + " " + risk;
         if (inventory.isEmpty()) {
             console.say(warning + "Keep them stopped.");
             return;

@@ -75,7 +75,7 @@ public record ApprovalLimits(
         if (mayMoveStreams) {
             allowances.add(Allowance.MOVE_UNDECLARED_STREAMS);
         }
-        if (scenario.recovers()) {
+        if (scenario.recovers() && !keepsLostPeers(steps)) {
             allowances.add(Allowance.ABANDON_UNLISTED_REPLICAS);
         }
         if (mayMoveStreams && ServerFact.NEW_CONSUMERS_BLOCK_MOVES.isTrueFor(version)) {
@@ -111,5 +111,12 @@ public record ApprovalLimits(
                 new value.""", maxSuccessors);
         return Stream.concat(Stream.of(rule), allowances.stream().map(allowance -> allowance.description))
                 .toList();
+    }
+
+    /** The failover from a whole cluster only reports its peers as offline, and so abandons none of their replicas. */
+    private static boolean keepsLostPeers(List<Step> steps) {
+        List<Action> actions = steps.stream().map(Step::action).toList();
+        return actions.stream().anyMatch(action -> action.is(Trait.ONLY_INFORMS))
+                && actions.stream().noneMatch(action -> action.removedMetaPeer() != null || action.is(Trait.CHANGES_REPLICAS));
     }
 }

@@ -380,7 +380,7 @@ public final class ApprovalCheck {
 
     /** Returns whether the loss report has this loss, or a greater one. */
     boolean shows(LossEntry loss) {
-        if (loss.impact().keepsAllMessages()) {
+        if (loss.impact().keepsAllMessages() || loss.offline() == LossEntry.Offline.RESUMES) {
             return true;
         }
         return lossesOf(loss.id()).stream()

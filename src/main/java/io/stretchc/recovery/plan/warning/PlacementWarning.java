@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan.warning;
 
+import io.stretchc.platform.text.ByteCounts;
 import io.stretchc.cluster.status.DeclaredStreamIndex;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
@@ -52,8 +53,8 @@ public sealed interface PlacementWarning extends PlanWarning {
         @Override
         public String text() {
             return Messages.format("""
-                    Moving %s from cluster `%s` to `%s` sends about %s bytes through the gateways, because each new
-                    replica copies all messages. Writes pause for some seconds when the leader changes.""", streams, from, to, bytes);
+                    Moving %s from cluster `%s` to `%s` sends about %s (%s bytes) through the gateways, because each new
+                    replica copies all messages. Writes pause for some seconds when the leader changes.""", streams, from, to, ByteCounts.formatMegabytes(bytes), bytes);
         }
     }
 
