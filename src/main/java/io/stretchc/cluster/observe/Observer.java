@@ -1,5 +1,6 @@
 package io.stretchc.cluster.observe;
 
+import java.util.Collections;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -52,6 +53,9 @@ import org.jspecify.annotations.Nullable;
  * exception.
  */
 public final class Observer {
+    /** A server connects a broken gateway again after a second, with some jitter. */
+    private static final Duration GATEWAY_RECONNECT_TIME = Duration.ofSeconds(2);
+
     private final ClusterQuery system;
     private final SortedMap<String, ClusterQuery> accounts;
     private final InstantSource clock;
@@ -108,8 +112,8 @@ public final class Observer {
     /**
      * Observes the expected cluster, or else that of the connected server. If a server does not respond although the
      * meta leader has just heard from it, it may have died a moment ago, or the connected server may miss its replies.
-     * This method then reconnects, waits until the heartbeat has expired, and observes once more. A polling observer
-     * does not wait.
+     * This method then reconnects, waits until the heartbeat has expired, and observes once more. It does the same if
+     * the gateway to a running cluster is reconnecting. A polling observer does not wait.
      */
     public ClusterSnapshot observe(ExpectedCluster expected) throws QueryFault {
         ClusterSnapshot snapshot = observeAndAdaptTimeouts(expected);
@@ -122,18 +126,35 @@ public final class Observer {
                 .map(m -> snapshot.meta().remainingHeartbeatValidity(m))
                 .max(Comparator.naturalOrder())
                 .orElse(Duration.ZERO);
-        if (heartbeatValidity.isZero()) {
+        Duration wait = hasReconnectingGateway(snapshot)
+                ? Collections.max(List.of(heartbeatValidity, GATEWAY_RECONNECT_TIME))
+                : heartbeatValidity;
+        if (wait.isZero()) {
             return snapshot;
         }
         boolean hasSwitched = system.switchServer();
         if (readsConfigurations) {
-            system.pause(heartbeatValidity);
+            system.pause(wait);
         }
         if (!hasSwitched && !readsConfigurations) {
             return snapshot;
         }
         ClusterSnapshot secondSnapshot = observeAndAdaptTimeouts(expected);
         return secondSnapshot.servers().size() < snapshot.servers().size() ? snapshot : secondSnapshot;
+    }
+
+    /**
+     * A server has one outbound gateway to each cluster. If the server at its end dies, the whole cluster is out of reach
+     * from there, although other servers are connected to it (2.12.15).
+     */
+    private static boolean hasReconnectingGateway(ClusterSnapshot snapshot) {
+        Set<String> connected = snapshot.servers().stream()
+                .flatMap(server -> Stream.ofNullable(server.live().links()))
+                .flatMap(links -> links.gateways().stream())
+                .collect(Collectors.toSet());
+        return snapshot.ownClusterServers().stream()
+                .filter(ServerState::isGreetingOnly)
+                .anyMatch(server -> snapshot.memberClusters().contains(server.cluster()) && connected.contains(server.cluster()));
     }
 
     /** Returns whether a server reports its accounts, and the given one is not among them. */
