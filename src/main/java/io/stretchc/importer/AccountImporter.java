@@ -1,6 +1,7 @@
 package io.stretchc.importer;
 
 import io.stretchc.compiler.conf.ConfBlock;
+import io.stretchc.compiler.conf.ConfBlock.UnresolvedVariable;
 import io.stretchc.language.topology.AccountName;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -152,9 +153,10 @@ final class AccountImporter {
     }
 
     private YamlMap importUser(ConfBlock conf) {
-        String name = String.valueOf(conf.get("user"));
+        Object identity = conf.get("user");
+        String name = identity instanceof UnresolvedVariable variable ? variable.variable() : String.valueOf(identity);
         var user = new YamlMap()
-                .add("user", conf.containsKey("user") ? name : null)
+                .add("user", identity == null || identity instanceof UnresolvedVariable ? null : name)
                 .add("nkey", conf.text("nkey"));
         if (conf.containsKey("password")) {
             user.add("password", importPassword(conf, "password", name));
@@ -167,7 +169,8 @@ final class AccountImporter {
             YamlMap permissions = setting.equals("permissions") ? importPermissions(value) : null;
             if (permissions != null) {
                 user.put(setting, permissions);
-            } else if (!USER_IDENTITY_KEYS.contains(setting)) {
+            } else if (!USER_IDENTITY_KEYS.contains(setting)
+                    || (value instanceof UnresolvedVariable && !setting.equals("password"))) {
                 extra.putIfNotNull(setting, extraSettings.convert(conf, setting, name));
             }
         });

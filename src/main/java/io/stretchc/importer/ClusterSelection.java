@@ -1,6 +1,7 @@
 package io.stretchc.importer;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.platform.json.JsonText;
 import java.util.List;
@@ -8,7 +9,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cluster to import, by which streams are selected.
+ * The cluster or super-cluster to import, by which streams are selected.
  *
  * @param requested the name that the user gave; null for none
  * @param servers the servers of the cluster; empty if the files define only streams
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public record ClusterSelection(@Nullable String requested, List<ServerConf> servers, List<ServerConf> otherServers) {
     /** Returns whether a cluster is known not to be the selected one. An empty name stands for an unknown cluster. */
     public boolean excludes(String cluster) {
-        List<String> selected = requested == null ? TopologyImporter.clusterNames(servers) : List.of(requested);
+        List<String> selected = clusters();
         return !cluster.isEmpty() && !selected.isEmpty() && !selected.contains(cluster);
     }
 
@@ -42,6 +43,29 @@ public record ClusterSelection(@Nullable String requested, List<ServerConf> serv
                 .toList());
         boolean isAmbiguous = matching.size() > 1 && matching.contains(requested);
         return matching.isEmpty() || isAmbiguous ? "" : matching.get(0);
+    }
+
+    /**
+     * Returns the configuration of a stream with the cluster in which it runs as part of its placement, if the import
+     * covers that cluster and others. The topology then keeps the stream there, even if it must create it again.
+     */
+    public JsonNode placeIn(String cluster, JsonNode config) {
+        List<String> selected = TopologyImporter.clusterNames(servers);
+        if (selected.size() < 2
+                || !selected.contains(cluster)
+                || !config.path("placement").path("cluster").asText("").isEmpty()) {
+            return config;
+        }
+        ObjectNode placed = config.deepCopy();
+        ObjectNode placement =
+                placed.path("placement") instanceof ObjectNode existing ? existing : placed.putObject("placement");
+        placement.put("cluster", cluster);
+        return placed;
+    }
+
+    /** Returns the selected clusters. */
+    public List<String> clusters() {
+        return requested == null ? TopologyImporter.clusterNames(servers) : List.of(requested);
     }
 
     boolean excludesReported(String cluster) {

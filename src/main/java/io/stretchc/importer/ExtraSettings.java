@@ -78,7 +78,7 @@ record ExtraSettings(SecretRegistry secrets, UnaryOperator<String> stringMapper)
         return value;
     }
 
-    private List<Object> convertList(List<?> list, String owner, @Nullable Location location) {
+    List<Object> convertList(List<?> list, String owner, @Nullable Location location) {
         // A variable that holds the whole list cannot stand for one item.
         Location ofItems = location == null
                 ? null

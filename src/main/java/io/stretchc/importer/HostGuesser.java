@@ -1,8 +1,10 @@
 package io.stretchc.importer;
 
 import io.stretchc.compiler.conf.ConfBlock;
+import io.stretchc.compiler.conf.ConfNormalizer;
 import io.stretchc.compiler.resolve.HostPort;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -24,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>the host that the server advertises, or the only one on which it listens;
  *   <li>the name of its container that a route leads to, with or without a domain;
  *   <li>the route that contains the server's name;
+ *   <li>if there are no routes, the gateway host of other clusters that contains its name, or is the only one;
  *   <li>the name of its container, if the routes lead to other containers;
  *   <li>the only route that other servers list and this one does not;
  *   <li>as a guess, any route that no other server has claimed.
@@ -39,7 +42,12 @@ final class HostGuesser {
 
     private final Set<String> guessedServers = new LinkedHashSet<>();
 
-    HostGuesser(List<ServerConf> servers) {
+    /**
+     * Guesses the hosts of one cluster.
+     *
+     * @param gatewayHosts the hosts that other clusters list for its gateways
+     */
+    HostGuesser(List<ServerConf> servers, List<String> gatewayHosts) {
         this.servers = servers;
         for (ServerConf server : servers) {
             var routes = new LinkedHashSet<String>();
@@ -57,7 +65,8 @@ final class HostGuesser {
                             .filter(routeHosts::contains)
                             .findFirst())
                     .or(() -> findQualifiedName(server, routeHosts))
-                    .or(() -> findRouteWithName(server))
+                    .or(() -> findHostWithName(server, routeHosts))
+                    .or(() -> findGatewayHost(server, gatewayHosts))
                     .or(() -> server.hostNames().stream()
                             .filter(name -> areRoutesToContainers)
                             .findFirst())
@@ -95,6 +104,13 @@ final class HostGuesser {
                 : HostPort.parsePort(routesToHost.get(0));
     }
 
+    List<String> serversWithPublishedPort() {
+        return servers.stream()
+                .filter(server -> findPublishedPort(server) != null)
+                .map(ServerConf::name)
+                .toList();
+    }
+
     boolean sharesHost(ServerConf server) {
         return servers.stream()
                 .anyMatch(other ->
@@ -107,7 +123,7 @@ final class HostGuesser {
         ConfBlock cluster = conf.block("cluster");
         for (String advertised : Arrays.asList(cluster.text("advertise"), conf.text("client_advertise"))) {
             if (advertised != null && !advertised.isEmpty() && isLiteral(advertised)) {
-                return Optional.of(HostPort.parseHost(ServerConf.addressOf(advertised)));
+                return Optional.of(ConfNormalizer.trim(HostPort.parseHost(ServerConf.addressOf(advertised))));
             }
         }
         return Stream.of(cluster, conf)
@@ -124,14 +140,19 @@ final class HostGuesser {
         return hosts.size() == 1 ? Optional.of(hosts.get(0)) : Optional.empty();
     }
 
-    private Optional<String> findRouteWithName(ServerConf server) {
+    private Optional<String> findGatewayHost(ServerConf server, List<String> gatewayHosts) {
+        if (!allRoutes.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean isOnlyChoice = servers.size() == 1 && gatewayHosts.size() == 1;
+        return isOnlyChoice ? Optional.of(gatewayHosts.get(0)) : findHostWithName(server, gatewayHosts);
+    }
+
+    private static Optional<String> findHostWithName(ServerConf server, Collection<String> candidates) {
         Pattern nameAsWord = Pattern.compile(
                 "(^|[^A-Za-z0-9])" + Pattern.quote(server.name()) + "([^A-Za-z0-9]|$)", Pattern.CASE_INSENSITIVE);
-        List<String> hosts = allRoutes.stream()
-                .map(HostPort::parseHost)
-                .filter(nameAsWord.asPredicate())
-                .distinct()
-                .toList();
+        List<String> hosts =
+                candidates.stream().filter(nameAsWord.asPredicate()).toList();
         return hosts.size() == 1 ? Optional.of(hosts.get(0)) : Optional.empty();
     }
 

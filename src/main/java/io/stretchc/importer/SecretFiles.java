@@ -6,11 +6,14 @@ import io.stretchc.compiler.compile.SettingChanges;
 import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.conf.ConfReader;
+import io.stretchc.compiler.conf.RemoteGateway;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.RouteAuthorization;
 import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.language.topology.GatewaySpec;
 import io.stretchc.language.topology.Setting;
 import io.stretchc.platform.text.Messages;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,19 +30,17 @@ import org.jspecify.annotations.Nullable;
  * @param originsByFile for each of these files, where its secrets were found
  * @param existingVariables the environment variables that the servers already have, each with the location that refers to it
  * @param missingVariables the environment variables that they lack, each with the location of its value; these need a restart
- * @param missingValues the values of those variables, in configuration syntax, as far as they are known
+ * @param missingValuesByFile the values of those variables, in configuration syntax, as far as they are known. Each
+ *     cluster of a super-cluster has its own file, since its routes and gateways differ
  */
 public record SecretFiles(
         SortedMap<String, String> contentByFile,
         SortedMap<String, String> originsByFile,
         SortedMap<String, String> existingVariables,
         SortedMap<String, String> missingVariables,
-        SortedMap<String, String> missingValues) {
+        SortedMap<String, SortedMap<String, String>> missingValuesByFile) {
     /** The file for the variables that the servers lack, in the format of {@code kubectl --from-env-file}. */
-    public static final String VARIABLES_FILE = "variables.env";
-
-    /** Stands for the credentials in the URL lists of {@link RouteAuthorization}. */
-    private static final String CREDENTIALS_PLACEHOLDER = "USER:PASSWORD@";
+    private static final String VARIABLES_FILE = "variables.env";
 
     /**
      * Collects the secrets that the compiled configurations refer to.
@@ -52,13 +53,25 @@ public record SecretFiles(
             ClusterModel cluster,
             ConfigCompiler compiler) {
         SecretFiles files = ofPasswordFiles(imported);
-        files.assignVariables(null, compiler.accounts(cluster).text(), imported.secrets(), Map.of());
+        String accounts = compiler.accounts(cluster).text();
+        Map<String, List<ServerConf>> runningByCluster = Clusters.group(running);
         for (ServerModel server : cluster.servers()) {
+            List<ServerConf> members = runningByCluster.getOrDefault(server.cluster(), running);
+            ServerConf conf = members.stream()
+                    .filter(member -> member.name().equals(server.name().text()))
+                    .findFirst()
+                    .orElse(members.get(0));
             String file = server.extra().get("include") instanceof Setting.Text text
                     ? server.expandPlaceholders(text.value())
                     : null;
-            String text = compiler.servers(cluster, server::equals).get(0).text();
-            files.assignVariables(file, text, imported.secrets(), findUrlVariables(server, cluster, running));
+            var values = new Values(
+                    imported.secrets(),
+                    findUrlVariables(server, cluster, conf, members),
+                    conf,
+                    variablesFileOf(server, cluster));
+            files.assignVariables(null, accounts, values);
+            files.assignVariables(
+                    file, compiler.servers(cluster, server::equals).get(0).text(), values);
         }
         return files;
     }
@@ -68,7 +81,7 @@ public record SecretFiles(
         SecretFiles files = ofPasswordFiles(imported);
         imported.secrets().forEach((name, secret) -> {
             if (secret.setting() == null && !secret.isFromEnvironment()) {
-                files.missingValues.put(name, ConfText.quoted(secret.value()));
+                files.addMissingValue(VARIABLES_FILE, name, ConfText.quoted(secret.value()));
             }
         });
         return files;
@@ -93,9 +106,34 @@ public record SecretFiles(
     public SortedMap<String, String> filesToWrite() {
         var files = new TreeMap<String, String>();
         contentByFile.forEach((path, content) -> files.put(path.substring(path.lastIndexOf('/') + 1), content));
-        missingValues.forEach((name, value) -> files.merge(VARIABLES_FILE, name + "=" + value + "\n", String::concat));
+        missingValuesByFile.forEach((file, values) ->
+                values.forEach((name, value) -> files.merge(file, name + "=" + value + "\n", String::concat)));
         return files;
     }
+
+    /** Returns the values of the environment variables that a server lacks. */
+    public Map<String, String> missingValuesOf(ServerModel server, ClusterModel cluster) {
+        return missingValuesByFile.getOrDefault(variablesFileOf(server, cluster), Collections.emptySortedMap());
+    }
+
+    private static String variablesFileOf(ServerModel server, ClusterModel cluster) {
+        return cluster.isSuperCluster()
+                ? "variables-" + Messages.percentEncode(server.cluster(), "-._") + ".env"
+                : VARIABLES_FILE;
+    }
+
+    private void addMissingValue(String file, String name, String value) {
+        missingValuesByFile.computeIfAbsent(file, absent -> new TreeMap<>()).putIfAbsent(name, value);
+    }
+
+    /**
+     * What is known about the variables of one server.
+     *
+     * @param urls its lists of URLs with credentials, by variable
+     * @param variablesFile the file for the environment variables that it lacks
+     */
+    private record Values(
+            Map<String, Secret> secrets, Map<String, String> urls, ServerConf running, String variablesFile) {}
 
     /** Returns the environment variables that the compiled configurations refer to. */
     public Set<String> variables() {
@@ -109,20 +147,21 @@ public record SecretFiles(
      *
      * @param file the file that the configuration includes; null if it has none
      */
-    private void assignVariables(
-            @Nullable String file, String text, Map<String, Secret> secrets, Map<String, String> urls) {
+    private void assignVariables(@Nullable String file, String text, Values values) {
         for (String name : SettingChanges.environmentVariables(SettingChanges.read(text, ""))) {
-            Secret secret = secrets.get(name);
-            String value = secret == null ? urls.get(name) : ConfText.quoted(secret.value());
+            Secret secret = values.secrets().get(name);
+            String value = secret == null ? values.urls().get(name) : ConfText.quoted(secret.value());
             String location = secret == null ? "" : secret.location();
             if (secret != null && secret.isFromEnvironment()) {
                 existingVariables.put(name, location);
+            } else if (secret == null && values.running().environmentVariables().contains(name)) {
+                existingVariables.putIfAbsent(name, values.running().file());
             } else if (file == null || value == null) {
                 boolean needsInnerQuotes = secret != null && !isReadAsString(secret.value());
                 missingVariables.put(
                         name, location + (needsInnerQuotes ? ", including inner quotes: " + name + "='\"...\"'" : ""));
                 if (value != null) {
-                    missingValues.put(name, value);
+                    addMissingValue(values.variablesFile(), name, value);
                 }
             } else {
                 addToFile(file, name, value, location);
@@ -152,33 +191,26 @@ public record SecretFiles(
 
     /** Returns the lists of URLs with credentials that a server reads from variables, in configuration syntax. */
     private static Map<String, String> findUrlVariables(
-            ServerModel server, ClusterModel cluster, List<ServerConf> running) {
+            ServerModel server, ClusterModel cluster, ServerConf running, List<ServerConf> members) {
         var urls = new TreeMap<String, String>();
         String routesVariable = RouteAuthorization.routesVariable(server);
-        String routeCredentials = routesVariable == null ? null : findRouteCredentials(running);
-        if (routesVariable != null && routeCredentials != null) {
+        String credentials = routesVariable == null ? null : findRouteCredentials(members);
+        if (routesVariable != null && credentials != null) {
             urls.put(
                     routesVariable,
-                    RouteAuthorization.urlListTemplate(cluster.routes())
-                            .replace(CREDENTIALS_PLACEHOLDER, routeCredentials));
+                    ConfText.quoted(cluster.routesOf(server).stream()
+                            .map(route -> "nats://" + credentials + route)
+                            .toList()));
         }
-        if (cluster.gateway() != null) {
-            cluster.gateway().clusters().forEach(remote -> {
-                String variable = RouteAuthorization.variable(server, remote.name());
-                String credentials = findCredentials(running.stream()
-                        .flatMap(s -> s.settings().block("gateway").list("gateways").stream())
-                        .filter(g ->
-                                g instanceof ConfBlock block && remote.name().equals(block.get("name")))
-                        .flatMap(g -> ((ConfBlock) g).list("urls").stream()));
-                if (variable != null && credentials != null) {
-                    urls.put(
-                            variable,
-                            RouteAuthorization.urlListTemplate(remote.hosts())
-                                    .replace(CREDENTIALS_PLACEHOLDER, credentials));
-                }
-            });
+        for (GatewaySpec.Remote remote : cluster.gatewaysOf(server)) {
+            String variable = RouteAuthorization.urlsVariable(server, remote);
+            // A reload needs exactly the URLs that the server has now.
+            List<String> written =
+                    running.gateway(remote.name()).map(RemoteGateway::knownUrls).orElse(List.of());
+            if (variable != null && !written.isEmpty()) {
+                urls.put(variable, ConfText.quoted(written));
+            }
         }
-        urls.replaceAll((name, list) -> list.replaceAll("([^\\[\\], ]+)", "\"$1\""));
         return urls;
     }
 

@@ -7,6 +7,7 @@ import io.stretchc.compiler.conf.ConfBlock.UnresolvedVariable;
 import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.conf.ConfNormalizer;
 import io.stretchc.compiler.conf.InputLimit;
+import io.stretchc.compiler.conf.RemoteGateway;
 import io.stretchc.compiler.resolve.HostPort;
 import io.stretchc.importer.deployment.DeployedServer;
 import io.stretchc.language.topology.ServerVersion;
@@ -14,6 +15,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -30,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param digest the digest that a server reports when it runs this file; null if it is unknown
  * @param hostNames the names by which its deployment makes it reachable
  * @param traits what else is known about the server
+ * @param gateways its remote gateways, as they are written
  */
 public record ServerConf(
         String file,
@@ -39,7 +42,8 @@ public record ServerConf(
         @Nullable ServerVersion version,
         @Nullable String digest,
         List<String> hostNames,
-        Set<Trait> traits) {
+        Set<Trait> traits,
+        List<RemoteGateway> gateways) {
     /** A fact about a server that its settings do not show. */
     public enum Trait {
         /** It runs in Kubernetes, where secrets come from the environment and not from files. */
@@ -60,19 +64,19 @@ public record ServerConf(
 
     /** Creates a configuration with an unknown version and digest. */
     public ServerConf(String file, String name, boolean named, ConfBlock meaning) {
-        this(file, name, named, meaning, null, null, List.of(), Set.of());
+        this(file, name, named, meaning, null, null, List.of(), Set.of(), RemoteGateway.listIn(meaning));
     }
 
     public ServerConf withVersion(@Nullable ServerVersion version) {
-        return new ServerConf(file, name, hasExplicitName, settings, version, digest, hostNames, traits);
+        return new ServerConf(file, name, hasExplicitName, settings, version, digest, hostNames, traits, gateways);
     }
 
     public ServerConf withDigest(@Nullable String newDigest) {
-        return new ServerConf(file, name, hasExplicitName, settings, version, newDigest, hostNames, traits);
+        return new ServerConf(file, name, hasExplicitName, settings, version, newDigest, hostNames, traits, gateways);
     }
 
     public ServerConf withSettings(ConfBlock newSettings) {
-        return new ServerConf(file, name, hasExplicitName, newSettings, version, digest, hostNames, traits);
+        return new ServerConf(file, name, hasExplicitName, newSettings, version, digest, hostNames, traits, gateways);
     }
 
     /** Normalizes a configuration. A server without {@code server_name} is named after its file. */
@@ -84,7 +88,16 @@ public record ServerConf(
     public static ServerConf of(String file, String defaultName, ConfBlock conf) {
         ConfBlock normalized = ConfNormalizer.normalize(conf);
         String name = normalized.text("server_name");
-        return new ServerConf(file, name == null ? defaultName : name, name != null, normalized);
+        return new ServerConf(
+                file,
+                name == null ? defaultName : name,
+                name != null,
+                normalized,
+                null,
+                null,
+                List.of(),
+                Set.of(),
+                RemoteGateway.listIn(conf));
     }
 
     /** Normalizes the configuration of a deployed server, to which its command line has been applied. */
@@ -100,7 +113,8 @@ public record ServerConf(
                 identity.version(),
                 null,
                 identity.hostNames(),
-                isPod ? Set.of(Trait.POD) : Set.of());
+                isPod ? Set.of(Trait.POD) : Set.of(),
+                named.gateways);
     }
 
     /** Wraps the settings that a server reported. They contain no users, permissions, secrets or certificate files. */
@@ -138,7 +152,8 @@ public record ServerConf(
                         version,
                         null,
                         List.of(),
-                        newTraits))
+                        newTraits,
+                        gateways))
                 .toList();
     }
 
@@ -151,6 +166,11 @@ public record ServerConf(
     public @Nullable String cluster() {
         String name = settings.block("cluster").text("name");
         return name == null ? settings.block("gateway").text("name") : name;
+    }
+
+    /** Returns the entry that the server uses for a gateway: the last one with this name. */
+    Optional<RemoteGateway> gateway(String cluster) {
+        return gateways.stream().filter(remote -> remote.name().equals(cluster)).reduce((first, last) -> last);
     }
 
     /** Returns whether the server has routes or gateways, even if its cluster has no name. */
@@ -175,6 +195,9 @@ public record ServerConf(
                 names.add(location.variable());
             }
         });
+        gateways.stream()
+                .flatMap(remote -> Stream.ofNullable(remote.variable()))
+                .forEach(names::add);
         return names;
     }
 
@@ -252,6 +275,10 @@ public record ServerConf(
         if (!hasExplicitName || name.length() < 2) {
             return value;
         }
-        return value.replaceAll("(?<![A-Za-z0-9])" + Pattern.quote(name) + "(?![A-Za-z0-9])", "{server}");
+        return replaceWord(value, name, "{server}");
+    }
+
+    static String replaceWord(String text, String word, String placeholder) {
+        return text.replaceAll("(?<![A-Za-z0-9])" + Pattern.quote(word) + "(?![A-Za-z0-9])", placeholder);
     }
 }

@@ -7,6 +7,7 @@ import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.release.KnownSettings;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +53,16 @@ record ServerImporter(
                 .add("limits", importLimits(conf))
                 .add("tags", importTags(server))
                 .add("extra", importExtra(server));
+    }
+
+    /**
+     * Returns the variable with the password that a listener requires.
+     *
+     * @param settings the result of {@link #importServer}
+     * @param block {@code cluster} or {@code gateway}
+     */
+    static Optional<String> findPasswordVariable(YamlMap settings, String block) {
+        return settings.find("extra", block, "authorization", "password", "env").map(Object::toString);
     }
 
     private YamlMap importPorts(ServerConf server) {

@@ -1,8 +1,10 @@
 package io.stretchc.importer;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +18,10 @@ record SiteGuess(Map<String, List<ServerConf>> sites, String reason) {
     private static final List<String> LOCATION_TAG_PREFIXES = List.of(
             "dc:", "site:", "datacenter:", "az:", "zone:", "availability-zone:", "region:", "location:", "rack:");
 
+    /** The tags that mean the same place in all clusters, whereas each region may have its own {@code az:1}. */
+    private static final List<String> WORLDWIDE_TAG_PREFIXES =
+            List.of("dc:", "site:", "datacenter:", "region:", "location:");
+
     /** The site of a server without the tag. It cannot collide with a real site, whose name is never empty. */
     private static final String UNTAGGED = "";
 
@@ -23,12 +29,37 @@ record SiteGuess(Map<String, List<ServerConf>> sites, String reason) {
     private static final int MAX_NAME_LENGTH = 64;
 
     static SiteGuess of(List<ServerConf> servers) {
-        for (String prefix : LOCATION_TAG_PREFIXES) {
+        Map<String, List<ServerConf>> clusters = Clusters.group(servers);
+        if (clusters.size() > 1) {
+            return fromTags(servers, WORLDWIDE_TAG_PREFIXES).orElseGet(() -> ofEachCluster(clusters));
+        }
+        return fromTags(servers, LOCATION_TAG_PREFIXES).orElseGet(() -> fromNames(servers));
+    }
+
+    /** A cluster is one site, unless its servers show several. */
+    private static SiteGuess ofEachCluster(Map<String, List<ServerConf>> clusters) {
+        var sites = new LinkedHashMap<String, List<ServerConf>>();
+        clusters.forEach((cluster, servers) -> {
+            Map<String, List<ServerConf>> own = of(servers).sites();
+            own.forEach((site, members) -> sites.computeIfAbsent(
+                            toSiteName(own.size() == 1 ? cluster : cluster + "-" + site), absent -> new ArrayList<>())
+                    .addAll(members));
+        });
+        return new SiteGuess(sites, "guessed from the clusters, and from the tags and names of their servers.");
+    }
+
+    private static Optional<SiteGuess> fromTags(List<ServerConf> servers, List<String> prefixes) {
+        for (String prefix : prefixes) {
             Map<String, List<ServerConf>> sites = groupBySite(servers, s -> siteFromTag(s, prefix));
             if (sites.size() > 1 && !sites.containsKey(UNTAGGED)) {
-                return new SiteGuess(renameNumberedSites(sites), "guessed from the server tag `" + prefix + "`.");
+                return Optional.of(
+                        new SiteGuess(renameNumberedSites(sites), "guessed from the server tag `" + prefix + "`."));
             }
         }
+        return Optional.empty();
+    }
+
+    private static SiteGuess fromNames(List<ServerConf> servers) {
         Map<String, List<ServerConf>> sites =
                 groupBySite(servers, s -> toSiteName(s.name().replaceFirst("[-_.]?\\d+$", "")));
         return sites.size() > 1 && sites.size() < servers.size()

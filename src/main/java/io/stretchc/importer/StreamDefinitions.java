@@ -181,7 +181,8 @@ public final class StreamDefinitions {
                 report.add(Messages.format("Skipped stream `%s`: it belongs to cluster `%s`.", stream.name(), cluster));
                 continue;
             }
-            retained.add(stream);
+            retained.add(new StreamDefinition(
+                    stream.file(), stream.cluster(), selection.placeIn(stream.cluster(), stream.config())));
             if (cluster.isEmpty() && selection.hasOtherClusters()) {
                 notes.add(Messages.format(
                         "Warning: the files do not show the cluster of stream `%s`. Keep it in only one topology.",
@@ -289,7 +290,7 @@ public final class StreamDefinitions {
 
     /** Returns the part of a topology that declares streams, with their placements. */
     public static String toTopologyFragment(List<StreamConf> streams) {
-        var importer = new StreamImporter(server -> null);
+        var importer = new StreamImporter(server -> null, Map.of());
         List<YamlMap> imported = importer.importStreams(streams);
         return YamlText.of(
                 new YamlMap().add("placements", importer.placements()).add("streams", imported));

@@ -38,21 +38,20 @@ final class StreamFidelity {
             if (spec == null) {
                 fidelity.differences.add(Messages.format("Stream `%s` is missing.", stream.path()));
             } else {
-                fidelity.compareStream(stream, spec, topology.placementTags(spec));
+                fidelity.compareStream(stream, spec, topology);
             }
         }
         return fidelity.differences;
     }
 
-    private void compareStream(StreamConf stream, StreamSpec spec, List<String> tags) {
+    private void compareStream(StreamConf stream, StreamSpec spec, Topology topology) {
+        ObjectNode declared = StreamRequest.configuration(spec, topology.placementTags(spec));
+        topology.placementCluster(spec)
+                .ifPresent(cluster -> declared.withObjectProperty("placement").put("cluster", cluster));
         Function<String, JsonNode> defaults = name -> name.equals("duplicate_window")
                 ? LongNode.valueOf(stream.defaultDuplicateWindow())
                 : MissingNode.getInstance();
-        compare(
-                "Stream " + Messages.quote(stream.path()),
-                stream.config(),
-                StreamRequest.configuration(spec, tags),
-                defaults);
+        compare("Stream " + Messages.quote(stream.path()), stream.config(), declared, defaults);
         for (JsonNode consumer : stream.consumers()) {
             String name = consumer.path(ConsumerSpec.DURABLE_NAME).asText();
             JsonNode request = spec.consumer(name)

@@ -20,9 +20,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Converts streams and their consumers to their form in the topology, with one placement for each set of tags. */
+/** Converts streams and their consumers to their form in the topology, with one placement for each cluster and set of tags. */
 final class StreamImporter {
     /** The fields of a stream configuration that are not in its {@link SettingTable}. */
     private static final Set<String> OWN_FIELDS = Set.of("name", StreamRequest.REPLICAS, "placement");
@@ -31,10 +33,20 @@ final class StreamImporter {
     private static final int MAX_PLACEMENT_NAME_LENGTH = 56;
 
     private final Function<@Nullable String, @Nullable String> siteOfServer;
-    private final Map<List<String>, String> placementsByTags = new LinkedHashMap<>();
+    private final Map<String, List<ServerConf>> clusters;
+    private final Map<Target, String> placementsByTarget = new LinkedHashMap<>();
     private final Map<String, Set<String>> leaderSitesByPlacement = new LinkedHashMap<>();
 
-    StreamImporter(Function<@Nullable String, @Nullable String> siteOfServer) {
+    /** The servers that a placement selects. */
+    private record Target(@Nullable String cluster, List<String> tags) {}
+
+    /**
+     * Creates an importer.
+     *
+     * @param clusters the servers of each cluster that a placement can name; empty unless they form a super-cluster
+     */
+    StreamImporter(Function<@Nullable String, @Nullable String> siteOfServer, Map<String, List<ServerConf>> clusters) {
+        this.clusters = clusters;
         this.siteOfServer = siteOfServer;
     }
 
@@ -58,10 +70,13 @@ final class StreamImporter {
     /** Returns the placements that {@link #importStreams} has referred to. */
     List<YamlMap> placements() {
         var placements = new ArrayList<YamlMap>();
-        placementsByTags.forEach((tags, name) -> {
-            var placement = new YamlMap().add("name", name).add("tags", tags);
+        placementsByTarget.forEach((target, name) -> {
+            var placement = new YamlMap()
+                    .add("name", name)
+                    .add("cluster", target.cluster())
+                    .add("tags", target.tags());
             Set<String> leaderSites = leaderSitesByPlacement.getOrDefault(name, Set.of());
-            if (leaderSites.size() == 1) {
+            if (leaderSites.size() == 1 && !isOnlySiteOfCluster(target)) {
                 placement.put("# leaders", "Preferred site: guessed, because all of its stream leaders are there now.");
                 placement.put("preferred_site", leaderSites.iterator().next());
             }
@@ -70,9 +85,24 @@ final class StreamImporter {
         return placements;
     }
 
+    /** A preferred site says nothing if the cluster has no other. */
+    private boolean isOnlySiteOfCluster(Target target) {
+        List<ServerConf> servers =
+                target.cluster() == null ? List.of() : clusters.getOrDefault(target.cluster(), List.of());
+        return servers.stream()
+                        .map(server -> siteOfServer.apply(server.name()))
+                        .distinct()
+                        .count()
+                == 1;
+    }
+
     private YamlMap importStream(StreamConf source) {
         ObjectNode config = source.config().deepCopy();
-        config.set(StreamRequest.PLACEMENT_CLUSTER, config.path("placement").path("cluster"));
+        JsonNode named = config.path("placement").path("cluster");
+        String cluster = clusters.containsKey(named.asText()) ? named.asText() : null;
+        if (cluster == null) {
+            config.set(StreamRequest.PLACEMENT_CLUSTER, named);
+        }
         if (config.path("duplicate_window").asLong() == source.defaultDuplicateWindow()) {
             config.remove("duplicate_window");
         }
@@ -87,7 +117,8 @@ final class StreamImporter {
         }
         stream.add(
                 "placement",
-                findOrCreatePlacement(JsonText.texts(config.path("placement").path("tags"))));
+                findOrCreatePlacement(new Target(
+                        cluster, JsonText.texts(config.path("placement").path("tags")))));
         stream.putAll(bucketKey
                 .map(key -> importBucketSettings(key, config))
                 .orElseGet(
@@ -148,16 +179,20 @@ final class StreamImporter {
                 DeclaredSettings.EXTRA, ApiSettingWriter.writeUnknown(config, SettingTable.CONSUMER, Set.of()));
     }
 
-    private @Nullable String findOrCreatePlacement(List<String> tags) {
-        return tags.isEmpty() ? null : placementsByTags.computeIfAbsent(tags, this::newPlacementName);
+    private @Nullable String findOrCreatePlacement(Target target) {
+        return target.cluster() == null && target.tags().isEmpty()
+                ? null
+                : placementsByTarget.computeIfAbsent(target, this::newPlacementName);
     }
 
     /** Different tags can give the same name, which then gets a number. */
-    private String newPlacementName(List<String> tags) {
-        String joined = String.join("-", tags).replaceAll("[^A-Za-z0-9_-]", "-");
+    private String newPlacementName(Target target) {
+        String joined = Stream.concat(Stream.ofNullable(target.cluster()), target.tags().stream())
+                .collect(Collectors.joining("-"))
+                .replaceAll("[^A-Za-z0-9_-]", "-");
         String base = joined.substring(0, Math.min(joined.length(), MAX_PLACEMENT_NAME_LENGTH));
         String name = base;
-        for (int number = 2; placementsByTags.containsValue(name); number++) {
+        for (int number = 2; placementsByTarget.containsValue(name); number++) {
             name = base + "-" + number;
         }
         return name;

@@ -5,6 +5,9 @@ import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.Tls;
 import io.stretchc.release.KnownSettings;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Converts {@code tls} blocks to their form in the topology. */
@@ -17,23 +20,48 @@ record TlsImporter(ServerVersion version, SecretRegistry secrets) {
             List.of("ca_file", "verify", "verify_and_map", "timeout", HANDSHAKE_FIRST);
     private static final String CERTIFICATE_LIST = "certs";
 
-    /** Imports the TLS settings for each kind of connection from the first server that has any. */
-    YamlMap importListeners(List<ServerConf> servers) {
+    /**
+     * Imports the TLS settings for each kind of connection from the first server that has any. If the certificates of
+     * the servers differ only in the names of their sites, those become a placeholder.
+     */
+    YamlMap importListeners(List<ServerConf> servers, Function<String, @Nullable String> siteOfServer) {
         var tlsByKind = new YamlMap();
         for (String kind : Tls.KINDS) {
-            for (ServerConf server : servers) {
-                ConfBlock listener = switch (kind) {
-                    case "client" -> server.settings();
-                    case "leaf" -> server.settings().block("leafnodes");
-                    default -> server.settings().block(kind);
-                };
-                if (listener.get("tls") instanceof ConfBlock tls) {
-                    tlsByKind.putIfNotNull(kind, importBlock(tls, server, kind));
-                    break;
-                }
+            List<ServerConf> withTls = servers.stream()
+                    .filter(server -> listenerOf(server, kind).get("tls") instanceof ConfBlock)
+                    .toList();
+            if (withTls.isEmpty()) {
+                continue;
             }
+            ServerConf first = withTls.get(0);
+            YamlMap settings = importBlock(listenerOf(first, kind).block("tls"), first, kind);
+            Set<YamlMap> pairs = withTls.stream()
+                    .map(server -> withSitePlaceholder(
+                            importPair(listenerOf(server, kind).block("tls"), server),
+                            siteOfServer.apply(server.name())))
+                    .collect(Collectors.toSet());
+            if (settings != null && pairs.size() == 1) {
+                settings.putAll(pairs.iterator().next());
+            }
+            tlsByKind.putIfNotNull(kind, settings);
         }
         return tlsByKind;
+    }
+
+    private static ConfBlock listenerOf(ServerConf server, String kind) {
+        return switch (kind) {
+            case "client" -> server.settings();
+            case "leaf" -> server.settings().block("leafnodes");
+            default -> server.settings().block(kind);
+        };
+    }
+
+    private static YamlMap withSitePlaceholder(YamlMap pair, @Nullable String site) {
+        if (site != null) {
+            pair.replaceAll(
+                    (key, file) -> file instanceof String text ? ServerConf.replaceWord(text, site, "{site}") : file);
+        }
+        return pair;
     }
 
     /** Returns null for a block without a certificate and key, which the topology requires. */

@@ -3,29 +3,36 @@ package io.stretchc.importer;
 import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.conf.ConfBlock.Location;
 import io.stretchc.compiler.conf.YamlText;
+import io.stretchc.compiler.resolve.HostPort;
+import io.stretchc.compiler.resolve.RouteAuthorization;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Writes a topology that compiles to the configurations of running servers. Settings that servers share are declared
  * once. What the configurations do not state, such as sites and hosts, is guessed, and the header comment says so.
- * Cluster-wide settings are taken from the first server.
+ * Cluster-wide settings are taken from the first server. Servers of several clusters become one super-cluster.
  */
 public final class TopologyImporter {
     private static final ServerVersion DEFAULT_VERSION =
             ServerVersion.parse("2.12.15").orElseThrow();
+    static final String DEFAULT_CLUSTER = "NATS";
+    private static final String SUPER_CLUSTER = "SUPER";
     private static final String ACCOUNTS_FILE = "accounts.conf";
     private static final String DEFAULT_OPERATOR_FILE = "operator.conf";
     private static final String HEADER_COMMENT = "# head";
@@ -45,6 +52,11 @@ public final class TopologyImporter {
     private final List<ServerConf> servers;
     private final ServerConf firstServer;
     private final SiteGuess siteGuess;
+
+    /** The servers of each cluster, in the order of the topology. */
+    private final Map<String, List<ServerConf>> clusters;
+
+    private final SharedAccounts accounts;
     private final SecretRegistry secrets;
 
     /** The lines of the header comment that ask the user to review something. */
@@ -56,6 +68,9 @@ public final class TopologyImporter {
         this.servers = servers;
         this.firstServer = servers.get(0);
         this.siteGuess = SiteGuess.of(servers);
+        this.clusters = Clusters.group(
+                siteGuess.sites().values().stream().flatMap(List::stream).toList());
+        this.accounts = new SharedAccounts(Clusters.group(servers));
         this.secrets = new SecretRegistry(
                 firstServer.isReported() || firstServer.traits().contains(ServerConf.Trait.POD)
                         ? SecretRegistry.Storage.ENVIRONMENT
@@ -68,11 +83,16 @@ public final class TopologyImporter {
      * @param text the topology as YAML
      * @param secrets the secrets that it refers to, by name
      * @param unreported the keys that the user must complete, each with what servers do not report about it
+     * @param accountDifferences a sentence for each cluster that has other accounts than the topology
      */
-    public record Imported(String text, SortedMap<String, Secret> secrets, SortedMap<String, String> unreported) {}
+    public record Imported(
+            String text,
+            SortedMap<String, Secret> secrets,
+            SortedMap<String, String> unreported,
+            List<String> accountDifferences) {}
 
     /**
-     * Imports one cluster.
+     * Imports one cluster, or the clusters of a super-cluster.
      *
      * @param servers its servers, at least one
      * @param version the version that they run; null if it is unknown, in which case 2.12.15 is assumed
@@ -82,7 +102,11 @@ public final class TopologyImporter {
             List<ServerConf> servers, @Nullable ServerVersion version, List<StreamConf> streams) {
         var importer = new TopologyImporter(servers, version);
         String text = YamlText.of(importer.buildTopology(streams));
-        return new Imported(text, importer.secrets.secretsByName(), importer.findUnreportedKeys());
+        return new Imported(
+                text,
+                importer.secrets.secretsByName(),
+                importer.findUnreportedKeys(),
+                importer.accounts.describeDifferences());
     }
 
     /** Returns the distinct cluster names of the servers. */
@@ -96,21 +120,34 @@ public final class TopologyImporter {
     private YamlMap buildTopology(List<StreamConf> streams) {
         // The header comes first, but its text depends on everything else.
         var topology = new YamlMap().add(HEADER_COMMENT, "").add("format", 1).add("cluster", importClusterSettings());
-        addServers(topology);
-        topology.add("tls", new TlsImporter(version, secrets).importListeners(servers));
-        addGateway(topology);
+        var tlsImporter = new TlsImporter(version, secrets);
+        YamlMap gateway = addServers(topology, tlsImporter);
+        topology.add("tls", tlsImporter.importListeners(servers, siteGuess::siteOf));
+        if (isSuperCluster()
+                ? !gateway.isEmpty()
+                : !firstServer.settings().block("gateway").isEmpty()) {
+            topology.put("gateway", gateway);
+        }
         addAccess(topology);
-        var streamImporter = new StreamImporter(siteGuess::siteOf);
+        var streamImporter = new StreamImporter(siteGuess::siteOf, isSuperCluster() ? clusters : Map.of());
         List<YamlMap> importedStreams = streamImporter.importStreams(streams);
         topology.add("placements", streamImporter.placements()).add("streams", importedStreams);
         topology.put(HEADER_COMMENT, formatHeader());
         return topology;
     }
 
+    private boolean isSuperCluster() {
+        return clusters.size() > 1;
+    }
+
+    private String name() {
+        return isSuperCluster() ? SUPER_CLUSTER : clusters.keySet().iterator().next();
+    }
+
     private YamlMap importClusterSettings() {
         ConfBlock jetStream = firstServer.settings().block("jetstream");
         var cluster = new YamlMap()
-                .add("name", Objects.requireNonNullElse(firstServer.cluster(), "NATS"))
+                .add("name", name())
                 .add("domain", jetStream.text("domain"))
                 .add("server_version", version.toString());
         String uniquePrefix = jetStream.text("unique_tag");
@@ -144,6 +181,11 @@ public final class TopologyImporter {
         } else if (!isVersionKnown) {
             lines.add("Version: check `server_version`, because configuration files do not state it.");
         }
+        if (isSuperCluster()) {
+            lines.add(
+                    "Name: `cluster.name` names the super-cluster, and no server uses it. Choose it before the first `apply`.");
+        }
+        lines.addAll(accounts.describeDifferences());
         lines.addAll(notes);
         return String.join("\n", lines);
     }
@@ -166,6 +208,9 @@ public final class TopologyImporter {
                         unreported.put("defaults.extra." + block, "the credentials for " + connections + ", if any");
                     }
                 });
+        if (isSuperCluster()) {
+            unreported.put("gateway.clusters", "the gateway addresses in your configuration files, in their order");
+        }
         conf.visit((parent, name, value) -> {
             if (name.equals("tls") && value instanceof ConfBlock) {
                 unreported.put("tls", "the certificate files");
@@ -175,58 +220,91 @@ public final class TopologyImporter {
         return unreported;
     }
 
-    /** Adds {@code defaults} and {@code sites}. */
-    private void addServers(YamlMap topology) {
-        ConfBlock conf = firstServer.settings();
-        var hosts = new HostGuesser(servers);
-        boolean hasClusterBlock = !isSingleServer() || !conf.containsKey("jetstream");
-        boolean hasHubs = !importHubs().isEmpty();
-        String uniquePrefix = Objects.requireNonNullElse(conf.block("jetstream").text("unique_tag"), "");
-        var serverImporter = new ServerImporter(version, hasClusterBlock, hasHubs, uniquePrefix, hosts, secrets);
-
+    /** Adds {@code defaults} and {@code sites}, and returns the content of {@code gateway}. */
+    private YamlMap addServers(YamlMap topology, TlsImporter tlsImporter) {
+        var hostsByCluster = new LinkedHashMap<String, HostGuesser>();
         var settingsByServer = new LinkedHashMap<String, YamlMap>();
-        servers.forEach(server -> settingsByServer.put(server.name(), serverImporter.importServer(server)));
-        addSecretIncludes(settingsByServer);
+        Clusters.group(servers).forEach((cluster, members) -> {
+            var hosts = new HostGuesser(members, findGatewayHosts(cluster));
+            hostsByCluster.put(cluster, hosts);
+            ServerImporter importer = createServerImporter(hosts);
+            members.forEach(server -> settingsByServer.put(server.name(), importer.importServer(server)));
+        });
+        var gateways = new GatewayImporter(clusters, settingsByServer, secrets, tlsImporter);
+        addSecretIncludes(settingsByServer, gateways);
+
         YamlMap defaults = CommonSettings.extract(List.copyOf(settingsByServer.values()));
-        moveRouteAuthorization(defaults, settingsByServer.values(), topology.child("cluster"));
+        takeAuthorization("cluster", defaults, settingsByServer.values())
+                .ifPresent(authorization ->
+                        topology.child("cluster").child("routes").put("authorization", authorization));
+        var gateway = new YamlMap()
+                .add(
+                        "authorization",
+                        takeAuthorization("gateway", defaults, settingsByServer.values())
+                                .orElse(null))
+                .add(
+                        "reject_unknown_cluster",
+                        firstServer.settings().block("gateway").get("reject_unknown_cluster"))
+                .add("clusters", gateways.entries(name()));
         topology.add("defaults", defaults);
         var sites = new ArrayList<YamlMap>();
         siteGuess.sites().forEach((name, members) -> sites.add(importSite(name, members, settingsByServer)));
         topology.add("sites", sites);
-        addServerNotes(hosts);
+        addServerNotes(hostsByCluster.values());
+        return gateway;
     }
 
-    /** Moves the route authorization from {@code extra} to its own key, if that can express it for all servers. */
-    private static void moveRouteAuthorization(YamlMap defaults, Collection<YamlMap> servers, YamlMap cluster) {
-        if (!hasRouteAuthorization(defaults) || servers.stream().anyMatch(TopologyImporter::hasRouteAuthorization)) {
-            return;
-        }
-        YamlMap extra = defaults.child("extra");
-        YamlMap block = extra.child("cluster");
-        if (block.get("authorization") instanceof YamlMap authorization
+    private ServerImporter createServerImporter(HostGuesser hosts) {
+        ConfBlock conf = firstServer.settings();
+        boolean hasClusterBlock = !isSingleServer() || !conf.containsKey("jetstream");
+        boolean hasHubs = !importHubs().isEmpty();
+        String uniquePrefix = Objects.requireNonNullElse(conf.block("jetstream").text("unique_tag"), "");
+        return new ServerImporter(version, hasClusterBlock, hasHubs, uniquePrefix, hosts, secrets);
+    }
+
+    /** Returns the hosts at which the other clusters reach a cluster. */
+    private List<String> findGatewayHosts(String cluster) {
+        return servers.stream()
+                .filter(server -> isSuperCluster() && !cluster.equals(server.cluster()))
+                .flatMap(server -> server.gateway(cluster).stream())
+                .flatMap(remote -> ServerConf.addressesOf(remote.knownUrls()).stream())
+                .map(HostPort::parseHost)
+                .distinct()
+                .toList();
+    }
+
+    /**
+     * Removes the authorization of {@code cluster} or {@code gateway} from {@code extra} and returns it, if its own key
+     * can express it for all servers.
+     */
+    private static Optional<YamlMap> takeAuthorization(String block, YamlMap defaults, Collection<YamlMap> servers) {
+        if (servers.stream().noneMatch(server -> hasAuthorization(server, block))
+                && defaults.find("extra", block, "authorization").orElse(null) instanceof YamlMap authorization
                 && Set.of("user", "password", "timeout").containsAll(authorization.keySet())
                 && authorization.get("user") instanceof String user
                 && !user.contains("{")
                 && (!authorization.containsKey("password") || authorization.get("password") instanceof YamlMap)
                 && authorization.getOrDefault("timeout", 0) instanceof Number) {
-            cluster.child("routes").put("authorization", block.remove("authorization"));
-            extra.remove("cluster", Map.of());
+            YamlMap extra = defaults.child("extra");
+            extra.child(block).remove("authorization");
+            extra.remove(block, Map.of());
             defaults.remove("extra", Map.of());
+            return Optional.of(authorization);
         }
+        return Optional.empty();
     }
 
     private boolean isSingleServer() {
         return servers.size() == 1 && !firstServer.settings().containsKey("gateway");
     }
 
-    private void addServerNotes(HostGuesser hosts) {
+    private void addServerNotes(Collection<HostGuesser> hosts) {
         if (isSingleServer() && !firstServer.routes().isEmpty()) {
             notes.add("Servers: this server has routes to " + abbreviate(firstServer.routes())
                     + ". Import the configurations of all servers together.");
         }
-        List<String> withPublishedPort = servers.stream()
-                .filter(server -> hosts.findPublishedPort(server) != null)
-                .map(ServerConf::name)
+        List<String> withPublishedPort = hosts.stream()
+                .flatMap(guesser -> guesser.serversWithPublishedPort().stream())
                 .toList();
         if (!withPublishedPort.isEmpty()) {
             notes.add(
@@ -237,29 +315,43 @@ public final class TopologyImporter {
             notes.add("Servers: derived from the routes, because `server_name` comes from the environment.");
         }
         notes.add("Sites: " + siteGuess.reason());
-        if (!hosts.guessedServers().isEmpty()) {
-            notes.add("Hosts: guessed from the routes for " + abbreviate(hosts.guessedServers()) + ".");
+        List<String> guessed = hosts.stream()
+                .flatMap(guesser -> guesser.guessedServers().stream())
+                .toList();
+        if (!guessed.isEmpty()) {
+            notes.add("Hosts: guessed from the routes for " + abbreviate(guessed) + ".");
         }
         if (!servers.stream().allMatch(ServerConf::hasExplicitName)) {
             notes.add("Names: a server without `server_name` is named after its file, service or pod.");
         }
     }
 
-    private static YamlMap importSite(String name, List<ServerConf> members, Map<String, YamlMap> settingsByServer) {
+    private YamlMap importSite(String name, List<ServerConf> members, Map<String, YamlMap> settingsByServer) {
         List<YamlMap> memberSettings = members.stream()
                 .map(member -> Objects.requireNonNull(settingsByServer.get(member.name())))
                 .toList();
         YamlMap defaults = CommonSettings.extract(memberSettings);
-        var site = new YamlMap().add("name", name);
+        String cluster = isSuperCluster() ? findLargestCluster(members) : null;
+        var site = new YamlMap().add("name", name).add("cluster", cluster);
         moveLocationTags(members.size() == 1 ? memberSettings.get(0) : defaults, site);
         var siteServers = new ArrayList<YamlMap>();
         for (int i = 0; i < members.size(); i++) {
             var server = new YamlMap().add("name", members.get(i).name());
+            if (cluster != null && !cluster.equals(members.get(i).cluster())) {
+                server.add("cluster", members.get(i).cluster());
+            }
             moveLocationTags(memberSettings.get(i), server);
             server.putAll(memberSettings.get(i));
             siteServers.add(server);
         }
         return site.add("defaults", defaults).add("servers", siteServers);
+    }
+
+    private static String findLargestCluster(List<ServerConf> members) {
+        return Collections.max(
+                        Clusters.group(members).entrySet(),
+                        Comparator.comparing(cluster -> cluster.getValue().size()))
+                .getKey();
     }
 
     /** Removes a single {@code dc:} or {@code region:} tag from the settings, and adds it as a key to the target. */
@@ -282,55 +374,54 @@ public final class TopologyImporter {
     /**
      * The secrets that a server must include.
      *
-     * @param needsRouteUrls whether the URLs of its routes contain credentials
+     * @param routesOf the cluster whose route URLs it needs with credentials; null for none
+     * @param gatewayUrls the URLs with credentials for each gateway
      */
-    private record RequiredSecrets(Set<String> variables, boolean needsRouteUrls) {
+    private record RequiredSecrets(
+            Set<String> variables, @Nullable String routesOf, Map<String, List<String>> gatewayUrls) {
         boolean isEmpty() {
-            return variables.isEmpty() && !needsRouteUrls;
+            return variables.isEmpty() && routesOf == null && gatewayUrls.isEmpty();
         }
     }
 
     /** Makes each server include the secrets that it refers to. If all need the same ones, they share one file. */
-    private void addSecretIncludes(Map<String, YamlMap> settingsByServer) {
-        boolean hasRouteCredentials = secrets.usesFiles() && SecretFiles.findRouteCredentials(servers) != null;
-        Function<YamlMap, RequiredSecrets> requiredBy = settings -> new RequiredSecrets(
-                secrets.findVariablesToInclude(settings), hasRouteCredentials && hasRouteAuthorization(settings));
-        boolean allNeedTheSame =
-                settingsByServer.values().stream().map(requiredBy).distinct().count() == 1;
-        String file = SecretRegistry.DIRECTORY + (allNeedTheSame ? "servers" : "{server}") + ".conf";
-        for (YamlMap settings : settingsByServer.values()) {
-            if (!requiredBy.apply(settings).isEmpty()) {
-                settings.child("extra").put("include", file);
-            }
-        }
-    }
-
-    private static boolean hasRouteAuthorization(YamlMap settings) {
-        return settings.get("extra") instanceof YamlMap extra
-                && extra.get("cluster") instanceof YamlMap cluster
-                && cluster.containsKey("authorization");
-    }
-
-    private void addGateway(YamlMap topology) {
-        ConfBlock conf = firstServer.settings().block("gateway");
-        if (conf.isEmpty()) {
+    private void addSecretIncludes(Map<String, YamlMap> settingsByServer, GatewayImporter gateways) {
+        if (!secrets.usesFiles()) {
             return;
         }
-        YamlMap gateway = topology.child("gateway");
-        gateway.putIfNotNull("reject_unknown_cluster", conf.get("reject_unknown_cluster"));
-        if (conf.get("gateways") instanceof List<?> remotes) {
-            var tlsImporter = new TlsImporter(version, secrets);
-            var clusters = new ArrayList<YamlMap>();
-            for (Object item : remotes) {
-                if (item instanceof ConfBlock remote && remote.get("urls") instanceof List<?> urls) {
-                    clusters.add(new YamlMap()
-                            .add("name", String.valueOf(remote.get("name")))
-                            .add("hosts", ServerConf.addressesOf(urls))
-                            .add("tls", tlsImporter.importBlock(remote.block("tls"), firstServer, "gateway")));
-                }
+        var requiredByServer = new HashMap<String, RequiredSecrets>();
+        clusters.forEach((cluster, members) -> {
+            boolean hasRouteCredentials = SecretFiles.findRouteCredentials(members) != null;
+            List<YamlMap> entries = gateways.entriesOf(cluster);
+            for (ServerConf server : members) {
+                YamlMap settings = Objects.requireNonNull(settingsByServer.get(server.name()));
+                requiredByServer.put(
+                        server.name(),
+                        new RequiredSecrets(
+                                secrets.findVariablesToInclude(List.of(settings, entries)),
+                                hasRouteCredentials && lacksRoutesVariable(server, settings) ? cluster : null,
+                                gateways.findUrlLists(cluster, server)));
             }
-            gateway.put("clusters", clusters);
-        }
+        });
+        boolean allNeedTheSame = Set.copyOf(requiredByServer.values()).size() == 1;
+        String file = SecretRegistry.DIRECTORY + (allNeedTheSame ? "servers" : "{server}") + ".conf";
+        settingsByServer.forEach((server, settings) -> {
+            if (!Objects.requireNonNull(requiredByServer.get(server)).isEmpty()) {
+                settings.child("extra").put("include", file);
+            }
+        });
+    }
+
+    /** Returns whether the compiled configuration reads its routes from a variable that the server does not have. */
+    private static boolean lacksRoutesVariable(ServerConf server, YamlMap settings) {
+        return ServerImporter.findPasswordVariable(settings, "cluster")
+                .map(RouteAuthorization::nameRoutesVariable)
+                .filter(variable -> !server.environmentVariables().contains(variable))
+                .isPresent();
+    }
+
+    private static boolean hasAuthorization(YamlMap settings, String block) {
+        return settings.find("extra", block, "authorization").isPresent();
     }
 
     /** Adds either the operator, or the accounts and what refers to them. */
@@ -356,9 +447,8 @@ public final class TopologyImporter {
         siteGuess
                 .sites()
                 .forEach((site, members) -> confBySite.put(site, members.get(0).settings()));
-        var accountImporter =
-                new AccountImporter(secrets, Objects.requireNonNullElse(firstServer.cluster(), "nats"), confBySite);
-        topology.add("accounts", accountImporter.importAccounts(conf))
+        var accountImporter = new AccountImporter(secrets, name(), confBySite);
+        topology.add("accounts", accountImporter.importAccounts(accounts.addMissingTo(conf)))
                 .add("no_auth_user", conf.text("no_auth_user"))
                 .add("hubs", importHubs());
         if (firstServer.hasAnonymousLeafAccount()) {

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A mapping of the topology that is being written. Keys keep their order; one that starts with "#" is a comment. */
@@ -27,5 +28,14 @@ final class YamlMap extends LinkedHashMap<String, Object> {
     /** Returns the nested mapping under a key, and creates it if necessary. */
     YamlMap child(String key) {
         return (YamlMap) computeIfAbsent(key, absent -> new YamlMap());
+    }
+
+    /** Returns the value at a path through nested mappings. */
+    Optional<Object> find(String... path) {
+        Optional<Object> value = Optional.of(this);
+        for (String key : path) {
+            value = value.map(parent -> parent instanceof YamlMap map ? map.get(key) : null);
+        }
+        return value;
     }
 }

@@ -68,7 +68,7 @@ final class ValueTypeParser {
     }
 
     private void addNetworkTypes() {
-        add("advertised", "one `host` or `host:port`, without a scheme", text("([^:\\[]*|\\[.*])(: *-?\\d+ *)?"));
+        add("advertised", "one `host` or `host:port`, without a scheme", text("([^:\\[]*|\\[.*])(:\\s*-?\\d+\\s*)?"));
         add("url", "a URL such as `nats://hub.example:7422`", textThat(TextFormats::isUrl));
         add(
                 "http_url",

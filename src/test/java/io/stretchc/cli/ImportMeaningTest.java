@@ -136,7 +136,6 @@ class ImportMeaningTest {
             jetstream: $JS                                             | $JS
             mappings { a: $TO }                                        | $TO
             server_tags: [$ZONE]                                       | $ZONE
-            authorization { user: $WHO, password: p }                  | $WHO
             listen: 4222, port: 4333                                   | `port`
             jetstream { max_mem: 1G, max_memory_store: 2G }            | `max_mem`
             server_name: $HOSTNAME                                     | HOSTNAME

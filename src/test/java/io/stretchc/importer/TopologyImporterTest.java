@@ -526,7 +526,7 @@ class TopologyImporterTest {
     private static Map<String, Object> resolvedSettings(String text) {
         ClusterModel cluster = Topologies.resolve(text).backbone();
         var content = new TreeMap<String, Object>();
-        content.put("cluster", cluster.name() + " " + cluster.domain());
+        content.put("cluster", new TreeSet<>(cluster.clusterNames()) + " " + cluster.domain());
         content.put("unique tag", cluster.uniqueTag().prefix());
         content.put("tls", cluster.tls().toString().replace("timeout=5,", "timeout=5s,"));
         content.put("gateway", String.valueOf(cluster.gateway()));
@@ -535,6 +535,7 @@ class TopologyImporterTest {
             content.put(
                     "server " + s.name(),
                     List.of(
+                            s.cluster(),
                             String.valueOf(s.site()),
                             s.routeAddress(),
                             s.listen(),

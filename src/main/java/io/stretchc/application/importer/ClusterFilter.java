@@ -2,34 +2,67 @@ package io.stretchc.application.importer;
 
 import io.stretchc.application.session.Console;
 import io.stretchc.compiler.conf.ConfException;
+import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.importer.Clusters;
 import io.stretchc.importer.ServerConf;
 import io.stretchc.importer.TopologyImporter;
+import io.stretchc.language.topology.GatewaySpec;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.context.Lists;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Selects the servers of one cluster. */
-final class ClusterFilter {
-    private ClusterFilter() {}
+/**
+ * Selects the servers of a cluster or super-cluster.
+ *
+ * @param wanted gives the names of the clusters to select among some servers; none to select all servers
+ */
+record ClusterFilter(Function<List<ServerConf>, List<String>> wanted) {
+    /**
+     * Selects one cluster.
+     *
+     * @param cluster its name; null for the only cluster or super-cluster
+     */
+    static ClusterFilter ofCluster(@Nullable String cluster) {
+        if (cluster != null) {
+            return new ClusterFilter(servers -> List.of(cluster));
+        }
+        return new ClusterFilter(
+                servers -> Clusters.areConnected(servers) ? TopologyImporter.clusterNames(servers) : List.of());
+    }
+
+    /** Selects the clusters of a topology. For a super-cluster, that includes any that it has retired. */
+    static ClusterFilter ofTopology(ClusterModel backbone) {
+        List<String> declared = backbone.clusterNames();
+        if (declared.equals(List.of(backbone.name()))) {
+            return ofCluster(backbone.name());
+        }
+        List<String> external = backbone.externalGateways().stream()
+                .map(GatewaySpec.Remote::name)
+                .toList();
+        return new ClusterFilter(servers -> Lists.without(Clusters.findConnected(declared, servers), external));
+    }
 
     /**
-     * Selects the servers of a cluster, and prints a message about each of the others. A server with routes but without
-     * a cluster name adopts the name of the others, so it belongs to the cluster if there is only one.
-     *
-     * @param cluster its name; null for the only one
+     * Returns the selected servers, and prints a message about each of the others. A server with routes but without a
+     * cluster name adopts the name of the others, so it belongs to the cluster if there is only one.
      */
-    static List<ServerConf> ofCluster(@Nullable String cluster, List<ServerConf> servers, Console console) {
+    List<ServerConf> select(List<ServerConf> servers, Console console) {
         List<String> clusters = TopologyImporter.clusterNames(servers);
-        String wanted = cluster == null && clusters.size() == 1 ? clusters.get(0) : cluster;
-        if (wanted == null || !clusters.contains(wanted)) {
+        Set<String> names = new HashSet<>(wanted.apply(servers));
+        if (Collections.disjoint(names, clusters)) {
             return servers;
         }
         var selected = new ArrayList<ServerConf>();
         for (ServerConf server : servers) {
             boolean adoptsName = server.cluster() == null && server.isClustered() && clusters.size() == 1;
-            if (adoptsName || wanted.equals(server.cluster())) {
+            if (adoptsName || names.contains(server.cluster())) {
                 selected.add(server);
             } else {
                 String subject = server.isReported() ? server.name() : server.file();
@@ -43,10 +76,20 @@ final class ClusterFilter {
 
     /** Rejects two configurations with the same server name, such as those of a test and a production cluster. */
     static void rejectDuplicateNames(List<ServerConf> servers) throws ConfException {
-        var fileByName = new HashMap<String, String>();
+        var serversByName = new HashMap<String, ServerConf>();
         for (ServerConf server : servers) {
-            String otherFile = fileByName.putIfAbsent(server.name(), server.file());
-            if (otherFile != null) {
+            ServerConf other = serversByName.putIfAbsent(server.name(), server);
+            if (other != null
+                    && TopologyImporter.clusterNames(List.of(other, server)).size() > 1) {
+                throw new ConfException(
+                        server.file(),
+                        Messages.format(
+                                        "the clusters `%s` and `%s` both have a server `%s`",
+                                        other.cluster(), server.cluster(), server.name())
+                                + "\n\nA topology needs a different name for each server. Set `server_name`, or select one cluster with --cluster.");
+            }
+            if (other != null) {
+                String otherFile = other.file();
                 String problem = otherFile.equals(server.file())
                         ? " is deployed twice with this configuration\n\nGive each server its own `server_name`."
                         : " is also configured in " + Messages.quote(otherFile)

@@ -70,12 +70,19 @@ public final class ConfFiles {
     public static List<ServerConf> read(List<String> names, ClusterModel cluster, Console console)
             throws ConfException {
         String server = cluster.servers().get(0).name().text();
-        return read(names, new ReleaseNaming(null, cluster.name(), server), console);
+        var naming = new ReleaseNaming(null, cluster.servers().get(0).cluster(), server);
+        return warnAboutUnverified(
+                findInput(names, naming, ClusterFilter.ofTopology(cluster), console)
+                        .orElseThrow(() -> noConfiguration(names)),
+                console);
     }
 
     /** Reads all servers, and prints a warning for each part that cannot be compared. */
     static List<ServerConf> read(List<String> names, ReleaseNaming naming, Console console) throws ConfException {
-        ServerInput input = readInput(names, naming, console);
+        return warnAboutUnverified(readInput(names, naming, console), console);
+    }
+
+    private static List<ServerConf> warnAboutUnverified(ServerInput input, Console console) {
         input.unverified().forEach(part -> console.say("Warning: " + part.describe()));
         return input.servers();
     }
@@ -88,12 +95,19 @@ public final class ConfFiles {
     /** Like {@link #readInput}, for files that need not have a server. */
     static Optional<ServerInput> findInput(List<String> names, ReleaseNaming naming, Console console)
             throws ConfException {
+        return findInput(names, naming, ClusterFilter.ofCluster(naming.cluster()), console);
+    }
+
+    private static Optional<ServerInput> findInput(
+            List<String> names, ReleaseNaming naming, ClusterFilter filter, Console console) throws ConfException {
         var reader = new ConfFiles(console, naming);
         List<ParsedServer> parsed = reader.readServers(names);
         if (parsed.isEmpty() && !reader.context.unverified().isEmpty()) {
             throw noConfiguration(names); // The files seem to have servers, which must not be left out silently.
         }
-        return parsed.isEmpty() ? Optional.empty() : Optional.of(reader.candidates.select(parsed, naming.cluster()));
+        return parsed.isEmpty()
+                ? Optional.empty()
+                : Optional.of(reader.candidates.select(parsed, filter, naming.cluster()));
     }
 
     private static ConfException noConfiguration(List<String> names) {

@@ -21,6 +21,7 @@ import io.stretchc.compiler.compile.ConfigCompiler;
 import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.importer.ClusterSelection;
+import io.stretchc.importer.Clusters;
 import io.stretchc.importer.SecretFiles;
 import io.stretchc.importer.ServerConf;
 import io.stretchc.importer.StreamDefinitions;
@@ -51,7 +52,7 @@ public record ImportRun(Console console) {
     /**
      * Writes the topology.
      *
-     * @param naming the cluster to select if the files describe several, and the name of a Helm release
+     * @param naming the only cluster to import, and the name of a Helm release
      * @param account the account of the streams that files define; null to derive it from the servers
      * @param version the running version; null for that of the snapshot, or else the newest of 2.12
      * @param snapshotFile a file that {@code observe} wrote; null to observe the live cluster, or to use only the files
@@ -72,13 +73,16 @@ public record ImportRun(Console console) {
             throws QueryFault, CredentialsException {
         try {
             StreamFiles streamFiles = StreamFiles.read(files);
+            Optional<ServerInput> inFiles = readServers(streamFiles, naming);
             ClusterSnapshot observed = null;
             if (snapshotFile != null) {
                 observed = SnapshotFile.read(snapshotFile, console);
             } else if (files.isEmpty() || !connection.equals(Connection.NONE)) {
-                observed = observe(connection, naming.cluster());
+                observed = observe(connection, expectClusters(naming.cluster(), inFiles));
             }
-            Optional<ServerInput> input = readServers(streamFiles, naming, observed);
+            Optional<ServerInput> input = inFiles.isPresent() || observed == null
+                    ? inFiles
+                    : Optional.of(readReportedServers(observed, naming.cluster()));
             List<ServerConf> servers = input.map(ServerInput::servers).orElse(List.of());
             var selection = new ClusterSelection(
                     naming.cluster(),
@@ -111,27 +115,37 @@ public record ImportRun(Console console) {
         }
     }
 
-    /** Reads the servers from the files, or else from the snapshot. Returns empty if there are only streams. */
-    private Optional<ServerInput> readServers(
-            StreamFiles files, ReleaseNaming naming, @Nullable ClusterSnapshot observed) throws ConfException {
+    /** Returns empty if there are no files, or only streams. */
+    private Optional<ServerInput> readServers(StreamFiles files, ReleaseNaming naming) throws ConfException {
         List<String> names = files.otherInputs();
-        Optional<ServerInput> input = files.definitions().isEmpty() && !names.isEmpty()
+        return files.definitions().isEmpty() && !names.isEmpty()
                 ? Optional.of(ConfFiles.readInput(names, naming, console))
                 : ConfFiles.findInput(names, naming, console);
-        if (input.isPresent() || observed == null) {
-            return input;
-        }
+    }
+
+    /** Expects the whole super-cluster, unless the user or the files select one cluster. */
+    private static ExpectedCluster expectClusters(@Nullable String cluster, Optional<ServerInput> inFiles) {
+        boolean isOneSelected = cluster != null
+                || inFiles.filter(input ->
+                                TopologyImporter.clusterNames(input.servers()).size() < 2)
+                        .isPresent();
+        return new ExpectedCluster(
+                cluster, new TreeMap<>(), Map.of(), isOneSelected ? null : ExpectedCluster.SuperCluster.ANY);
+    }
+
+    private ServerInput readReportedServers(ClusterSnapshot observed, @Nullable String cluster) {
         ReportedServers.findUnreported(observed)
                 .forEach(s -> console.say(
                         "Skipped server " + Messages.sanitize(s) + ": it reported no settings, and is probably down."));
-        return Optional.of(ServerInput.ofReported(
-                ClusterFilter.ofCluster(naming.cluster(), ReportedServers.readForImport(observed), console)));
+        return ServerInput.ofReported(
+                ClusterFilter.ofCluster(cluster).select(ReportedServers.readForImport(observed), console));
     }
 
-    /** Returns the error if the servers do not form exactly one cluster, or not the one that the user names. */
+    /** Returns the error if the servers do not form exactly one cluster or super-cluster, or not the one that the user names. */
     private static Optional<String> findAmbiguity(List<ServerConf> servers, @Nullable String cluster) {
         List<String> clusters = TopologyImporter.clusterNames(servers);
-        if (clusters.size() > 1 || (cluster != null && !clusters.contains(cluster))) {
+        if ((clusters.size() > 1 && !Clusters.areConnected(servers))
+                || (cluster != null && !clusters.contains(cluster))) {
             return Optional.of("cannot tell which cluster to import\n\nClusters found: " + Messages.quoteAll(clusters)
                     + ". Select one with --cluster.");
         }
@@ -165,10 +179,10 @@ public record ImportRun(Console console) {
         return Stream.concat(observed, deployed).findFirst();
     }
 
-    private ClusterSnapshot observe(Connection connection, @Nullable String cluster)
+    private ClusterSnapshot observe(Connection connection, ExpectedCluster expected)
             throws QueryFault, CredentialsException {
         try (var live = LiveCluster.connect(console.clock(), connection.findCredentials(console, null))) {
-            return live.observe(new ExpectedCluster(cluster, new TreeMap<>()));
+            return live.observe(expected);
         }
     }
 
@@ -210,6 +224,7 @@ public record ImportRun(Console console) {
         }
         TopologyImporter.Imported imported = TopologyImporter.importCluster(servers, version, streams.streams());
         writeText(imported.text(), output, "Next: stretchc validate " + output);
+        imported.accountDifferences().forEach(difference -> console.say("Warning: " + difference));
         String name = output.equals("-") ? "topology" : output;
         CheckedTopology checked = CheckedTopology.of(Resources::topologySchema, name, imported.text(), null);
         var loaded = new TopologyLoader.Loaded(new SourceText(name, imported.text(), List.of()), checked);
@@ -251,6 +266,7 @@ public record ImportRun(Console console) {
                         console.messageScreen()));
         boolean isReproduced = changes.stream().allMatch(c -> c.settings().isEmpty())
                 && unverified.isEmpty()
+                && imported.accountDifferences().isEmpty()
                 && streamDifferences.isEmpty();
         return isReproduced && imported.unreported().isEmpty() ? ExitCode.OK : ExitCode.DIFFERENT;
     }

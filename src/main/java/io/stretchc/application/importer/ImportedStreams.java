@@ -28,15 +28,27 @@ final class ImportedStreams {
 
     /** Adds the streams of a cluster, except for those that nats-server creates for MQTT. */
     void addRunning(ClusterSnapshot snapshot, ClusterSelection selection) {
-        if (selection.excludes(snapshot.cluster())) {
+        List<String> observed =
+                snapshot.memberClusters().isEmpty() ? List.of(snapshot.cluster()) : snapshot.memberClusters();
+        if (observed.stream().allMatch(selection::excludes)) {
             omissions.add(Messages.format(
                     "The running streams are left out: only those of cluster `%s` were observed. Connect to the cluster to import, or pass a snapshot of it.",
                     snapshot.cluster()));
             return;
         }
+        if (selection.clusters().size() > 1) {
+            selection.clusters().stream()
+                    .filter(cluster -> !snapshot.covers(cluster))
+                    .forEach(cluster -> omissions.add(Messages.format(
+                            "The running streams of cluster `%s` are left out: it was not observed. Connect to the super-cluster while all its clusters run.",
+                            cluster)));
+        }
         for (StreamState stream : snapshot.streams()) {
+            String cluster = snapshot.memberClusters().isEmpty()
+                    ? snapshot.cluster()
+                    : snapshot.clusterOf(stream).orElse("");
             String path = StreamPath.of(stream.account(), stream.name());
-            if (stream.name().startsWith("$")) {
+            if (stream.name().startsWith("$") || selection.excludes(cluster)) {
                 continue;
             }
             if (!stream.config().isKnown()) {
@@ -51,7 +63,8 @@ final class ImportedStreams {
             ServerName leader = stream.live().leader();
             streams.add(new StreamConf(
                     stream.account(),
-                    JsonText.parseOrMissing(stream.config().json()),
+                    selection.placeIn(
+                            cluster, JsonText.parseOrMissing(stream.config().json())),
                     findDeclarableConsumers(stream),
                     leader == null ? null : leader.text()));
         }

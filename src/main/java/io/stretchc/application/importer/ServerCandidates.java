@@ -3,23 +3,27 @@ package io.stretchc.application.importer;
 import io.stretchc.application.session.Console;
 import io.stretchc.compiler.conf.ConfBlock.Location;
 import io.stretchc.compiler.conf.ConfException;
+import io.stretchc.importer.Clusters;
 import io.stretchc.importer.ServerConf;
 import io.stretchc.importer.TopologyImporter;
 import io.stretchc.importer.deployment.ReadContext;
 import io.stretchc.importer.deployment.ShellVariables;
 import io.stretchc.importer.deployment.UnverifiedPart;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.context.Lists;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The configurations that were read, from which the servers of one cluster are selected. */
+/** The configurations that were read, from which the servers of one cluster or super-cluster are selected. */
 final class ServerCandidates {
     /** What shows that a server runs with a configuration, which may also be a fragment or that of another program. */
     enum Evidence {
@@ -102,18 +106,22 @@ final class ServerCandidates {
         return !isServer && files.isReferenced(conf.file());
     }
 
-    /** Selects the servers of a cluster, or of the only one, and gathers what is unknown about them. */
-    ServerInput select(List<ParsedServer> parsed, @Nullable String cluster) throws ConfException {
-        List<ServerConf> all = parsed.stream().map(ParsedServer::conf).toList();
-        // One configuration may stand for several servers, as in a StatefulSet.
-        List<ServerConf> chosen =
-                ClusterFilter.ofCluster(cluster, all.size() == 1 ? all.get(0).expandToServers() : all, console);
-        if (TopologyImporter.clusterNames(chosen).size() < 2) {
+    /**
+     * Selects servers, and gathers what is unknown about them.
+     *
+     * @param cluster the name that the user or a topology gives; null for none
+     */
+    ServerInput select(List<ParsedServer> parsed, ClusterFilter filter, @Nullable String cluster) throws ConfException {
+        List<ServerConf> all =
+                expandSharedFiles(parsed.stream().map(ParsedServer::conf).toList());
+        List<ServerConf> chosen = filter.select(all, console);
+        if (TopologyImporter.clusterNames(chosen).size() < 2 || Clusters.areConnected(chosen)) {
             ClusterFilter.rejectDuplicateNames(chosen);
         }
         reportShellVariables();
-        if (cluster == null && chosen.size() < all.size()) {
-            reportStandaloneServers(all);
+        reportSharedRoutes(chosen);
+        if (cluster == null) {
+            reportOmittedServers(Lists.without(all, chosen));
         }
         Set<String> chosenFiles = chosen.stream().map(ServerConf::file).collect(Collectors.toSet());
         var unverified = new LinkedHashSet<>(context.unverified());
@@ -137,14 +145,48 @@ final class ServerCandidates {
                 context.assumedReleaseName());
     }
 
+    /** The only configuration of a cluster may stand for several servers, as in a StatefulSet. */
+    private static List<ServerConf> expandSharedFiles(List<ServerConf> all) throws ConfException {
+        Map<String, Long> countByCluster = all.stream()
+                .collect(Collectors.groupingBy(conf -> Objects.toString(conf.cluster(), ""), Collectors.counting()));
+        var servers = new ArrayList<ServerConf>();
+        for (ServerConf conf : all) {
+            boolean isOnlyOne = all.size() == 1
+                    || (conf.cluster() != null
+                            && !countByCluster.containsKey("")
+                            && countByCluster.getOrDefault(conf.cluster(), 0L) == 1);
+            servers.addAll(isOnlyOne ? conf.expandToServers() : List.of(conf));
+        }
+        return servers;
+    }
+
     /** Without a choice by the user, nothing shows that the other servers are unwanted. */
-    private void reportStandaloneServers(List<ServerConf> all) {
-        all.stream()
-                .filter(server -> !server.isClustered())
-                .forEach(server -> context.addUnverified(
-                        server.file(),
-                        Messages.format("server `%s` belongs to no cluster, and was left out", server.name()),
-                        "Import it separately, and select the cluster with `--cluster`."));
+    private void reportOmittedServers(List<ServerConf> omitted) {
+        omitted.forEach(server -> context.addUnverified(
+                server.file(),
+                Messages.format("server `%s` belongs to no cluster, and was left out", server.name()),
+                "Import it separately, and select the cluster with `--cluster`."));
+    }
+
+    /** Compiled configurations read their routes from a variable, whose value differs between clusters. */
+    private void reportSharedRoutes(List<ServerConf> servers) {
+        for (String name : context.usedShellVariables()) {
+            List<String> clusters = TopologyImporter.clusterNames(servers.stream()
+                    .filter(server -> Optional.ofNullable(
+                                    server.settings().block("cluster").location("routes"))
+                            .map(Location::variable)
+                            .filter(name::equals)
+                            .isPresent())
+                    .toList());
+            if (clusters.size() > 1) {
+                context.addUnverified(
+                        "$" + name,
+                        Messages.format(
+                                "the clusters %s read their routes from this variable, but this shell has only one value",
+                                clusters),
+                        "Unset it, run this command again, and check the hosts in the topology.");
+            }
+        }
     }
 
     private void reportShellVariables() {

@@ -3,6 +3,8 @@ package io.stretchc.change.diff;
 import io.stretchc.change.diff.ServerChange.ClassifiedChange;
 import io.stretchc.compiler.compile.ConfText;
 import io.stretchc.compiler.compile.ConfigCompiler;
+import io.stretchc.compiler.compile.SettingChange;
+import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.conf.ConfBlock.Location;
 import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.conf.ConfNormalizer;
@@ -23,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,19 +51,35 @@ public final class ImportComparison {
         ClusterModel cluster = topology.backbone();
         String accounts = compiler.accounts(cluster).text();
         Map<ServerName, String> texts = compiler.texts(cluster, server -> true);
-        RouteLists.Match routes = areConnected(imported, cluster) ? RouteLists.Match.SUBSET : RouteLists.Match.COMPLETE;
+        Map<String, RouteLists.Match> routesByCluster = matchRoutes(imported, cluster);
         var changes = new ArrayList<ServerChange>();
         for (ServerConf server : imported) {
             ServerModel model = cluster.server(new ServerName(server.name())).orElseThrow();
-            var reader = new ConfReader(path -> findFile(path, accounts), environmentOf(server));
-            String text = Objects.requireNonNull(texts.get(model.name()));
-            var compiled = new TargetConfiguration(
-                    cluster, model, ConfNormalizer.normalize(reader.read(model.configPath(), text)));
+            var reader = new ConfReader(
+                    path -> findFile(path, accounts), environmentOf(server, secrets.missingValuesOf(model, cluster)));
+            ConfBlock written = reader.read(model.configPath(), Objects.requireNonNull(texts.get(model.name())));
+            var compiled = new TargetConfiguration(cluster, model, ConfNormalizer.normalize(written));
+            RouteLists.Match routes = Objects.requireNonNull(routesByCluster.get(model.cluster()));
+            List<SettingChange> differences =
+                    RewrittenGateways.addTo(compiled.changesWithSecretsFrom(server, routes), server, written);
             ReloadClassifier classifier = compiled.classifierFor(server, cluster.version(), reloads);
-            List<ClassifiedChange> settings = classifier.classifyAll(compiled.changesWithSecretsFrom(server, routes));
+            List<ClassifiedChange> settings = classifier.classifyAll(differences);
             changes.add(ServerChange.ofSettings(model.name(), cluster.name(), settings, List.of()));
         }
         return changes;
+    }
+
+    private static Map<String, RouteLists.Match> matchRoutes(List<ServerConf> servers, ClusterModel cluster) {
+        return servers.stream()
+                .collect(Collectors.groupingBy(
+                        server -> cluster.server(new ServerName(server.name()))
+                                .orElseThrow()
+                                .cluster(),
+                        Collectors.collectingAndThen(
+                                Collectors.toList(),
+                                members -> areConnected(members, cluster)
+                                        ? RouteLists.Match.SUBSET
+                                        : RouteLists.Match.COMPLETE)));
     }
 
     /** Servers learn routes from each other only if the routes that they list connect them all. */
@@ -94,8 +113,18 @@ public final class ImportComparison {
     }
 
     /** A server keeps the variables that it has, and gets those that the import asks for. */
-    private UnaryOperator<@Nullable String> environmentOf(ServerConf server) {
-        var values = new HashMap<>(secrets.missingValues());
+    private static UnaryOperator<@Nullable String> environmentOf(ServerConf server, Map<String, String> missing) {
+        var values = new HashMap<>(missing);
+        Location routes = server.settings().block("cluster").location("routes");
+        if (routes != null && routes.fromEnvironment() && !server.routes().isEmpty()) {
+            List<?> urls = server.settings().block("cluster").list("routes");
+            values.putIfAbsent(
+                    routes.variable(),
+                    ConfText.quoted(urls.stream().map(Object::toString).toList()));
+        }
+        server.gateways().stream()
+                .filter(remote -> remote.variable() != null && !remote.urls().isEmpty())
+                .forEach(remote -> values.put(remote.variable(), ConfText.quoted(remote.knownUrls())));
         server.settings().visit((parent, name, value) -> {
             Location location = parent.location(name);
             boolean isScalar = parent.get(name) instanceof String || parent.get(name) instanceof Number;

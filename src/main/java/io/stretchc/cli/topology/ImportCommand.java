@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
         name = "import",
         description = {
             "Create a topology from existing server configurations, or from a live cluster.",
-            "Included files are read too. A live cluster does not report users, secrets or certificates, so the command lists what you must add.",
+            "Clusters that gateways connect become one topology. Included files are read too. A live cluster does not report users, secrets or certificates, so the command lists what you must add.",
             "Secrets are not written to the topology. They go into separate files that the compiled configurations include, so a reload is enough to switch over.",
             "Exits with code 3 if the topology does not reproduce a setting, or if a part of the input could not be compared, and lists each with its file and line."
         },

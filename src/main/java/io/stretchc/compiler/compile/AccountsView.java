@@ -148,10 +148,14 @@ final class AccountsView {
 
     private static Map<String, Object> userValues(UserSpec user) {
         return Map.of(
-                "identity", user.nkey() != null ? "nkey: " + quote(user.nkey()) : "user: " + quote(user.user()),
+                "identity", user.isIdentifiedByVariable() ? ABSENT : identityLine(user),
                 "password", secretLine("password", user.password()),
                 "permissions", permissionValues(user.permissions()),
                 "extra", ExtraWriter.sharedLines(user.extra()));
+    }
+
+    private static String identityLine(UserSpec user) {
+        return user.nkey() != null ? "nkey: " + quote(user.nkey()) : "user: " + quote(user.user());
     }
 
     /** Returns the line that sets a secret, or that includes the file which sets it. */

@@ -31,7 +31,7 @@ public final class ConfText {
     }
 
     /** Returns a list of quoted strings. */
-    static String quoted(Collection<?> values) {
+    public static String quoted(Collection<?> values) {
         return values.stream().map(v -> quoted(v.toString())).collect(Collectors.joining(", ", "[", "]"));
     }
 

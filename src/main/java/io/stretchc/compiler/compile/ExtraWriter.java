@@ -34,6 +34,13 @@ record ExtraWriter(Setting.Block settings, String includePrefix, UnaryOperator<S
         return new ExtraWriter(settings, "", text -> text).lines();
     }
 
+    /** Returns one value in the configuration of a server. */
+    static String format(Setting value, ServerModel server) {
+        var text = new StringBuilder();
+        forServer(Setting.Block.EMPTY, server).writeValue(value, "", text);
+        return text.toString();
+    }
+
     List<String> lines() {
         var text = new StringBuilder();
         settings.entries().forEach(entry -> writeSetting(entry, "", text));

@@ -70,7 +70,7 @@ final class ServerView {
         putQuoted(values, "base_path", server.monitoring().basePath());
         putLimits(values, server);
         put(values, "tls", tlsValues(cluster.tls().forKind("client"), server, ClientVerification.AS_DECLARED));
-        values.put("clustered", cluster.hasRoutePort());
+        values.put("clustered", cluster.hasRoutePort(server));
         putQuoted(values, "cluster", server.cluster());
         List<HostPort> routes = cluster.routesOf(server);
         values.put("routes", routeLines.computeIfAbsent(server.cluster(), name -> formatRoutes(routes)));
@@ -179,9 +179,15 @@ final class ServerView {
     private static Map<String, Object> remoteGateway(GatewaySpec.Remote cluster, ServerModel server) {
         var values = new LinkedHashMap<String, Object>();
         putQuoted(values, "name", cluster.name());
-        put(values, "variable", RouteAuthorization.variable(server, cluster.name()));
+        put(values, "variable", RouteAuthorization.urlsVariable(server, cluster));
         values.put("form", RouteAuthorization.urlListTemplate(cluster.hosts()));
-        values.put("urls", quotedUrls("nats://", cluster.hosts()));
+        values.put(
+                "urls",
+                cluster.urls() instanceof Setting.Sequence urls
+                        ? urls.items().stream()
+                                .map(url -> ExtraWriter.format(url, server))
+                                .toList()
+                        : quotedUrls("nats://", cluster.hosts()));
         put(values, "tls", tlsValues(cluster.tls(), server, ClientVerification.NOT_CONFIGURABLE));
         return values;
     }

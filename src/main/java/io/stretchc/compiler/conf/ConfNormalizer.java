@@ -56,6 +56,10 @@ public final class ConfNormalizer {
     /** Settings for inbound leaf nodes, which have no effect if {@code leafnodes} only has remotes (2.9 to 2.15). */
     private static final List<String> LEAF_LISTENER_SETTINGS = List.of("advertise", "no_advertise", "min_version");
 
+    private static final Pattern SURROUNDING_SPACE =
+            Pattern.compile("\\A\\p{IsWhite_Space}++|(?<!\\p{IsWhite_Space})\\p{IsWhite_Space}++\\z");
+
+    private static final String JWT_PREFIX = "eyJ";
     private static final String ANY_HOST = "0.0.0.0";
 
     private ConfNormalizer() {}
@@ -117,9 +121,22 @@ public final class ConfNormalizer {
     private static void restoreOrderOfUrls(ConfBlock remote, ConfBlock raw) {
         raw.forEach((written, value) -> {
             if (written.matches("(?i)urls?") && value instanceof List<?> urls && !urls.isEmpty()) {
-                remote.put("urls", urls);
+                remote.put("urls", trimUrls(urls));
             }
         });
+    }
+
+    /** Returns the URLs as nats-server keeps them: without repetitions, and without white space around each. */
+    static List<Object> trimUrls(List<?> urls) {
+        return urls.stream()
+                .distinct()
+                .<Object>map(url -> url instanceof String text ? trim(text) : url)
+                .toList();
+    }
+
+    /** Removes the white space that nats-server ignores around some values. Unlike Java, it counts no-break spaces. */
+    public static String trim(String text) {
+        return SURROUNDING_SPACE.matcher(text).replaceAll("");
     }
 
     /** Returns null for a value that means the same as an absent setting. */
@@ -148,10 +165,23 @@ public final class ConfNormalizer {
         if (LIST_SETTINGS.contains(name) && value instanceof String) {
             return normalizeList(List.of(value), kind, name);
         }
-        Object scalar = DURATION_SETTING.matcher(name).matches() ? ConfNumbers.normalizeDuration(value) : value;
+        Object trimmed = value instanceof String text ? trimSetting(text, kind, name) : value;
+        Object scalar = DURATION_SETTING.matcher(name).matches() ? ConfNumbers.normalizeDuration(trimmed) : trimmed;
         return kind.equals("jetstream") || kind.equals("account_jetstream")
                 ? ConfNumbers.parseStorageSize(scalar)
                 : scalar;
+    }
+
+    /** Advertised addresses keep their white space: nats-server ignores it, but a reload compares it. */
+    private static String trimSetting(String text, String kind, String name) {
+        if (kind.equals("other resolver_preload") || (name.equals("operator") && text.startsWith(JWT_PREFIX))) {
+            return text.replaceFirst("[\\r\\n]++\\z", "");
+        }
+        return switch (kind + "." + name) {
+            case "jetstream.unique_tag" -> trim(text).toLowerCase(Locale.ROOT);
+            case "top.resolver", "other latency.sampling" -> trim(text);
+            default -> text;
+        };
     }
 
     private static List<Object> normalizeList(List<?> list, String kind, String name) {
@@ -160,9 +190,10 @@ public final class ConfNormalizer {
             Object normalized = item instanceof ConfBlock nested ? normalizeBlock(nested, kind) : item;
             if (normalized instanceof String text) {
                 normalized = switch (name) {
-                    case "server_tags" -> text.toLowerCase(Locale.ROOT).trim();
-                    case "routes" -> withNatsScheme(text, "nats-route://");
-                    case "urls" -> kind.equals("other") ? withNatsScheme(text, "nats-gateway://") : text;
+                    case "server_tags" -> trim(text).toLowerCase(Locale.ROOT);
+                    case "routes" -> withNatsScheme(trim(text), "nats-route://");
+                    case "urls" -> kind.equals("other") ? withNatsScheme(trim(text), "nats-gateway://") : trim(text);
+                    case "operator" -> trimSetting(text, kind, name);
                     default -> text;
                 };
             }
@@ -251,12 +282,23 @@ public final class ConfNormalizer {
             if (value != null && value != allowDeny) {
                 allowDeny.put("allow", value, location);
             }
-            allowDeny.replaceAll((subjects, v) -> v instanceof List<?> ? v : List.of(v));
+            allowDeny.replaceAll((subjects, v) -> normalizeSubjects(v instanceof List<?> list ? list : List.of(v)));
             if (!allowDeny.isEmpty()) {
                 block.put(name, allowDeny, location);
             }
         }
         return block;
+    }
+
+    /** Any white space may stand around and between a subject and its queue group. */
+    private static List<Object> normalizeSubjects(List<?> subjects) {
+        return subjects.stream()
+                .<Object>map(subject -> subject instanceof String text
+                        ? text.replaceFirst("\\A\\s*+(\\S++)\\s++(\\S++)\\s*+\\z", "$1 $2")
+                        : subject)
+                .sorted(Comparator.comparing(String::valueOf))
+                .distinct()
+                .toList();
     }
 
     /**
@@ -283,7 +325,7 @@ public final class ConfNormalizer {
     }
 
     /** Routes and gateways always verify their peer, so {@code verify} has no effect there. */
-    private static ConfBlock normalizeTls(ConfBlock raw, String parentKind) {
+    static ConfBlock normalizeTls(ConfBlock raw, String parentKind) {
         ConfBlock block = normalizeBlock(raw, "tls");
         if (parentKind.equals("cluster") || parentKind.equals("gateway")) {
             block.remove("verify");

@@ -14,6 +14,7 @@ import io.stretchc.language.topology.Tls;
 import io.stretchc.language.topology.UniqueTag;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -130,6 +131,7 @@ public record ClusterModel(
      */
     public List<GatewaySpec.Remote> gatewaysOf(ServerModel server) {
         var remotes = new ArrayList<>(declaredGateways());
+        remotes.removeIf(remote -> !remote.isListedBy(server.cluster()));
         for (MemberCluster member : memberClusters) {
             boolean isListed = remotes.stream().anyMatch(remote -> remote.name().equals(member.name()));
             if (isSuperCluster() && !isListed && !member.name().equals(server.cluster())) {
@@ -139,14 +141,24 @@ public record ClusterModel(
                         null));
             }
         }
+        remotes.removeIf(remote -> !remote.hasAddresses());
         return remotes;
     }
 
-    /** Returns the gateways to the clusters that other topologies manage. */
+    /** Returns one gateway for each cluster that another topology manages, with the hosts of all its entries. */
     public List<GatewaySpec.Remote> externalGateways() {
-        return declaredGateways().stream()
+        var byName = new LinkedHashMap<String, GatewaySpec.Remote>();
+        declaredGateways().stream()
                 .filter(remote -> !clusterNames().contains(remote.name()))
+                .forEach(remote -> byName.merge(remote.name(), remote, ClusterModel::withHostsOfBoth));
+        return List.copyOf(byName.values());
+    }
+
+    private static GatewaySpec.Remote withHostsOfBoth(GatewaySpec.Remote first, GatewaySpec.Remote second) {
+        List<String> hosts = Stream.concat(first.hosts().stream(), second.hosts().stream())
+                .distinct()
                 .toList();
+        return new GatewaySpec.Remote(first.name(), hosts, first.tls());
     }
 
     private List<GatewaySpec.Remote> declaredGateways() {
@@ -236,6 +248,11 @@ public record ClusterModel(
 
     public boolean hasRoutePort() {
         return !isStandalone() && !routes().isEmpty();
+    }
+
+    /** In a super-cluster, a cluster of one server without JetStream needs no route port, although the others do. */
+    public boolean hasRoutePort(ServerModel server) {
+        return hasRoutePort() && !(isSuperCluster() && routesOf(server).isEmpty());
     }
 
     public List<ServerModel> standbys(Role role) {

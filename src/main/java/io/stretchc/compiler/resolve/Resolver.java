@@ -97,9 +97,6 @@ public record Resolver(Topology topology, Doubts doubts) {
                         spec, currentNameOf(spec.name()), Role.STAND_IN, site, inOriginalCluster, uniqueTag, path));
             });
         });
-        Stream<ServerSettings> settings = topology.sites().stream()
-                .flatMap(site -> site.servers().stream()
-                        .map(s -> s.settings().inheritFrom(site.defaults()).inheritFrom(topology.defaults())));
         var cluster = topology.cluster();
         return new ClusterModel(
                 cluster.name(),
@@ -109,15 +106,31 @@ public record Resolver(Topology topology, Doubts doubts) {
                 cluster.name(),
                 servers,
                 standbys,
-                needsNoRoutePort(servers, standbys, settings)
-                        ? withoutRoutes(servers.get(0))
-                        : selectSeeds(cluster.name(), servers, cluster.routes()),
+                selectSeeds(cluster.name(), servers, cluster.routes()).stream()
+                        .map(member -> dropNeedlessRoutes(member, servers, standbys))
+                        .toList(),
                 topology.access(),
                 topology.leafAccount(),
                 topology.gateway() == null && hasSeveralClusters() ? GatewaySpec.DEFAULT : topology.gateway(),
                 topology.tls(),
                 List.of(),
                 Path.ROOT.child("cluster"));
+    }
+
+    private MemberCluster dropNeedlessRoutes(
+            MemberCluster member, List<ServerModel> servers, List<ServerModel> standbys) {
+        List<ServerModel> members = servers.stream()
+                .filter(server -> server.cluster().equals(member.name()))
+                .toList();
+        ServerSettings defaults =
+                topology.defaults().withCluster(topology.cluster().name());
+        Stream<ServerSettings> settings = topology.sites().stream()
+                .flatMap(site -> site.servers().stream()
+                        .map(s -> s.settings().inheritFrom(site.defaults()).inheritFrom(defaults)))
+                .filter(inherited -> member.name().equals(inherited.cluster()));
+        return needsNoRoutePort(members, standbys, settings)
+                ? new MemberCluster(member.name(), List.of(), member.gateways())
+                : member;
     }
 
     private ServerSettings backboneDefaults() {

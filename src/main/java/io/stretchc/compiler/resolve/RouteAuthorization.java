@@ -1,5 +1,6 @@
 package io.stretchc.compiler.resolve;
 
+import io.stretchc.language.topology.GatewaySpec;
 import io.stretchc.language.topology.RouteCredentials;
 import io.stretchc.language.topology.ServerSettings;
 import io.stretchc.language.topology.Setting;
@@ -8,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -86,7 +88,17 @@ public final class RouteAuthorization {
 
     /** Returns the environment variable with the route URLs, or null unless the route password is a variable. */
     public static @Nullable String routesVariable(ServerModel server) {
-        return variable(of(server), "ROUTES");
+        return variable(of(server), RouteAuthorization::nameRoutesVariable);
+    }
+
+    /** Returns the name of the variable with the route URLs, given that with the route password. */
+    public static String nameRoutesVariable(String passwordVariable) {
+        return passwordVariable + "_ROUTES";
+    }
+
+    /** Returns the name of the variable with the gateway URLs of a cluster, given that with the gateway password. */
+    public static String nameGatewayVariable(String passwordVariable, String cluster) {
+        return passwordVariable + "_" + cluster.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", "_");
     }
 
     /** Describes how to give the new routes to the variable that holds them. */
@@ -109,12 +121,20 @@ public final class RouteAuthorization {
      * a variable.
      */
     public static @Nullable String variable(ServerModel server, String cluster) {
-        return variable(of(server, "gateway"), cluster.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", "_"));
+        return variable(of(server, "gateway"), password -> nameGatewayVariable(password, cluster));
     }
 
-    private static @Nullable String variable(Setting.@Nullable Block authorization, String name) {
+    /** Returns the variable from which a server reads all URLs of a gateway, or null if its configuration lists them. */
+    public static @Nullable String urlsVariable(ServerModel server, GatewaySpec.Remote remote) {
+        if (remote.urls() == null) {
+            return variable(server, remote.name());
+        }
+        return remote.urls() instanceof Setting.Variable declared ? declared.name() : null;
+    }
+
+    private static @Nullable String variable(Setting.@Nullable Block authorization, UnaryOperator<String> naming) {
         return authorization != null && authorization.get("password") instanceof Setting.Variable password
-                ? password.name() + "_" + name
+                ? naming.apply(password.name())
                 : null;
     }
 }

@@ -114,12 +114,16 @@ final class HelmValueFiles {
         }
     }
 
+    private static String gatewayOf(JsonNode values) {
+        return values.at("/config/gateway/merge/name").asText("");
+    }
+
     private static String identityOf(JsonNode values) {
         return IDENTITY.stream().map(path -> values.at(path).asText("")).collect(Collectors.joining());
     }
 
     /**
-     * Files that give the pods different names are different releases, and share the files that give none. But a file
+     * Files that give the pods or the gateway different names are different releases, and share the files that give none. But a file
      * that renames the release of the first file, without enabling a cluster itself, only overrides it.
      */
     private List<List<Layer>> separateReleases(List<Layer> layers) throws ConfException {
@@ -128,13 +132,23 @@ final class HelmValueFiles {
         for (Layer layer : layers) {
             paths.addAll(findValues(layer).keySet());
         }
+        boolean namesSeveralGateways = layers.stream()
+                        .flatMap(layer -> paths.stream()
+                                .map(path -> gatewayOf(layer.document().at(path))))
+                        .filter(gateway -> !gateway.isEmpty())
+                        .distinct()
+                        .count()
+                > 1;
         boolean laterEnablesCluster = false;
         for (Layer layer : layers) {
             for (JsonNode values : paths.stream().map(layer.document()::at).toList()) {
-                String identity = identityOf(values);
+                String identity = namesSeveralGateways ? gatewayOf(values) : identityOf(values);
                 if (!identity.isEmpty()) {
                     laterEnablesCluster |= !identities.isEmpty()
-                            && values.at("/config/cluster/enabled").asBoolean();
+                            && (values.at("/config/cluster/enabled").asBoolean()
+                                    || (namesSeveralGateways
+                                            && values.at("/config/gateway/enabled")
+                                                    .asBoolean()));
                     identities.put(layer, identity);
                 }
             }

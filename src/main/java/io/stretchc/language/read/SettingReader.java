@@ -9,6 +9,7 @@ import io.stretchc.language.topology.Bytes;
 import io.stretchc.language.topology.Setting;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the free-form nats-server settings under a key {@code extra}. */
 final class SettingReader {
@@ -18,6 +19,12 @@ final class SettingReader {
 
     static Setting.Block readExtra(Fields parent) {
         return parent.get("extra") instanceof Mapping mapping ? readBlock(mapping) : Setting.Block.EMPTY;
+    }
+
+    /** Reads a key whose value is written like an extra setting. Returns null unless it is a list or a mapping. */
+    static @Nullable Setting readSetting(Fields parent, String key) {
+        SourceNode node = parent.get(key);
+        return node instanceof Sequence || node instanceof Mapping ? readValue(key, node) : null;
     }
 
     private static Setting.Block readBlock(Mapping mapping) {

@@ -231,7 +231,9 @@ public final class TopologyReader {
         return new GatewaySpec.Remote(
                 fields.getRequiredString("name"),
                 fields.getStrings("hosts"),
-                fields.getObject("tls", TopologyReader::readTlsBlock));
+                fields.getObject("tls", TopologyReader::readTlsBlock),
+                fields.getStrings("listed_by"),
+                SettingReader.readSetting(fields, "urls"));
     }
 
     private static Tls readTls(Fields fields) {

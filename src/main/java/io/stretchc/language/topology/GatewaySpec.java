@@ -14,11 +14,30 @@ public record GatewaySpec(
     public static final GatewaySpec DEFAULT = new GatewaySpec(/* rejectUnknownCluster= */ false, null, List.of());
 
     /**
-     * A remote cluster.
+     * A remote cluster. Several may have the same name if different clusters list them.
      *
-     * @param hosts its gateway addresses, as {@code host:port}
-     * @param tls the TLS settings for connecting to it; null to use those of the gateway listener
+     * @param tls the TLS settings for connections to it; null for those of the gateway listener
+     * @param listedBy the clusters whose servers have this entry; empty for all
+     * @param urls what the configuration has instead of the URLs that are derived from the hosts; null to derive them
      */
     public record Remote(
-            String name, List<String> hosts, @Nullable TlsBlock tls) {}
+            String name,
+            List<String> hosts,
+            @Nullable TlsBlock tls,
+            List<String> listedBy,
+            @Nullable Setting urls) {
+        /** Creates an entry that all servers have, with derived URLs. */
+        public Remote(String name, List<String> hosts, @Nullable TlsBlock tls) {
+            this(name, hosts, tls, List.of(), null);
+        }
+
+        public boolean isListedBy(String cluster) {
+            return listedBy.isEmpty() || listedBy.contains(cluster);
+        }
+
+        /** Returns false for an entry that only keeps the gateway from being derived. */
+        public boolean hasAddresses() {
+            return !hosts.isEmpty() || urls != null;
+        }
+    }
 }

@@ -1,5 +1,6 @@
 package io.stretchc.language.topology;
 
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,9 +15,36 @@ public record UserSpec(
         @Nullable Permissions permissions,
         @Nullable ContextSpec context,
         Setting.Block extra) {
-    /** Returns the user name, or else the nkey. */
+    /** Returns the user name, or else the nkey, or else the variable that holds one of them, as {@code $NAME}. */
     public String id() {
-        return String.valueOf(user == null ? nkey : user);
+        if (user != null || nkey != null) {
+            return String.valueOf(user == null ? nkey : user);
+        }
+        return String.valueOf(findVariable("user")
+                .or(() -> findVariable("nkey"))
+                .map(name -> "$" + name)
+                .orElse(null));
+    }
+
+    /** Returns whether the user has a name, which {@code extra} may take from a variable. */
+    public boolean hasName() {
+        return user != null || findVariable("user").isPresent();
+    }
+
+    /** Returns whether the user has an nkey, which {@code extra} may take from a variable. */
+    public boolean hasNkey() {
+        return nkey != null || findVariable("nkey").isPresent();
+    }
+
+    /** Returns whether only the servers know the name or the nkey. */
+    public boolean isIdentifiedByVariable() {
+        return user == null && nkey == null && (hasName() || hasNkey());
+    }
+
+    private Optional<String> findVariable(String setting) {
+        return extra.get(setting) instanceof Setting.Variable variable
+                ? Optional.of(variable.name())
+                : Optional.empty();
     }
 
     /** Returns the environment variable of the operator's shell that holds the password, or null. */
@@ -29,6 +57,6 @@ public record UserSpec(
 
     /** Returns whether this is token authentication: a password without a name. It excludes all other users. */
     public boolean isToken() {
-        return user == null && nkey == null && password != null;
+        return !hasName() && !hasNkey() && password != null;
     }
 }

@@ -68,7 +68,10 @@ public final class ImportText {
         report.addDifferences(differences, source, servers.size());
         report.addUnverified(unverified);
         report.addStreamDifferences(streamDifferences);
-        if (differences.isEmpty() && unverified.isEmpty() && streamDifferences.isEmpty()) {
+        if (differences.isEmpty()
+                && unverified.isEmpty()
+                && streamDifferences.isEmpty()
+                && imported.accountDifferences().isEmpty()) {
             report.addConclusion(source, assumedRelease, servers);
         }
         return screen.wrapLines(report.text.toString());
@@ -139,11 +142,14 @@ public final class ImportText {
                 "VARIABLE",
                 "VALUE",
                 missing);
-        if (!secrets.missingValues().isEmpty()) {
+        if (!secrets.missingValuesByFile().isEmpty()) {
             text.add(
                     directory == null
                             ? "\nTo write these values to a file, run this command again with `--secrets DIR`.\n"
-                            : "\nThe values are in " + Messages.quote(directory + "/" + SecretFiles.VARIABLES_FILE)
+                            : "\nThe values are in "
+                                    + Messages.quoteAll(secrets.missingValuesByFile().keySet().stream()
+                                            .map(file -> directory + "/" + file)
+                                            .toList())
                                     + ". Their quotes are part of them.\n");
         }
     }
@@ -226,6 +232,10 @@ public final class ImportText {
         if (isChangeOf(change, "cluster.routes", SettingChange.How.ADDED)) {
             return "No action needed, unless the server is started with `--routes`: remove that option, because the compiled configuration lists each server.";
         }
+        if (change.name().startsWith("gateway.gateways")
+                && difference.positions().size() < serverCount) {
+            return "Restart these servers with the compiled configurations. A topology gives all servers of a cluster the same gateways, and a reload cannot change them.";
+        }
         if (VARIABLE_REFERENCE.matcher(change.before()).matches()) {
             return "Set this environment variable, and import again. The topology needs its value.";
         }
@@ -234,7 +244,9 @@ public final class ImportText {
             case "operator", "resolver", "resolver_preload", "resolver_tls", "include", "system_account" ->
                 "Move the setting to the file that `operator.include` names.";
             case "accounts", "authorization", "no_auth_user" ->
-                "Keep all accounts in a separate file, and name it in `operator.include`.";
+                difference.positions().size() < serverCount
+                        ? "Declare what all servers should have. A topology has one set of accounts."
+                        : "Keep all accounts in a separate file, and name it in `operator.include`.";
             case "cluster", "tls", "gateway", "leafnodes", "websocket" ->
                 suggestFixForClusterWideSetting(difference, serverCount);
             default ->
