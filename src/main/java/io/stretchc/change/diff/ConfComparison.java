@@ -136,7 +136,7 @@ public final class ConfComparison {
                     continue;
                 }
                 ServerChange change = compareServer(
-                        conf, TargetConfiguration.parse(readers.readerOf(server), cluster, server, text), routes);
+                        conf, TargetConfiguration.parse(readers.readerOf(server), cluster, server, text), text, routes);
                 changes.add(includeRequirements ? withRequirements(change, conf, text, accounts) : change);
             }
             variableWarnings.addAll(readers.variableWarnings());
@@ -157,10 +157,16 @@ public final class ConfComparison {
         return warnings;
     }
 
-    private ServerChange compareServer(ServerConf running, TargetConfiguration compiled, RouteLists.Match routes) {
+    private ServerChange compareServer(
+            ServerConf running, TargetConfiguration compiled, String text, RouteLists.Match routes) {
         ClusterModel cluster = compiled.cluster();
         ReloadClassifier classifier = compiled.classifierFor(running, cluster.version(), reloads);
-        var settings = new ArrayList<>(classifier.classifyAll(compiled.changesFrom(running, routes)));
+        List<SettingChange> changes = compiled.changesFrom(running, routes);
+        // How the gateways are written matters only to a server that must reload.
+        var settings = new ArrayList<>(classifier.classifyAll(
+                changes.isEmpty()
+                        ? changes
+                        : RewrittenGateways.addTo(changes, running, SettingChanges.read(text, ""))));
         if (!settings.isEmpty()) {
             EncryptionChanges.between(running.settings(), compiled.settings()).ifPresent(settings::add);
         }

@@ -154,8 +154,8 @@ final class AccessRules implements Rule {
     }
 
     private static void checkCredentials(UserSpec user, Tls tls, Path path, Diagnostics diagnostics) {
-        boolean hasName = user.user() != null;
-        boolean hasNkey = user.nkey() != null;
+        boolean hasName = user.hasName();
+        boolean hasNkey = user.hasNkey();
         if (hasName == hasNkey) {
             diagnostics.add(Code.AC104, path, """
                     The user has %s a name %s an nkey.
@@ -165,7 +165,7 @@ final class AccessRules implements Rule {
             diagnostics.add(Code.AC106, path.child("user"), """
                     Anyone can connect as user `%s`: it has no password.
 
-                    Add `password` with `env`, `file` or `bcrypt`.""", user.user());
+                    Add `password` with `env`, `file` or `bcrypt`.""", user.id());
         } else if (hasNkey && user.password() != null) {
             diagnostics.add(Code.AC104, path.child("password"), """
                     The user has both an nkey and a password.

@@ -182,7 +182,8 @@ record ExtraConflictRules(Access access, ServerModel server) {
         List<String> extraUsers = userNames(authorization).toList();
         return extraUsers.size() < authorization.list("users").size()
                 || extraUsers.contains(name)
-                || users().anyMatch(user -> user.id().equals(name));
+                || users().anyMatch(user ->
+                        user.isIdentifiedByVariable() || user.id().equals(name));
     }
 
     private Stream<String> userNames(Setting.Block authorization) {

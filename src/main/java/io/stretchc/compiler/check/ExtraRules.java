@@ -177,7 +177,8 @@ record ExtraRules(
     }
 
     private static Set<String> generatedSettings(UserSpec user) {
-        var generated = new HashSet<>(Set.of("user", "nkey", "password"));
+        var generated =
+                new HashSet<>(user.isIdentifiedByVariable() ? Set.of("password") : Set.of("user", "nkey", "password"));
         if (user.permissions() != null) {
             generated.add("permissions");
         }

@@ -4,6 +4,7 @@ import io.stretchc.compiler.resolve.ServerModel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /**
  * Determines which servers share a machine, as far as the topology shows: they have the same host, or one listens on
@@ -14,12 +15,16 @@ final class Machines {
 
     private static final List<String> WILDCARD_ADDRESSES = List.of("0.0.0.0", "::", "0:0:0:0:0:0:0:0");
 
+    /** The address of a pod, which is another pod in the Kubernetes cluster of another NATS cluster. */
+    private static final Pattern POD_ADDRESS = Pattern.compile("[^.]+\\.([^.]+-headless|[^.]+\\.[^.]+\\.svc)(\\..*)?");
+
     private Machines() {}
 
     /** Returns the names that identify the machine of a server. */
     static List<String> namesOf(ServerModel server) {
         var names = new ArrayList<String>();
-        names.add(machineName(server.host()));
+        String host = machineName(server.host());
+        names.add(POD_ADDRESS.matcher(host).matches() ? host + " in " + server.cluster() : host);
         String listen = machineName(server.listen());
         // A loopback listen address does not identify the machine; the host of the server does.
         boolean identifiesMachine =

@@ -84,7 +84,9 @@ final class NameRules implements Rule {
         GatewaySpec gateway = Objects.requireNonNullElse(backbone.gateway(), GatewaySpec.DEFAULT);
         Path.ROOT.child("gateway").child("clusters").forEachItem(gateway.clusters(), (remote, path) -> {
             NameRegistry registry = members.contains(remote.name()) ? gateways : clusters;
-            registry.register(Code.TP110, remote.name(), path.child("name"));
+            if (remote.listedBy().isEmpty()) {
+                registry.register(Code.TP110, remote.name(), path.child("name"));
+            }
         });
     }
 

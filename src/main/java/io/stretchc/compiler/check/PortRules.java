@@ -49,7 +49,7 @@ final class PortRules implements Rule {
     private static void checkPorts(
             ServerModel server, ClusterModel cluster, Map<String, List<PortUse>> inUse, Diagnostics diagnostics) {
         var openPorts = new LinkedHashMap<>(server.ports().byPurpose());
-        if (!cluster.hasRoutePort()) {
+        if (!cluster.hasRoutePort(server)) {
             openPorts.remove("cluster");
         }
         openPorts.forEach((purpose, port) -> {

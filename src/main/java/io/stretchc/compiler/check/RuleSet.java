@@ -27,6 +27,7 @@ public final class RuleSet {
             new VersionRules(),
             new PortRules(),
             new AddressRules(),
+            GatewayRules::check,
             new AccessRules(),
             ImportRules::check,
             new LeafRules(),

@@ -46,7 +46,9 @@ final class TextRules {
         if (isFreeText) {
             checkCharacters(Code.TP120, text, TextRules::isSurrogate, path, diagnostics);
         } else {
-            checkCharacters(Code.TP109, text, TextRules::isForbidden, path, diagnostics);
+            // nats-server trims an advertised address, but compares it as written in a reload.
+            String checked = path.segment().endsWith("advertise") ? text.replaceAll("\\s", " ") : text;
+            checkCharacters(Code.TP109, checked, TextRules::isForbidden, path, diagnostics);
         }
         if (Secrets.looksLikeSecret(text)) {
             diagnostics.add(Code.AC105, path, """

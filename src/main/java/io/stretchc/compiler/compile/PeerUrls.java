@@ -34,7 +34,7 @@ public record PeerUrls(String variable, List<String> addresses, Setting.Block au
     public static List<PeerUrls> of(ClusterModel cluster, ServerModel server) {
         var all = new ArrayList<PeerUrls>();
         String routesVariable = RouteAuthorization.routesVariable(server);
-        if (routesVariable != null && cluster.hasRoutePort()) {
+        if (routesVariable != null && cluster.hasRoutePort(server)) {
             List<String> routes =
                     cluster.routesOf(server).stream().map(Object::toString).toList();
             all.add(new PeerUrls(routesVariable, routes, authorizationOf(server, "cluster")));
@@ -42,7 +42,7 @@ public record PeerUrls(String variable, List<String> addresses, Setting.Block au
         for (GatewaySpec.Remote remote : cluster.gatewaysOf(server)) {
             String variable = RouteAuthorization.variable(server, remote.name());
             List<ServerModel> listeners = cluster.serversOfCluster(remote.name());
-            if (variable != null && !listeners.isEmpty()) {
+            if (variable != null && remote.urls() == null && !listeners.isEmpty()) {
                 all.add(new PeerUrls(variable, remote.hosts(), authorizationOf(listeners.get(0), "gateway")));
             }
         }

@@ -303,6 +303,7 @@ record LabTopology(
 
     private static boolean isLocalWithoutTls(GatewaySpec.Remote remote) {
         return remote.tls() == null
+                && remote.urls() == null
                 && remote.hosts().stream()
                         .allMatch(address -> HostPort.isLoopback(address.substring(0, address.lastIndexOf(':'))));
     }
