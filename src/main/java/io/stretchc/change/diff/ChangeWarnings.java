@@ -13,7 +13,6 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.Setting;
 import io.stretchc.language.topology.StreamSpec;
-import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.release.KnownVersions;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -141,9 +140,10 @@ final class ChangeWarnings {
                 continue;
             }
             changesRoutes |= !before.routesOf(old).equals(after.routesOf(server));
-            Lists.without(after.gatewaysOf(server), before.gatewaysOf(old)).stream()
+            after.gatewaysOf(server).stream()
+                    .filter(remote -> before.gatewaysOf(old).stream().noneMatch(remote::hasSameHostsAs))
                     .filter(remote -> !remote.name().equals(server.cluster()))
-                    .flatMap(remote -> Stream.ofNullable(RouteAuthorization.variable(server, remote.name())))
+                    .flatMap(remote -> Stream.ofNullable(RouteAuthorization.urlsVariable(server, remote)))
                     .forEach(gatewayVariables::add);
         }
         if (changesRoutes) {

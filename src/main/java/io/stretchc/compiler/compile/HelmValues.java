@@ -289,7 +289,7 @@ public final class HelmValues {
         };
         describe.accept(RouteAuthorization.routesVariable(first), cluster.routesOf(first));
         cluster.gatewaysOf(first)
-                .forEach(remote -> describe.accept(RouteAuthorization.variable(first, remote.name()), remote.hosts()));
+                .forEach(remote -> describe.accept(RouteAuthorization.urlsVariable(first, remote), remote.hosts()));
         return forms.toString();
     }
 

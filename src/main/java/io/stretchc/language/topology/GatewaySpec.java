@@ -35,6 +35,10 @@ public record GatewaySpec(
             return listedBy.isEmpty() || listedBy.contains(cluster);
         }
 
+        public boolean hasSameHostsAs(Remote other) {
+            return name.equals(other.name) && hosts.equals(other.hosts);
+        }
+
         /** Returns false for an entry that only keeps the gateway from being derived. */
         public boolean hasAddresses() {
             return !hosts.isEmpty() || urls != null;
