@@ -109,11 +109,9 @@ final class PodChecks {
         if (onlyStops) {
             return;
         }
-        String store = server.compiled().model().storeDir();
-        if (!set.persists(store)) {
-            throw new ProblemException(Kind.NOT_MANAGED, """
-                    A restart would lose the store: `%s` is on no volume claim of the StatefulSet `%s`. Set `store_dir` to
-                    the chart's `config.jetstream.fileStore.dir`.""", store, set.name());
+        // A server that leaves the topology gets other tags before it stops, but never restarts.
+        if (server.findCompiled().isPresent()) {
+            checkStore(server.compiled().model().storeDir(), set);
         }
         boolean changesFileFirst = actions.stream()
                 .takeWhile(action -> action.restartedServer() == null)
@@ -125,6 +123,14 @@ final class PodChecks {
         }
         if (actions.stream().anyMatch(action -> action.startedServer() != null) && !pod.isRunning()) {
             throw new ProblemException(Kind.ACCESS, "The pod %s. Wait until it runs.", pod.describeState());
+        }
+    }
+
+    private static void checkStore(String store, StatefulSet set) throws ProblemException {
+        if (!set.persists(store)) {
+            throw new ProblemException(Kind.NOT_MANAGED, """
+                    A restart would lose the store: `%s` is on no volume claim of the StatefulSet `%s`. Set `store_dir` to
+                    the chart's `config.jetstream.fileStore.dir`.""", store, set.name());
         }
     }
 

@@ -74,11 +74,15 @@ record ServerPod(KubernetesSite site, ServerLocation location) {
         return secret.entry(pod()).filter(entry -> entry.is(location));
     }
 
-    CompiledServer compiled() throws HostException {
+    /** Returns the server as the topology declares it; empty if it no longer does. */
+    Optional<CompiledServer> findCompiled() {
         return site.servers().stream()
                 .filter(server -> server.location().isSameInstance(location))
-                .findFirst()
-                .orElseThrow(() -> new HostException("The topology has no " + location.describe() + "."));
+                .findFirst();
+    }
+
+    CompiledServer compiled() throws HostException {
+        return findCompiled().orElseThrow(() -> new HostException("The topology has no " + location.describe() + "."));
     }
 
     /** Returns the compiled file of the server. */

@@ -67,6 +67,21 @@ final class SimulatedKubernetes implements KubectlProcess, Clock {
         IntStream.range(0, 3).forEach(number -> containers.put(release + "-" + number, new Container(++version, 0)));
     }
 
+    /** Creates the StatefulSet of a release, with the values of the driver. */
+    synchronized void addStatefulSet(String release, PodLayout layout) {
+        ObjectNode set = JSON.createObjectNode().put("kind", "StatefulSet");
+        set.putObject("metadata").put("name", release);
+        set.withObject("/spec/updateStrategy").put("type", "OnDelete");
+        ObjectNode container = JSON.valueToTree(layout.containerFields());
+        container
+                .put("name", PodLayout.CONTAINER)
+                .set("volumeMounts", JSON.valueToTree(List.of(PodLayout.volumeMount())));
+        ObjectNode spec = set.withObject("/spec/template/spec");
+        spec.putArray("containers").add(container);
+        spec.set("volumes", JSON.valueToTree(List.of(layout.volume())));
+        objects.put("statefulset/" + release, set);
+    }
+
     /** Returns the id of each pod, which changes with each restart. */
     synchronized Map<String, Integer> podIds() {
         return containers.entrySet().stream()

@@ -20,6 +20,7 @@ import io.stretchc.platform.process.ProcessRunner;
 import io.stretchc.recovery.run.Driver.Outcome;
 import io.stretchc.recovery.steps.HostAction.FenceServers;
 import io.stretchc.recovery.steps.HostAction.PrepareServers;
+import io.stretchc.recovery.steps.RetagServer;
 import io.stretchc.recovery.steps.StartServer;
 import io.stretchc.recovery.steps.StopServer;
 import java.io.IOException;
@@ -214,7 +215,8 @@ class SuperClusterPodsTest {
     }
 
     @Test
-    void thePodsOfARetiredClusterAreFoundAndStoppedWithoutItsSite() {
+    void thePodsOfARetiredClusterAreFoundDrainedAndStoppedWithoutItsSite() throws HostException {
+        kubernetes.addStatefulSet("south", new PodLayout("SOUTH", "south"));
         deploy(example);
         String retired =
                 example.replaceFirst("(?s)  - name: south\n.*?\n\n", "\n").replaceAll("(?m)^.*(south|SOUTH).*\n", "");
@@ -226,9 +228,16 @@ class SuperClusterPodsTest {
 
         try (KubernetesHosts hosts = inspect(retired)) {
             hosts.addHosts(List.of(hostOf("south-1")));
-            var stop = new StopServer(new ServerName("south-1"), Role.SERVER);
-            assertThat(hosts.createDriver(ExampleCluster.PLAN, "plan", "run").stop(stop))
-                    .isInstanceOf(Outcome.Acted.class);
+            var retag = new RetagServer(new ServerName("south-1"), List.of("!jetstream"));
+            var stop = new StopServer(retag.server(), Role.SERVER);
+            assertThat(new PodChecks(hosts, ExampleCluster.PLAN).check(ServerPod.of(stop, hosts), List.of(retag, stop)))
+                    .isEmpty();
+
+            ServerRuntime driver = hosts.createDriver(ExampleCluster.PLAN, "plan", "run");
+            assertThat(driver.retag(retag)).isInstanceOf(Outcome.Acted.class);
+            assertThat(driver.reload(retag.server())).isInstanceOf(Outcome.Acted.class);
+            assertThat(file("south-1")).contains("!jetstream");
+            assertThat(driver.stop(stop)).isInstanceOf(Outcome.Acted.class);
         }
 
         assertThat(kubernetes.runningLimit("south-1")).isZero();
