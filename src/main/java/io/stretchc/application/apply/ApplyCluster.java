@@ -1,7 +1,5 @@
 package io.stretchc.application.apply;
 
-import io.stretchc.recovery.run.PlanGoal;
-import java.util.SortedMap;
 import static io.stretchc.recovery.steps.Trait.CONFIGURES_SERVER;
 
 import io.stretchc.application.session.Connection;
@@ -36,6 +34,7 @@ import io.stretchc.recovery.plan.flow.StreamContents;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.Call;
 import io.stretchc.recovery.run.Cluster;
+import io.stretchc.recovery.run.PlanGoal;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamAction.RestoreStream;
@@ -47,6 +46,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -87,14 +87,14 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
             boolean runningCluster,
             boolean onlyHosts,
             boolean consumerDeletions,
-boolean listings) {
+            boolean listings) {
         static final Needs OF_STREAM_CHANGES = new Needs(
                 /* configurations= */ false,
                 /* health= */ false,
                 /* runningCluster= */ true,
                 /* onlyHosts= */ false,
                 /* consumerDeletions= */ false,
-/* listings= */ false);
+                /* listings= */ false);
 
         static Needs of(Plan plan) {
             boolean configurations = plan.steps().stream()
@@ -115,7 +115,10 @@ boolean listings) {
                             .map(Step::action)
                             .anyMatch(action -> action.is(Trait.CHANGES_REPLICAS)
                                     || action.destinationTags().isPresent()),
- PlanGoal.of(plan).changesTopology() && plan.steps().stream().anyMatch(step -> !step.action().unreachableMembers().isEmpty()));
+                    PlanGoal.of(plan).changesTopology()
+                            && plan.steps().stream()
+                                    .anyMatch(step ->
+                                            !step.action().unreachableMembers().isEmpty()));
         }
     }
 
@@ -219,9 +222,10 @@ boolean listings) {
 
     private ClusterSnapshot observe(UnaryOperator<Observer> scope) throws QueryFault {
         try {
-            SortedMap<String, ClusterQuery> listed = needs.listings() ? connectAllAccounts(new ArrayList<>()) : new TreeMap<>();
-            Observer observer = scope.apply(
-                    new Observer(systemConnection(), listed, POLLING_TIMEOUTS, console.clock()::now));
+            SortedMap<String, ClusterQuery> listed =
+                    needs.listings() ? connectAllAccounts(new ArrayList<>()) : new TreeMap<>();
+            Observer observer =
+                    scope.apply(new Observer(systemConnection(), listed, POLLING_TIMEOUTS, console.clock()::now));
             ClusterSnapshot snapshot = observer.observe(LiveCluster.expected(topology));
             lastMembers = snapshot.ownClusterServers();
             return snapshot;

@@ -1,6 +1,5 @@
 package io.stretchc.application.plan;
 
-import java.util.stream.Stream;
 import io.stretchc.application.importer.ConfFiles;
 import io.stretchc.application.importer.ReportedServers;
 import io.stretchc.application.session.CommandExitException;
@@ -30,6 +29,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,7 +69,11 @@ public record ConfigChangeGoal(Console console, @Nullable String from, List<Stri
     public PlanResult plan(LiveTopology topology, PlanInput input) {
         List<ServerName> offline =
                 OfflineClusters.of(topology.topology(), input.snapshot()).servers();
-        return plan(topology, input, (planner, previous) -> Stream.concat(planner.findLostServers(previous).stream(), offline.stream()).toList());
+        return plan(
+                topology,
+                input,
+                (planner, previous) -> Stream.concat(planner.findLostServers(previous).stream(), offline.stream())
+                        .toList());
     }
 
     /** Plans the change for a cluster that has failed over from exactly these servers. */

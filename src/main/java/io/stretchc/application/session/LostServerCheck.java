@@ -14,6 +14,8 @@ import io.stretchc.nats.Greetings;
 import io.stretchc.nats.Tunnels;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -57,9 +59,17 @@ public final class LostServerCheck {
      */
     public Optional<String> findRefusal(Plan plan, ClusterSnapshot snapshot) {
         SortedSet<SiteName> sites = plan.steps().stream()
-                .flatMap(s -> s.action().lostSites().stream())
+                .map(Step::action)
+                .flatMap(LostServerCheck::findSitesTakenForDown)
                 .collect(Collectors.toCollection(TreeSet::new));
         return findRefusal(sites, plan.cluster(), snapshot);
+    }
+
+    /** A change that parks an offline stream declares no site lost, but has the operator confirm that it is down. */
+    private static Stream<SiteName> findSitesTakenForDown(Action action) {
+        return action.completionEvidence() == Action.CompletionEvidence.OPERATOR_CONFIRMATION
+                ? Stream.ofNullable(action.site())
+                : action.lostSites().stream();
     }
 
     /** Returns why these sites of a cluster must not be declared lost; empty if none of their servers responds. */

@@ -1,6 +1,5 @@
 package io.stretchc.change.diff;
 
-import java.util.function.Function;
 import io.stretchc.change.diff.StreamChange.Kind;
 import io.stretchc.change.diff.StreamChange.Move;
 import io.stretchc.change.diff.StreamChange.Replicas;
@@ -40,6 +39,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -120,20 +120,25 @@ final class StreamComparison {
 
     /** A stream whose placement names no cluster stays in its cluster, as long as that can hold it. */
     private String findTargetCluster(StreamSpec stream, Optional<String> current) {
-        return current.filter(cluster -> after.source().placementCluster(stream).isEmpty() && after.canHold(cluster, stream))
+        return current.filter(
+                        cluster -> after.source().placementCluster(stream).isEmpty() && after.canHold(cluster, stream))
                 .orElseGet(() -> after.findClusterFor(stream));
     }
 
     /** Where clusters are named, another cluster is a move, whether the stream or its placement names it. */
     private List<SettingChange> withClusterChange(
-            List<SettingChange> settings, @Nullable StreamSpec oldSpec, StreamSpec stream, @Nullable StreamState state) {
+            List<SettingChange> settings,
+            @Nullable StreamSpec oldSpec,
+            StreamSpec stream,
+            @Nullable StreamState state) {
         if (!after.source().namesClusters()) {
             return settings;
         }
         Optional<String> current = findCluster(oldSpec, state);
         String target = findTargetCluster(stream, current);
         return Stream.concat(
-                        current.filter(cluster -> !cluster.equals(target))
+                        current
+                                .filter(cluster -> !cluster.equals(target))
                                 .map(cluster -> SettingChange.changed("placement.cluster", cluster, target))
                                 .stream(),
                         settings.stream().filter(change -> !change.name().equals(StreamRequest.PLACEMENT_CLUSTER)))
@@ -148,7 +153,8 @@ final class StreamComparison {
                 StreamEdit.changes(state.config().json(), stream, List.of()),
                 runningTags,
                 declaredTags.isEmpty() ? runningTags : declaredTags);
-        return observedChange(state, stream.replicas(), null, to.servers(), withClusterChange(settings, null, stream, state))
+        return observedChange(
+                        state, stream.replicas(), null, to.servers(), withClusterChange(settings, null, stream, state))
                 .withConsumers(ConsumerDifference.findAll(state, stream, List.of()));
     }
 
@@ -159,8 +165,14 @@ final class StreamComparison {
         List<StreamSettingChange> edits = state == null || !state.config().isKnown()
                 ? StreamEdit.between(oldSpec, stream)
                 : StreamEdit.changes(state.config().json(), stream, StreamEdit.droppedSettings(oldSpec, stream));
-        var settings = new ArrayList<>(withClusterChange(settingChanges(
-                edits, old.source().placementTags(oldSpec), after.source().placementTags(stream)), oldSpec, stream, state));
+        var settings = new ArrayList<>(withClusterChange(
+                settingChanges(
+                        edits,
+                        old.source().placementTags(oldSpec),
+                        after.source().placementTags(stream)),
+                oldSpec,
+                stream,
+                state));
         String site = preferredSite(old, oldSpec);
         String newSite = preferredSite(after, stream);
         if (!site.equals(newSite)) {
@@ -370,7 +382,8 @@ final class StreamComparison {
         return streams;
     }
 
-    private static Map<StreamId, RaftGroup> groupsById(ResolvedTopology topology, Function<StreamSpec, String> clusterOf) {
+    private static Map<StreamId, RaftGroup> groupsById(
+            ResolvedTopology topology, Function<StreamSpec, String> clusterOf) {
         var groups = new LinkedHashMap<StreamId, RaftGroup>();
         RaftGroups.declared(topology, clusterOf).forEach(g -> groups.put(new StreamId(g.account(), g.name()), g));
         return groups;

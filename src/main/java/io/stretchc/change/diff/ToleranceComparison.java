@@ -70,8 +70,7 @@ final class ToleranceComparison {
 
     private List<ToleranceLoss> findLosses(RaftGroup old, RaftGroup group) {
         var losses = new ArrayList<ToleranceLoss>();
-        boolean dependedOnOneSite =
-                before.losses().stream().anyMatch(row -> outcomeOf(old, row) == GroupOutcome.LOST);
+        boolean dependedOnOneSite = before.losses().stream().anyMatch(row -> outcomeOf(old, row) == GroupOutcome.LOST);
         for (SurvivalTable.Row row : after.losses()) {
             if (dependedOnOneSite && row.lostClusters().takesOffline(group)) {
                 continue; // A move between two clusters in one site each only changes the site.

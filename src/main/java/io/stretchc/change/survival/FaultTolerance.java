@@ -89,7 +89,8 @@ public record FaultTolerance(OptionalInt streams, SortedMap<SiteName, Boolean> s
         var sites = new TreeMap<SiteName, Boolean>();
         for (LossCase site : LossCase.ofSites(topology)) {
             var lost = new TreeSet<>(site.servers());
-            Set<ServerName> confined = LostClusters.of(topology.backbone(), site).servers();
+            Set<ServerName> confined =
+                    LostClusters.of(topology.backbone(), site).servers();
             sites.put(
                     site.sites().get(0),
                     groups.stream().allMatch(g -> g.margin(lost) >= 0 || (!g.equals(meta) && g.isOnlyOn(confined))));

@@ -73,8 +73,9 @@ public record LossCase(
         List<SiteName> sites = backbone.sitesOf(ServerModel.names(servers)).stream()
                 .filter(site -> servers.containsAll(backbone.serversIn(site)))
                 .toList();
-        List<ServerModel> elsewhere =
-                servers.stream().filter(server -> !sites.contains(server.site())).toList();
+        List<ServerModel> elsewhere = servers.stream()
+                .filter(server -> !sites.contains(server.site()))
+                .toList();
         return of(topology, sites, ServerModel.names(elsewhere));
     }
 
@@ -83,7 +84,9 @@ public record LossCase(
         ClusterModel backbone = topology.backbone();
         return backbone.clusterNames().stream()
                 .filter(cluster -> backbone.isSuperCluster()
-                        && backbone.sitesOf(ServerModel.names(backbone.serversOfCluster(cluster))).size() > 1)
+                        && backbone.sitesOf(ServerModel.names(backbone.serversOfCluster(cluster)))
+                                        .size()
+                                > 1)
                 .map(cluster -> ofCluster(topology, cluster))
                 .toList();
     }

@@ -1,12 +1,12 @@
 package io.stretchc.change.survival;
 
 import io.stretchc.compiler.resolve.ClusterModel;
-import java.util.stream.Collectors;
-import io.stretchc.platform.text.Grouping;
-import java.util.List;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Grouping;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The clusters of a super-cluster that a loss takes as a whole. No failover gives up their streams: these are offline,
@@ -26,6 +26,8 @@ public record LostClusters(List<String> names, Set<ServerName> servers) {
 
     /** Returns whether all peers of a stream or consumer are in these clusters. */
     public boolean takesOffline(RaftGroup group) {
-        return group.kind() != RaftGroup.Kind.META && !group.servers().isEmpty() && servers.containsAll(group.servers());
+        return group.kind() != RaftGroup.Kind.META
+                && !group.servers().isEmpty()
+                && servers.containsAll(group.servers());
     }
 }

@@ -1,6 +1,5 @@
 package io.stretchc.change.survival;
 
-import java.util.function.Function;
 import io.stretchc.change.survival.RaftGroup.Kind;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
@@ -17,6 +16,7 @@ import io.stretchc.recovery.plan.context.Lists;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Lists the Raft groups of a cluster. The meta group always comes first. */
@@ -38,7 +38,8 @@ public final class RaftGroups {
             StreamSpec.Config config = stream.config();
             boolean directReads = config.settings().isSet("allow_direct")
                     || (config.mirror() != null && config.settings().isSet("mirror_direct"));
-            List<Set<ServerName>> slots = placementSlots.of(clusterOf.apply(stream), topology.source().placementTags(stream));
+            List<Set<ServerName>> slots =
+                    placementSlots.of(clusterOf.apply(stream), topology.source().placementTags(stream));
             String account = stream.account().text();
             groups.add(
                     new RaftGroup(Kind.STREAM, account, stream.name().text(), stream.replicas(), slots, directReads));

@@ -124,7 +124,10 @@ public record SurvivalTable(
                 count(groups, RaftGroup.Kind.CONSUMER),
                 shown.stream()
                         .map(survival::effectOf)
-                        .map(e -> new Row(e, e.harmed().isEmpty() ? null : recovery.apply(e.loss()), LostClusters.of(topology.backbone(), e.loss())))
+                        .map(e -> new Row(
+                                e,
+                                e.harmed().isEmpty() ? null : recovery.apply(e.loss()),
+                                LostClusters.of(topology.backbone(), e.loss())))
                         .toList(),
                 failures,
                 survival.breakingPoints(sites));

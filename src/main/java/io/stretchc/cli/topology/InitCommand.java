@@ -63,7 +63,10 @@ public final class InitCommand extends AbstractCommand {
             description = "File to write (default: standard output).")
     private @Nullable String outputFile;
 
-    @Option(names = "--cluster", paramLabel = "NAME", description = "Cluster name (default: STRETCH; with --super-cluster, WORLD).")
+    @Option(
+            names = "--cluster",
+            paramLabel = "NAME",
+            description = "Cluster name (default: STRETCH; with --super-cluster, WORLD).")
     private @Nullable String requestedCluster;
 
     @Option(
@@ -81,7 +84,8 @@ public final class InitCommand extends AbstractCommand {
             names = "--server-version",
             paramLabel = "V",
             converter = VersionConverter.class,
-            description = "nats-server version (default: 2.12.15; with --mirrored, or --super-cluster in two sites, the newest known one).")
+            description =
+                    "nats-server version (default: 2.12.15; with --mirrored, or --super-cluster in two sites, the newest known one).")
     private @Nullable ServerVersion requestedVersion;
 
     @Option(

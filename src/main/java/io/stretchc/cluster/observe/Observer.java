@@ -1,6 +1,5 @@
 package io.stretchc.cluster.observe;
 
-import java.util.Collections;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -20,6 +19,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -154,7 +154,8 @@ public final class Observer {
                 .collect(Collectors.toSet());
         return snapshot.ownClusterServers().stream()
                 .filter(ServerState::isGreetingOnly)
-                .anyMatch(server -> snapshot.memberClusters().contains(server.cluster()) && connected.contains(server.cluster()));
+                .anyMatch(server ->
+                        snapshot.memberClusters().contains(server.cluster()) && connected.contains(server.cluster()));
     }
 
     /** Returns whether a server reports its accounts, and the given one is not among them. */

@@ -1,17 +1,17 @@
 package io.stretchc.compiler.check;
 
 import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.diag.Code;
+import io.stretchc.language.diag.Path;
 import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.platform.text.Grouping;
-import java.util.List;
 import io.stretchc.platform.text.Messages;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import io.stretchc.release.Quorum;
-import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.release.Technique;
-import io.stretchc.language.diag.Path;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Reports the clusters of a super-cluster without which its meta group has no quorum. */
 final class ClusterLossRules {

@@ -1,6 +1,5 @@
 package io.stretchc.compiler.check;
 
-import io.stretchc.platform.text.Grouping;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.diag.Code;
@@ -14,6 +13,7 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.language.topology.Topology;
+import io.stretchc.platform.text.Grouping;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -79,7 +79,8 @@ final class FallbackRules implements Rule {
                         .map(Placement::cluster)
                         .filter(cluster -> placement.cluster() != null && !cluster.equals(placement.cluster()));
                 if (otherCluster.isPresent()) {
-                    diagnostics.add(Code.PL117, namePath, """
+                    diagnostics.add(
+                            Code.PL117, namePath, """
                             Fallback `%s` of placement `%s` can never be used: it is in cluster `%s`, but the replicas of
                             a stream stay in `%s`.
 
@@ -103,8 +104,10 @@ final class FallbackRules implements Rule {
             List<StreamSpec> streams = source.streams().stream()
                     .filter(s -> placement.name().equals(s.placement()) && s.replicas() > 1)
                     .toList();
-            for (List<StreamSpec> inCluster : Grouping.byKey(streams, s -> PlacementCandidates.findCluster(topology, s))) {
-                int replicas = inCluster.stream().mapToInt(StreamSpec::replicas).max().orElseThrow();
+            for (List<StreamSpec> inCluster :
+                    Grouping.byKey(streams, s -> PlacementCandidates.findCluster(topology, s))) {
+                int replicas =
+                        inCluster.stream().mapToInt(StreamSpec::replicas).max().orElseThrow();
                 var candidates = PlacementCandidates.of(
                         topology.backbone(), placement, PlacementCandidates.scopeOf(topology, inCluster.get(0)));
                 new FallbackCheck(topology, placement, replicas, candidates).check(path, diagnostics);
@@ -119,8 +122,8 @@ final class FallbackRules implements Rule {
     private static boolean leavesCluster(Placement placement, Topology source) {
         return placement.cluster() != null
                 && source.fallbacks(placement.name()).stream()
-                        .anyMatch(fallback ->
-                                fallback.cluster() != null && !fallback.cluster().equals(placement.cluster()));
+                        .anyMatch(fallback -> fallback.cluster() != null
+                                && !fallback.cluster().equals(placement.cluster()));
     }
 
     /** Checks the fallbacks of one placement for its stream with the most replicas. */
@@ -159,12 +162,22 @@ final class FallbackRules implements Rule {
             if (count < replicas && !spare && !Tag.areEquivalent(fallback.tags(), tags)) {
                 int index = topology.source().placements().indexOf(fallback);
                 var link = new Link(Path.ROOT.child("placements").at(index), "fallback declared here");
-                diagnostics.add(Code.PL113, path, link, """
+                diagnostics.add(
+                        Code.PL113,
+                        path,
+                        link,
+                        """
                         Fallback `%s` of placement `%s` can never be used: it has %s [server|servers]%s with distinct
                         unique tags for %s replicas, and none of its servers can take %s as [a temporary
                         tag|temporary tags].
 
-                        Add the fallback's tags to more servers, or remove the fallback.""", fallback.name(), placement.name(), count, candidates.inCluster(), replicas, tags);
+                        Add the fallback's tags to more servers, or remove the fallback.""",
+                        fallback.name(),
+                        placement.name(),
+                        count,
+                        candidates.inCluster(),
+                        replicas,
+                        tags);
             }
         }
 
@@ -193,9 +206,7 @@ final class FallbackRules implements Rule {
             for (PlacementName name : placement.fallbacks()) {
                 List<ServerModel> fallbackServers = topology.source()
                         .placement(name)
-                        .map(fallback -> without(
-                                candidatesOf(fallback).matching(),
-                                lost))
+                        .map(fallback -> without(candidatesOf(fallback).matching(), lost))
                         .orElse(List.of());
                 boolean hasSpare = fallbackServers.stream()
                         .anyMatch(

@@ -1,6 +1,5 @@
 package io.stretchc.compiler.check;
 
-import java.util.Set;
 import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.resolve.ResolvedTopology;

@@ -1,15 +1,15 @@
 package io.stretchc.compiler.check;
 
-import java.util.Comparator;
-import io.stretchc.platform.text.Messages;
-import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.Placement;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.language.topology.Tag;
+import io.stretchc.platform.text.Messages;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;

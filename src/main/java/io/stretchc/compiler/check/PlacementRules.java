@@ -1,6 +1,5 @@
 package io.stretchc.compiler.check;
 
-import java.util.HashSet;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -18,8 +17,8 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.release.Quorum;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Checks tags and placements: each stream must find enough servers, spread over enough sites. */
@@ -46,7 +45,8 @@ final class PlacementRules implements Rule {
                 checkPlacement(placement, candidates, topology, path, diagnostics);
             }
         });
-        record Scope(@Nullable PlacementName placement, @Nullable String cluster) {}
+        record Scope(
+                @Nullable PlacementName placement, @Nullable String cluster) {}
         var byScope = new HashMap<Scope, PlacementCandidates>();
         var placed = new ArrayList<PlacedStream>();
         source.streamsByPath().forEach((path, stream) -> {
@@ -74,11 +74,7 @@ final class PlacementRules implements Rule {
 
     /** Reports the streams that may keep a replica but lose their quorum when this site is lost. */
     private static void checkStreamQuorumAfterSiteLoss(
-            Topology source,
-            List<PlacedStream> streams,
-            Site site,
-            Path path,
-            Diagnostics diagnostics) {
+            Topology source, List<PlacedStream> streams, Site site, Path path, Diagnostics diagnostics) {
         var withoutQuorum = new ArrayList<String>();
         for (PlacedStream placed : streams) {
             StreamSpec stream = placed.stream();
@@ -160,7 +156,8 @@ final class PlacementRules implements Rule {
 
                     Add JetStream servers, or name another cluster.""", placement.name(), candidates.inCluster());
         } else if (candidates.matching().isEmpty()) {
-            diagnostics.add(Code.PL105, path.child("tags"), """
+            diagnostics.add(
+                    Code.PL105, path.child("tags"), """
                     No JetStream server%s matches placement `%s`, which requires %s.
 
                     Add these tags to servers, or correct the placement.""", candidates.inCluster(), placement.name(), placement.tags());
@@ -207,7 +204,8 @@ final class PlacementRules implements Rule {
 
                         Add JetStream servers.""", label);
             } else if (isMatchedOnlyElsewhere(stream, topology)) {
-                diagnostics.add(Code.PL105, path.child("placement"), """
+                diagnostics.add(
+                        Code.PL105, path.child("placement"), """
                         Stream `%s` cannot be placed: no JetStream server%s matches placement `%s`.
 
                         Add the tags to servers of that cluster, or name another cluster.""", label, candidates.inCluster(), stream.placement());

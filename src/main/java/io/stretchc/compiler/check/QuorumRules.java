@@ -71,7 +71,8 @@ final class QuorumRules implements Rule {
                     Use at least three JetStream servers.""", cluster.name(), only);
         } else if (voters == 1
                 && (cluster.gateway() == null
-                        || (cluster.isSuperCluster() && cluster.externalGateways().isEmpty()))) {
+                        || (cluster.isSuperCluster()
+                                && cluster.externalGateways().isEmpty()))) {
             diagnostics.add(Code.QM105, path, """
                     %s can never elect a leader, so JetStream will not work: it has 1 peer, and a clustered server
                     expects at least two.

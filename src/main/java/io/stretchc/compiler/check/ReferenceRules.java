@@ -114,10 +114,16 @@ final class ReferenceRules implements Rule {
         });
         for (ServerModel arbiter : backbone.standbys(Role.ARBITER)) {
             if (!names.contains(arbiter.cluster()) && !arbiter.hasSchemaErrors()) {
-                diagnostics.add(Code.TP105, SuperClusterRules.pathOfCluster(arbiter, diagnostics), """
+                diagnostics.add(
+                        Code.TP105,
+                        SuperClusterRules.pathOfCluster(arbiter, diagnostics),
+                        """
                         Arbiter `%s` has no cluster to join: no server is in cluster `%s`.
 
-                        Set its `cluster` to one of %s.""", arbiter.name(), arbiter.cluster(), names);
+                        Set its `cluster` to one of %s.""",
+                        arbiter.name(),
+                        arbiter.cluster(),
+                        names);
             }
         }
     }
@@ -163,11 +169,18 @@ final class ReferenceRules implements Rule {
                         standIn.name(),
                         original.site());
             } else if (original != null && StandbyCoverage.isLostWithItsCluster(original, topology.backbone())) {
-                diagnostics.add(Code.QM106, path, new Link(original.path(), "original server"), """
+                diagnostics.add(
+                        Code.QM106,
+                        path,
+                        new Link(original.path(), "original server"),
+                        """
                         No failover from site `%s` uses the stand-in for `%s`: all of cluster `%s` is in that site, and
                         stand-ins would bring its streams back empty.
 
-                        Remove the stand-in.""", original.site(), standIn.name(), original.cluster());
+                        Remove the stand-in.""",
+                        original.site(),
+                        standIn.name(),
+                        original.cluster());
             }
         }
     }

@@ -1,16 +1,16 @@
 package io.stretchc.compiler.check;
 
-import java.util.Comparator;
-import io.stretchc.platform.text.Grouping;
-import java.util.List;
-import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Path;
 import io.stretchc.language.syntax.Diagnostics;
+import io.stretchc.platform.text.Grouping;
 import io.stretchc.release.Quorum;
 import io.stretchc.release.ServerFact;
+import java.util.Comparator;
+import java.util.List;
 
 /**
  * Checks the number of routes, which also determines the first election. An empty server expects a meta group as large
@@ -95,11 +95,19 @@ final class RouteRules implements Rule {
             return;
         }
         if (cluster.externalGateways().isEmpty()) {
-            diagnostics.add(Code.NW108, SuperClusterRules.pathOfGateways(diagnostics), """
+            diagnostics.add(
+                    Code.NW108,
+                    SuperClusterRules.pathOfGateways(diagnostics),
+                    """
                     JetStream may never start. With %s [route|routes] and %s gateway [address|addresses], the servers
                     of cluster `%s` need %s votes for a first election, but all clusters have %s [peer|peers].
 
-                    List no more addresses under `gateway.clusters` than each cluster has JetStream servers.""", routes, addresses, listed.cluster(), votesNeeded, voters);
+                    List no more addresses under `gateway.clusters` than each cluster has JetStream servers.""",
+                    routes,
+                    addresses,
+                    listed.cluster(),
+                    votesNeeded,
+                    voters);
         } else {
             diagnostics.add(
                     Code.NW108,

@@ -1,7 +1,5 @@
 package io.stretchc.compiler.check;
 
-import io.stretchc.language.topology.GatewaySpec;
-import io.stretchc.platform.text.Grouping;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.RouteAuthorization;
@@ -9,13 +7,14 @@ import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Path;
 import io.stretchc.language.syntax.Diagnostics;
+import io.stretchc.language.topology.GatewaySpec;
 import io.stretchc.language.topology.LeafCluster;
 import io.stretchc.language.topology.RouteCredentials;
 import io.stretchc.language.topology.ServerSettings;
 import io.stretchc.language.topology.ServerSpec;
-import io.stretchc.language.topology.Setting;
 import io.stretchc.language.topology.TlsBlock;
 import io.stretchc.language.topology.Topology;
+import io.stretchc.platform.text.Grouping;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +38,8 @@ final class RouteSettingRules implements Rule {
         GatewaySpec gateway = source.gateway();
         if (gateway != null && gateway.credentials() != null) {
             Path key = Path.ROOT.child("gateway").child("authorization").key();
-            backboneSettings.forEach((path, settings) -> checkDeclaredOnce("gateway", settings, path, key, diagnostics));
+            backboneSettings.forEach(
+                    (path, settings) -> checkDeclaredOnce("gateway", settings, path, key, diagnostics));
         }
         for (int i = 0; i < source.leafClusters().size(); i++) {
             LeafCluster leaf = source.leafClusters().get(i);
@@ -70,7 +70,8 @@ final class RouteSettingRules implements Rule {
 
                     Remove it, or add servers.""", cluster.name());
         } else {
-            declaredSettings.forEach((path, settings) -> checkDeclaredOnce("cluster", settings, path, key, diagnostics));
+            declaredSettings.forEach(
+                    (path, settings) -> checkDeclaredOnce("cluster", settings, path, key, diagnostics));
             if (credentials.password() == null && !authenticatesByCertificate(cluster, "cluster")) {
                 diagnostics.add(Code.TP109, key, """
                         The servers of cluster `%s` cannot connect to each other: the route user has no password, and certificates are not mapped to users.
@@ -94,10 +95,16 @@ final class RouteSettingRules implements Rule {
             String block, ServerSettings settings, Path path, Path key, Diagnostics diagnostics) {
         if (settings.extra().block(block).get("authorization") != null) {
             Path extra = path.child("extra").child(block).child("authorization");
-            diagnostics.add(Code.TP108, extra.key(), new Diagnostics.Link(key, "also set here"), """
+            diagnostics.add(
+                    Code.TP108,
+                    extra.key(),
+                    new Diagnostics.Link(key, "also set here"),
+                    """
                     `%s.authorization` in `extra` conflicts with `%s.authorization`.
 
-                    Remove it from `extra`.""", block, block.equals("cluster") ? "routes" : block);
+                    Remove it from `extra`.""",
+                    block,
+                    block.equals("cluster") ? "routes" : block);
         }
     }
 

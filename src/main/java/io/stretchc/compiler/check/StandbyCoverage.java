@@ -1,6 +1,5 @@
 package io.stretchc.compiler.check;
 
-import java.util.Objects;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -12,6 +11,7 @@ import io.stretchc.release.Quorum;
 import io.stretchc.release.Technique;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The standby servers that survive the loss of one site, and whether they can restore the meta quorum.

@@ -1,6 +1,5 @@
 package io.stretchc.compiler.check;
 
-import io.stretchc.platform.text.Grouping;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -10,6 +9,7 @@ import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Topology;
+import io.stretchc.platform.text.Grouping;
 import java.util.List;
 import java.util.regex.Pattern;
 

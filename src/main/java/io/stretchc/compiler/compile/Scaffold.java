@@ -1,6 +1,5 @@
 package io.stretchc.compiler.compile;
 
-import java.util.function.IntFunction;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
@@ -13,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.IntFunction;
 
 /**
  * Generates a commented starter topology for {@code stretchc init}.
@@ -194,7 +194,8 @@ public record Scaffold(String cluster, List<String> sites, int serversPerSite, S
                     ? "for: " + nextSite + "_" + i
                     : "name: " + sites.get(site) + "_" + (serversPerSite + i);
             lines.add("  - { " + identity + host + ", ports: { client: " + (FIRST_CLIENT_PORT + port) + ", cluster: "
-                    + (FIRST_CLUSTER_PORT + port) + ", monitor: " + (FIRST_MONITOR_PORT + port) + morePorts.apply(port) + " } }");
+                    + (FIRST_CLUSTER_PORT + port) + ", monitor: " + (FIRST_MONITOR_PORT + port) + morePorts.apply(port)
+                    + " } }");
         }
         if (!lines.isEmpty()) {
             lines.add(0, technique == Technique.STAND_INS ? "stand_ins:" : "arbiters:");

@@ -117,6 +117,7 @@ public record ApprovalLimits(
     private static boolean keepsLostPeers(List<Step> steps) {
         List<Action> actions = steps.stream().map(Step::action).toList();
         return actions.stream().anyMatch(action -> action.is(Trait.ONLY_INFORMS))
-                && actions.stream().noneMatch(action -> action.removedMetaPeer() != null || action.is(Trait.CHANGES_REPLICAS));
+                && actions.stream()
+                        .noneMatch(action -> action.removedMetaPeer() != null || action.is(Trait.CHANGES_REPLICAS));
     }
 }

@@ -43,7 +43,8 @@ public record LossEntry(
         @JsonProperty("possible_holders") @Stored(optional = true)
         List<String> possibleHolders,
 
-        @JsonProperty("offline") @Stored(optional = true) @Nullable Offline offline) {
+        @JsonProperty("offline") @Stored(optional = true) @Nullable
+        Offline offline) {
 
     /** What becomes of a stream whose messages stay in the stores of an offline cluster. */
     public enum Offline {
@@ -120,13 +121,24 @@ public record LossEntry(
                 reason,
                 null,
                 null,
-                possibleHolders, null);
+                possibleHolders,
+                null);
     }
 
     /** Creates the entry for a stream of an offline cluster. */
     public static LossEntry ofOfflineStream(StreamId stream, Offline outcome, long lastSequence, String reason) {
         return new LossEntry(
-                stream.account(), stream.name(), Impact.NONE_ALIVE, List.of(), 0, lastSequence, reason, null, null, List.of(), outcome);
+                stream.account(),
+                stream.name(),
+                Impact.NONE_ALIVE,
+                List.of(),
+                0,
+                lastSequence,
+                reason,
+                null,
+                null,
+                List.of(),
+                outcome);
     }
 
     public StreamId id() {
@@ -164,7 +176,17 @@ public record LossEntry(
 
     private LossEntry with(String reason, @Nullable Backup from) {
         return new LossEntry(
-                account, stream, impact, survivors, messages, lastSequence, reason, from, deleted, possibleHolders, offline);
+                account,
+                stream,
+                impact,
+                survivors,
+                messages,
+                lastSequence,
+                reason,
+                from,
+                deleted,
+                possibleHolders,
+                offline);
     }
 
     /** The impact on a stream's data. */

@@ -48,7 +48,9 @@ public final class JsonSurvival {
             @JsonProperty("consumers") Map<String, Integer> consumers,
             @JsonProperty("harmed") List<AffectedGroupJson> affectedGroups,
             @JsonProperty("recovery") Optional<SurvivalTable.Recovery> recovery,
-            @JsonProperty("offline") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable OfflineJson offline) {}
+
+            @JsonProperty("offline") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            OfflineJson offline) {}
 
     /** The clusters of a super-cluster that are lost as a whole, and their streams, which also count as lost. */
     record OfflineJson(

@@ -21,7 +21,11 @@ public final class MarkdownSurvival {
 
     private static String render(SurvivalTable table, String heading) {
         var text = new TextLines();
-        text.addLine("%s Fault tolerance of %s %s", heading, table.memberClusters().isEmpty() ? "cluster" : "super-cluster", Markdown.escapeName(table.cluster()))
+        text.addLine(
+                        "%s Fault tolerance of %s %s",
+                        heading,
+                        table.memberClusters().isEmpty() ? "cluster" : "super-cluster",
+                        Markdown.escapeName(table.cluster()))
                 .add("\n");
         text.addLine("%s.", Markdown.escapeName(SurvivalDescriptions.describeInput(table)));
         SurvivalDescriptions.findCaveat(table)

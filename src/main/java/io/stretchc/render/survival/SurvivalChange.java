@@ -1,22 +1,20 @@
 package io.stretchc.render.survival;
 
-import java.util.Comparator;
-import io.stretchc.language.topology.ServerName;
-import java.util.Set;
 import io.stretchc.change.diff.TopologyDiff;
 import io.stretchc.change.survival.GroupOutcome;
-import io.stretchc.change.survival.LossCase;
 import io.stretchc.change.survival.RaftGroup;
 import io.stretchc.change.survival.ServerFailures;
 import io.stretchc.change.survival.SurvivalTable;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.platform.text.StreamPath;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -70,8 +68,7 @@ public record SurvivalChange(Failure failure, String aspect, String before, Stri
             var failure =
                     new Failure(SurvivalDescriptions.describeLoss(row.effect().loss()), Scope.SINGLE);
             effects.put(new Key(failure, "meta group"), SurvivalDescriptions.describeMetaGroup(row.effect(), table));
-            effects.put(
-                    new Key(failure, "streams"), describeStreams(row, table));
+            effects.put(new Key(failure, "streams"), describeStreams(row, table));
             effects.put(new Key(failure, "recovery"), describeRecovery(row.recovery()));
         }
         for (String cluster : table.metaGroupSharedWith()) {

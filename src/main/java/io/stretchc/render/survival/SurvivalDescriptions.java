@@ -11,10 +11,8 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.platform.text.StreamPath;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The texts that the renderers of a {@link SurvivalTable} share. Names are not escaped; each renderer does that. */

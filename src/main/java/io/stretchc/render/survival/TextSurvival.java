@@ -32,7 +32,11 @@ public final class TextSurvival {
 
     private static String renderLosses(SurvivalTable table, Screen screen) {
         var text = new TextLines();
-        text.addLine("%s %s: %s.", table.memberClusters().isEmpty() ? "Cluster" : "Super-cluster", Messages.sanitize(table.cluster()), SurvivalDescriptions.describeInput(table))
+        text.addLine(
+                        "%s %s: %s.",
+                        table.memberClusters().isEmpty() ? "Cluster" : "Super-cluster",
+                        Messages.sanitize(table.cluster()),
+                        SurvivalDescriptions.describeInput(table))
                 .add("\n");
         SurvivalDescriptions.findCaveat(table)
                 .ifPresent(caveat -> text.add(screen.wrapParagraph("", "", caveat) + "\n"));

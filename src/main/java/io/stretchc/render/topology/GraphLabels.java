@@ -1,7 +1,5 @@
 package io.stretchc.render.topology;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
@@ -20,6 +18,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The labels that the diagrams of a topology share. Names are not escaped; each renderer does that. */
@@ -136,8 +136,7 @@ final class GraphLabels {
                         Stream.ofNullable(placement.cluster()).map(cluster -> "cluster " + cluster),
                         placement.tags().stream())
                 .collect(Collectors.joining(", "));
-        return placement.name() + " (" + conditions + "): "
-                + listStreams(topology, placement.name()) + leaders;
+        return placement.name() + " (" + conditions + "): " + listStreams(topology, placement.name()) + leaders;
     }
 
     /** Returns the label for the streams without a placement, or empty if there are none. */

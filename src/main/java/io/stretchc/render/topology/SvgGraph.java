@@ -1,12 +1,12 @@
 package io.stretchc.render.topology;
 
-import io.stretchc.compiler.resolve.ClusterModel;
-import io.stretchc.platform.text.Grouping;
 import io.stretchc.compiler.mirroring.MirroredTopology;
+import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.Site;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.platform.text.Grouping;
 import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,8 +55,8 @@ public final class SvgGraph {
 
     private SvgGraph(ResolvedTopology topology) {
         this.topology = topology;
-        this.columns =
-                Math.max(2, Math.min(MAX_COLUMNS, GraphLabels.siteParts(topology).size()));
+        this.columns = Math.max(
+                2, Math.min(MAX_COLUMNS, GraphLabels.siteParts(topology).size()));
         this.width = columns * (COLUMN_WIDTH + GAP) + 3 * GAP;
     }
 
@@ -99,7 +99,10 @@ public final class SvgGraph {
                     top + LINE_HEIGHT + 2,
                     GraphLabels.mirroredClusterLabel(mirrored, sites.get(i)),
                     MAX_LABEL_LENGTH);
-            nextY = Math.max(nextY, drawSite(GraphLabels.SitePart.whole(sites.get(i)), columnX(i), top + 2 * LINE_HEIGHT) + FRAME_MARGIN);
+            nextY = Math.max(
+                    nextY,
+                    drawSite(GraphLabels.SitePart.whole(sites.get(i)), columnX(i), top + 2 * LINE_HEIGHT)
+                            + FRAME_MARGIN);
         }
         for (int i = 0; i < sites.size(); i++) {
             body.insert(
@@ -190,7 +193,12 @@ public final class SvgGraph {
             int x = columnX(column);
             int frameWidth = parts.size() * (COLUMN_WIDTH + GAP) - GAP + 2 * FRAME_MARGIN;
             body.insert(frameOffset, rectangle("", x - FRAME_MARGIN, nextY, frameWidth, bottom - nextY));
-            drawText("name", x + 2, nextY + LINE_HEIGHT, "cluster " + parts.get(0).cluster(), MAX_LABEL_LENGTH);
+            drawText(
+                    "name",
+                    x + 2,
+                    nextY + LINE_HEIGHT,
+                    "cluster " + parts.get(0).cluster(),
+                    MAX_LABEL_LENGTH);
             drawVerticalLine(x + COLUMN_WIDTH / 2, bottom, bottom + GAP);
             column += parts.size();
         }

@@ -1,6 +1,5 @@
 package io.stretchc.recovery.simulate;
 
-import io.stretchc.recovery.steps.ParkStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.host.KeptStore;
@@ -16,6 +15,7 @@ import io.stretchc.recovery.steps.HostAction;
 import io.stretchc.recovery.steps.HostAction.FenceServers;
 import io.stretchc.recovery.steps.HostAction.PrepareServers;
 import io.stretchc.recovery.steps.MoveConsumerLeaders;
+import io.stretchc.recovery.steps.ParkStream;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.Trait;
@@ -176,7 +176,7 @@ class ActionEffectsTest {
                 new ConsumerAction.ResetConsumer(stream, "worker", 7),
                 new MoveConsumerLeaders(stream, List.copyOf(world.reachableServers())),
                 new ParkStream(stream),
-new DeleteStream(stream, List.of()));
+                new DeleteStream(stream, List.of()));
     }
 
     /** An action that is refused or has nothing to do shows no effect, unless it only waits. */

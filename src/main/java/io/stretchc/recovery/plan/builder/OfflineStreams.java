@@ -3,7 +3,6 @@ package io.stretchc.recovery.plan.builder;
 import io.stretchc.cluster.snapshot.ConnectedStream;
 import io.stretchc.cluster.status.OfflineClusters;
 import io.stretchc.language.topology.ServerName;
-import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Scenario;

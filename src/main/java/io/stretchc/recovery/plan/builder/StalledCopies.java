@@ -44,7 +44,7 @@ public record StalledCopies(PlanningContext context) {
 
     private boolean mayBeIntactInConnectedCluster(StreamId origin) {
         return !context.connectedClusters().unobservedPeers().isEmpty()
- || !context.offlineClusters().isEmpty()
+                || !context.offlineClusters().isEmpty()
                 || context.snapshot()
                         .connectedStream(origin.account(), origin.name())
                         .filter(ConnectedStream::hasReachableReplica)

@@ -67,13 +67,18 @@ public final class Readmission {
         boolean endsFailover = !context.absentServers().isEmpty()
                 && request.servers().containsAll(context.filterUnreachable(context.declaredVoters()))
                 && context.snapshot().drainedServers(context.cluster()).isEmpty();
-        return new Readmission(context, request, Goal.REJOIN, endsFailover ? context.arbitersToRemoveAfterRejoin() : List.of());
+        return new Readmission(
+                context, request, Goal.REJOIN, endsFailover ? context.arbitersToRemoveAfterRejoin() : List.of());
     }
 
     /** Readmits the site with empty stores, and removes the arbiters that voted in its place. */
     public static Readmission ofSite(PlanningContext context) {
         var request = new Scenario.Readmit(context.declaredVotersInSite(), /* keepStores= */ false);
-        return new Readmission(context, request, Goal.REBUILD, context.offlineClusters().isEmpty() ? context.temporaryVoters() : List.of());
+        return new Readmission(
+                context,
+                request,
+                Goal.REBUILD,
+                context.offlineClusters().isEmpty() ? context.temporaryVoters() : List.of());
     }
 
     /** A server that is removed while it runs disables its JetStream. */

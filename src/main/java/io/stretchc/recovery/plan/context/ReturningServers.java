@@ -69,7 +69,11 @@ public record ReturningServers(
                 .flatMap(server -> context.model(server).stream())
                 .toList();
         return new ReturningServers(
-                originals, List.of(), List.of(), new TreeSet<>(context.standInsForSite()), context.arbitersToRemoveAfterRejoin());
+                originals,
+                List.of(),
+                List.of(),
+                new TreeSet<>(context.standInsForSite()),
+                context.arbitersToRemoveAfterRejoin());
     }
 
     private static List<ServerSpec> votersOfSite(PlanningContext context) {

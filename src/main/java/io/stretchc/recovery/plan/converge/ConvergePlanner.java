@@ -1,12 +1,12 @@
 package io.stretchc.recovery.plan.converge;
 
-import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.status.ServerPhrase;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.RouteAuthorization;
 import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.language.topology.Password;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;

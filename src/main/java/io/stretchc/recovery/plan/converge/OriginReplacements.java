@@ -103,7 +103,11 @@ final class OriginReplacements {
                     .park(replacement.origin(), peers)
                     .addWithReason(
                             "The topology gives its subjects to a replacement. It keeps its messages and consumers.");
-            findings.addLoss(LossEntry.ofOfflineStream(replacement.origin(), LossEntry.Offline.PARKED, mirror.lastSequence(), Messages.format("""
+            findings.addLoss(LossEntry.ofOfflineStream(
+                    replacement.origin(),
+                    LossEntry.Offline.PARKED,
+                    mirror.lastSequence(),
+                    Messages.format("""
                     Its mirror `%s` has the messages up to sequence %s. Later ones stay in the parked stream, which
                     is offline until its cluster returns. So do its consumers: create them again on the replacement.""", mirror.id(), mirror.lastSequence())));
         }

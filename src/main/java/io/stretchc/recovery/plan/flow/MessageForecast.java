@@ -1,11 +1,11 @@
 package io.stretchc.recovery.plan.flow;
 
-import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.MessageEffect;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
@@ -68,7 +68,8 @@ public record MessageForecast(ResolvedTopology topology, ClusterSnapshot snapsho
         return effect.cause() == MessageEffect.Cause.COPYING_ENDS
                 && plan.losses().stream()
                         .filter(loss -> loss.offline() == LossEntry.Offline.PARKED)
-                        .anyMatch(loss -> loss.account().equals(effect.stream().account()) && loss.stream().equals(effect.origin()));
+                        .anyMatch(loss -> loss.account().equals(effect.stream().account())
+                                && loss.stream().equals(effect.origin()));
     }
 
     /**

@@ -1,8 +1,8 @@
 package io.stretchc.recovery.plan.warning;
 
-import io.stretchc.platform.text.ByteCounts;
 import io.stretchc.cluster.status.DeclaredStreamIndex;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.ByteCounts;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.StreamId;
