@@ -24,6 +24,8 @@ public enum ErrorCode {
     /** No server can replace the peer that was removed from a stream. */
     PEER_REMAP_FAILED(10075),
     JETSTREAM_NOT_ENABLED(10076),
+    /** The meta leader has marked all peers of the stream as offline. */
+    ALL_PEERS_OFFLINE(10118),
     STREAM_MOVE_IN_PROGRESS(10124),
     /** Returned when a move is cancelled just after it has ended. */
     STREAM_MOVE_NOT_IN_PROGRESS(10129),

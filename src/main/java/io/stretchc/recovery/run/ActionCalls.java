@@ -531,7 +531,7 @@ record ActionCalls(
 
     @Override
     public Optional<Call> parkStream(ParkStream action) {
-        return Optional.of(updater().park(action));
+        return Optional.of(new OfflineStreamParking(api(), snapshot, version).createCall(action));
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.stretchc.recovery.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.StreamState;
@@ -13,7 +12,6 @@ import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.Call.Reply;
 import io.stretchc.recovery.run.JetStreamApi.Response;
-import io.stretchc.recovery.steps.ParkStream;
 import io.stretchc.recovery.steps.StreamAction.EditStream;
 import io.stretchc.recovery.steps.StreamCondition.StreamCurrent;
 import io.stretchc.recovery.steps.StreamId;
@@ -32,9 +30,6 @@ import java.util.function.UnaryOperator;
  */
 record StreamUpdater(JetStreamApi api, ClusterSnapshot snapshot) {
     private static final Duration UPDATE_TIMEOUT = Duration.ofSeconds(15);
-    /** Only the leader of a stream replies to an update, and an offline stream has none. */
-    private static final Duration OFFLINE_UPDATE_TIMEOUT = Duration.ofSeconds(1);
-
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
     /** What a call does with the current configuration. */
@@ -81,49 +76,6 @@ record StreamUpdater(JetStreamApi api, ClusterSnapshot snapshot) {
                     ? Reply.success("the stream already has these values")
                     : verifyUpdate(send(action.stream(), StreamEdit.apply(config, pending)), pending);
         });
-    }
-
-    /** Creates the call that parks an offline stream. */
-    Call park(ParkStream action) {
-        StreamId stream = action.stream();
-        String subject = subject("UPDATE", stream);
-        return new Call(subject + " subjects " + action.subject(), RETRY_INTERVAL, () -> {
-            Optional<ObjectNode> config = findOfflineConfig(stream);
-            if (config.isEmpty()) {
-                return Reply.transientFailure("the meta leader does not list the stream as offline");
-            }
-            config.get().putArray("subjects").add(action.subject());
-            Response response =
-                    api.request(stream.account(), subject, JsonText.toLine(config.get()), OFFLINE_UPDATE_TIMEOUT);
-            return response.isUnanswered() ? response.toToleratedReply() : response.toReply();
-        });
-    }
-
-    /**
-     * Reads the configuration of a stream whose peers are all marked offline. The meta leader then lists it both as missing
-     * and with its assignment, and no other request shows that (2.12.15, 2.15.4).
-     */
-    private Optional<ObjectNode> findOfflineConfig(StreamId stream) throws QueryFault {
-        long offset = 0;
-        while (true) {
-            JsonNode page = api.request(
-                            stream.account(), "$JS.API.STREAM.LIST", "{\"offset\":" + offset + "}", UPDATE_TIMEOUT)
-                    .reply()
-                    .tree();
-            if (JsonText.texts(page.path("missing")).contains(stream.name())) {
-                return page.path("streams")
-                        .valueStream()
-                        .map(info -> info.path("config"))
-                        .filter(config -> config.path("name").asText().equals(stream.name()))
-                        .map(ObjectNode.class::cast)
-                        .findFirst();
-            }
-            int limit = page.path("limit").asInt();
-            offset += limit;
-            if (limit <= 0 || offset >= page.path("total").asLong()) {
-                return Optional.empty();
-            }
-        }
     }
 
     /** Plans of older stretchc versions name only the fields, and take the values from the topology. */

@@ -408,7 +408,8 @@ public final class StreamSteps {
                 .manually(Messages.format("""
                         in account `%s`, take the stream's `config` from the response to `nats request '$JS.API.STREAM.LIST' ''`,
                         set its `subjects` to only `%s`, and send it to `$JS.API.STREAM.UPDATE.%s`; that request times out, but
-                        takes effect""", stream.account(), action.subject(), stream.name()));
+                        takes effect. It fails with 10118 once all peers are marked offline; only `stretchc apply` can park the
+                        stream then""", stream.account(), action.subject(), stream.name()));
     }
 
     /** Deletes a stream that has no messages on any reachable server, and creates it empty. */
