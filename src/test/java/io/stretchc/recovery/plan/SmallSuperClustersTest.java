@@ -1,5 +1,7 @@
 package io.stretchc.recovery.plan;
 
+import io.stretchc.cluster.snapshot.ConsumerState;
+import io.stretchc.compiler.compile.StreamSettingChange;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
@@ -141,6 +143,51 @@ final class SmallSuperClustersTest {
 
         assertThat(((PlanResult.Planned) result).warnings())
                 .contains(new PlacementWarning.GatewayTransfer(List.of(three.id()), "A", "C", 150));
+    }
+
+    @Test
+    void anInterestStreamIsAtRiskInAMove() {
+        PlanResult.Planned result = moveInterestStream("interest");
+
+        assertThat(result.plan().consumers())
+                .extracting(ConsumerLoss::outcome)
+                .containsExactly(ConsumerLoss.Outcome.MAY_SKIP);
+        assertThat(result.warnings())
+                .contains(new PlacementWarning.InterestStreamsChangeCluster(
+                        List.of(new StreamId("APP", "three-a")), /* canChangeRetention= */ true));
+    }
+
+    @Test
+    void anInterestStreamThatGetsLimitsRetentionFirstIsNotAtRisk() {
+        PlanResult.Planned result = moveInterestStream("limits");
+
+        assertThat(result.plan().consumers()).isEmpty();
+        assertThat(result.warnings()).noneMatch(PlacementWarning.InterestStreamsChangeCluster.class::isInstance);
+        assertThat(actionsOf(result.plan()).stream().filter(action -> action.stream() != null))
+                .first()
+                .satisfies(edit -> assertThat(edit.settingChanges())
+                        .extracting(StreamSettingChange::setting)
+                        .containsExactly("retention"));
+    }
+
+    /** Plans the move of a stream that has interest retention and a consumer. */
+    private static PlanResult.Planned moveInterestStream(String declaredRetention) {
+        SmallSuperCluster shape = SmallSuperCluster.of("2.15.4", 3, 3, 3);
+        var three = new Placed("three-a", "A", shape.clusterServers("a"));
+        ClusterSnapshot healthy = shape.observe(List.of());
+        StreamState limits = three.id().in(healthy).orElseThrow();
+        String json = limits.config().json().replace("\"limits\"", "\"interest\"");
+        var config = new StreamConfig(3, null, List.of(), limits.config().subjects(), "file", "interest", json);
+        var position = new ConsumerState.Live(new ServerName("a_1"), 1, 1, 1, 1, 0, 0);
+        var consumer = new ConsumerState(
+                "mailer", /* durable= */ true, 3, "{\"durable_name\":\"mailer\"}", limits.members(), position);
+        var interest = new StreamState("APP", three.name(), config, limits.members(), List.of(consumer), limits.live());
+        String declaration = three.declaration("C").replace(" }", ", retention: " + declaredRetention + " }");
+
+        return (PlanResult.Planned) SmallSuperCluster.plan(
+                shape.topology(shape.sites(), List.of(declaration)),
+                healthy.with(healthy.servers(), healthy.meta(), List.of(interest)),
+                CHANGE);
     }
 
     @Test

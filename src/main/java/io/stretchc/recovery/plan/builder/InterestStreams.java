@@ -1,5 +1,10 @@
 package io.stretchc.recovery.plan.builder;
 
+import java.util.Optional;
+import io.stretchc.recovery.plan.warning.PlacementWarning;
+import io.stretchc.recovery.plan.warning.PlanWarning;
+import io.stretchc.release.ServerFact;
+import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.cluster.snapshot.IncompleteReplicas;
 import io.stretchc.recovery.plan.ApprovalLimits.Allowance;
 import io.stretchc.recovery.plan.ConsumerLoss;
@@ -24,13 +29,31 @@ record InterestStreams(PlanningContext context, Scenario scenario, ProjectedStat
                 .toList();
     }
 
-    /** A change of the topology edits a stream before it moves it. */
+    /** In another cluster, all replicas are new, so none is left to replace the incomplete ones from. */
+    Optional<PlanWarning> describeMovesBetweenClusters() {
+        List<StreamId> streams = context.streams(this::hasInterestRetention)
+                .filter(stream -> stream.changesCluster() && projected.hasNewPlacement(stream))
+                .filter(stream -> !stream.state().consumers().isEmpty())
+                .map(StreamAssessment::id)
+                .toList();
+        return streams.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new PlacementWarning.InterestStreamsChangeCluster(
+                        streams, ServerFact.RETENTION_CHANGES.isTrueFor(context.version())));
+    }
+
+    /**
+     * A change of the topology edits a stream before it moves it. A missing replica can be replaced earlier, when a
+     * server joins.
+     */
     private boolean hasInterestRetention(StreamAssessment stream) {
-        return stream.state().config().hasInterestRetention()
-                || (scenario.changesTopology()
-                        && context.declarationOf(stream)
-                                .filter(spec -> spec.config().retention().equals("interest"))
-                                .isPresent());
+        boolean hasItNow = stream.state().config().hasInterestRetention();
+        boolean hasItAfterEdits = context.declarationOf(stream)
+                .filter(spec -> scenario.changesTopology())
+                .map(spec -> spec.config().retention().equals("interest"))
+                .orElse(hasItNow);
+        boolean isEditedFirst = stream.changesCluster() && !stream.isDegraded();
+        return hasItAfterEdits || (hasItNow && !isEditedFirst);
     }
 
     /** Applications that have created an interest stream may create others, which a successor plan must move too. */

@@ -359,6 +359,9 @@ final class PlanAssembler {
         describeDerivedStandbys().ifPresent(warnings::add);
         describeTransferVolume().ifPresent(warnings::add);
         warnings.addAll(describeGatewayTransfers());
+        new InterestStreams(context, scenario, projected)
+                .describeMovesBetweenClusters()
+                .ifPresent(warnings::add);
 
         return List.copyOf(warnings);
     }

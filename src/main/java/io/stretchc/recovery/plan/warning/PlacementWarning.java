@@ -58,6 +58,19 @@ public sealed interface PlacementWarning extends PlanWarning {
         }
     }
 
+    record InterestStreamsChangeCluster(List<StreamId> streams, boolean canChangeRetention)
+            implements PlacementWarning {
+        @Override
+        public String text() {
+            String remedy = canChangeRetention
+                    ? "To keep them, set `retention: limits` in this change, and `interest` again in the next one."
+                    : "To keep them, stop the publishers and let the consumers finish first.";
+            return Messages.format("""
+                    %s can lose messages that are published during the move, because the new replicas of an interest
+                    stream discard messages until its consumers have moved too. %s""", streams, remedy);
+        }
+    }
+
     record LargeTransfer(long gigabytes) implements PlacementWarning {
         @Override
         public String text() {
