@@ -1,5 +1,6 @@
 package io.stretchc.cli;
 
+import io.stretchc.compiler.resolve.RouteAuthorization;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -52,7 +53,7 @@ final class HostileBase {
     static List<HostileBase> all() throws IOException {
         var bases = new ArrayList<HostileBase>();
         for (String name : List.of(
-                "accounts.yaml", "mirrored.yaml", "operator.yaml", "resolver.yaml", "routes.yaml", "sites.yaml")) {
+                "accounts.yaml", "mirrored.yaml", "operator.yaml", "resolver.yaml", "routes.yaml", "sites.yaml", "super-cluster.yaml")) {
             HostileTopology topology = HostileTopology.read(DIRECTORY.resolve(name));
             assertThat(load(topology.escaped()).checked().failed()).as(name).isFalse();
             bases.add(new HostileBase(name, topology));
@@ -241,9 +242,18 @@ final class HostileBase {
 
     private static void assertSameText(Template template, String reference, String actual, String value) {
         boolean unchanged = !template.exact && actual.equals(reference);
-        if (!unchanged && !actual.equals(reference.replace(template.harmlessValue, value))) {
+        boolean isLiteral = actual.equals(reference.replace(template.harmlessValue, value));
+        if (!unchanged && !isLiteral && !namesVariable(template, reference, actual, value)) {
             throw new AssertionError("a text became " + Messages.quote(actual) + ", where the innocent value made it "
                     + Messages.quote(reference));
         }
+    }
+
+    /** The name of a cluster is a part of the name of the variable with its gateway URLs. */
+    private static boolean namesVariable(Template template, String reference, String actual, String value) {
+        String harmlessSuffix = RouteAuthorization.nameGatewayVariable("", template.harmlessValue);
+        return reference.endsWith(harmlessSuffix)
+                && actual.matches("\\$[A-Z0-9_]+")
+                && actual.equals(reference.replace(harmlessSuffix, RouteAuthorization.nameGatewayVariable("", value)));
     }
 }

@@ -72,8 +72,9 @@ class HostileInputTest {
             TopologyFields.scalars(base.topology().tree()).forEach(p -> filled.add(TopologyFields.field(p)));
         }
 
-        // a leaf cluster has no sites
+        // a leaf cluster has no sites, and is one cluster
         filled.add("/leaf_clusters/[]/accounts/[]/mappings/[]/site");
+        filled.add("/leaf_clusters/[]/servers/[]/cluster");
         assertThat(filled).containsAll(TopologyFields.of(schema()));
     }
 
