@@ -1,5 +1,6 @@
 package io.stretchc.real;
 
+import java.util.stream.IntStream;
 import static io.stretchc.real.StreamCluster.assertSucceeds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -62,6 +63,62 @@ final class BlockedMoveIT {
     @ValueSource(strings = {"2.10.27", "2.14.11", "2.15.4"})
     void theMoveEndsOnOtherVersions(String version, @TempDir Path home) throws Exception {
         assertMovesBackAndForth(version, home);
+    }
+
+    /** The third cluster has the meta leader without a replica that the repair needs. */
+    @Test
+    void aMoveToAnotherClusterEnds(@TempDir Path home) throws Exception {
+        String version = "2.12.15";
+        ScheduledExecutorService applications = Executors.newSingleThreadScheduledExecutor();
+        try (var cluster = StreamCluster.startImported(version, superCluster(version, "east"), home)) {
+            placeInCluster(cluster, version, "east");
+            consumePartly(cluster, "ORDERS");
+            var created = new AtomicInteger();
+            var unused = applications.scheduleAtFixedRate(
+                    () -> createConsumer(cluster.connection(), "ORDERS", created.incrementAndGet()),
+                    0,
+                    200,
+                    TimeUnit.MILLISECONDS);
+
+            for (String target : List.of("west", "east")) {
+                placeInCluster(cluster, version, target);
+
+                JsonNode info = cluster.request("STREAM.INFO.ORDERS", "");
+                assertThat(peers(info)).hasSize(3).allMatch(peer -> peer.startsWith(target));
+                assertThat(info.at("/state/messages").asInt()).isEqualTo(MESSAGES);
+                assertConsumersAreUnchanged(cluster, version, "ORDERS");
+            }
+        } finally {
+            applications.shutdownNow();
+        }
+    }
+
+    private static void placeInCluster(StreamCluster cluster, String version, String target) throws IOException {
+        Path file = Files.writeString(Path.of(cluster.newFile()), superCluster(version, target));
+        assertSucceeds(cluster.apply(cluster.plan(file.toString())));
+    }
+
+    private static String superCluster(String version, String placement) {
+        String sites = String.join(", ", region("east", 1, 2, 3), region("west", 4, 5, 6), region("south", 7));
+        return """
+                format: 1
+                cluster: { name: EDITS, server_version: "%s" }
+                defaults: { listen: 127.0.0.1, host: 127.0.0.1 }
+                sites: [%s]
+                placements: [{ name: east, cluster: east }, { name: west, cluster: west }]
+                accounts:
+                  - { name: SYS, system: true, users: [{ user: sys, password: { env: SYS_PASSWORD } }] }
+                  - { name: APP, users: [{ user: app, password: { env: APP_PASSWORD } }] }
+                streams: [{ name: ORDERS, account: APP, subjects: [ORDERS], replicas: 3, placement: %s }]
+                """.formatted(version, sites, placement);
+    }
+
+    private static String region(String name, int... numbers) {
+        String servers = IntStream.of(numbers)
+                .mapToObj(number -> "{ name: %s%d, ports: { client: %d, cluster: %d, gateway: %d } }"
+                        .formatted(name, number, 20_710 + number, 20_720 + number, 20_730 + number))
+                .collect(Collectors.joining(", "));
+        return "{ name: %s, cluster: %s, servers: [%s] }".formatted(name, name, servers);
     }
 
     /** The applications pause at the first cancellation, because at this rate hardly any move would end. */

@@ -30,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Some streams with one replica have only the first way. A durable consumer that blocks them is recreated.
  *
+ * <p>In a move to another cluster, the second way only reassigns the consumers, as often as new ones block the move.
+ *
  * <p>The second way also ends a {@link StalledHandover}.
  */
 final class BlockedMoveRule implements RepairRule {
@@ -153,6 +155,12 @@ final class BlockedMoveRule implements RepairRule {
         }
         List<ConsumerState> ephemeral =
                 blocking.stream().filter(consumer -> !consumer.durable()).toList();
+        if (move.formerCluster().isPresent() && ephemeral.size() < blocking.size()) {
+            Optional<Call> reassignment = removals.reassignConsumers(move, protectConsumers(move));
+            if (reassignment.isPresent()) {
+                return reassignment;
+            }
+        }
         boolean deletionsSuffice = ephemeral.size() == blocking.size()
                 && !hasUnreachableConsumers
                 && !waited.exceeds(GRACE_PERIOD.plus(DELETION_PERIOD));
@@ -162,7 +170,10 @@ final class BlockedMoveRule implements RepairRule {
         if (!ephemeral.isEmpty()) {
             return Optional.of(session.consumerRepairs.deleteEphemeral(stream, ephemeral));
         }
-        return blocking.isEmpty() || !waited.exceeds(RECREATION_DELAY)
+        // A recreated consumer with several replicas would have one in the former cluster again.
+        boolean wouldBlockAgain =
+                move.formerCluster().isPresent() && move.state().config().replicas() > 1;
+        return blocking.isEmpty() || wouldBlockAgain || !waited.exceeds(RECREATION_DELAY)
                 ? Optional.empty()
                 : Optional.of(session.consumerRepairs.recreateDurable(
                         stream, blocking, "it was created during a move, on the server that the stream leaves"));

@@ -46,8 +46,11 @@ record MovingStream(StreamState state, List<Member> leaving, List<Member> stayin
     }
 
     private static boolean matchesPlacement(ServerState server, StreamState state, ClusterSnapshot snapshot) {
-        return snapshot.isInClusterOf(state, server)
-                && Tag.matches(server.tags(), state.config().placementTags())
+        return snapshot.isInClusterOf(state, server) && matchesTags(server, state);
+    }
+
+    private static boolean matchesTags(ServerState server, StreamState state) {
+        return Tag.matches(server.tags(), state.config().placementTags())
                 && !server.tags().contains(Tag.NO_STREAMS);
     }
 
@@ -106,10 +109,29 @@ record MovingStream(StreamState state, List<Member> leaving, List<Member> stayin
 
     /** Returns whether a server outside the stream matches its placement. */
     boolean hasSpareServer() {
+        return serversWithoutReplica().stream().anyMatch(server -> matchesPlacement(server, state, snapshot));
+    }
+
+    List<ServerState> serversWithoutReplica() {
         return snapshot.ownClusterServers().stream()
-                .anyMatch(server -> server.jetstream() != ServerState.JetStream.DISABLED
-                        && !state.hasMember(server.name())
-                        && matchesPlacement(server, state, snapshot));
+                .filter(server -> server.jetstream() != ServerState.JetStream.DISABLED)
+                .filter(server -> !state.hasMember(server.name()))
+                .toList();
+    }
+
+    /** Returns the cluster that the stream leaves; empty if it moves within one. */
+    Optional<String> formerCluster() {
+        return leaving.stream()
+                .flatMap(peer -> findServer(peer, snapshot).stream())
+                .filter(server -> !snapshot.isInClusterOf(state, server))
+                .map(ServerState::cluster)
+                .findFirst();
+    }
+
+    /** Until a move ends, nats-server looks for the replacement of a peer in the former cluster. */
+    boolean hasSpareServerIn(String cluster) {
+        return serversWithoutReplica().stream()
+                .anyMatch(server -> server.cluster().equals(cluster) && matchesTags(server, state));
     }
 
     private boolean isLeader(Member peer) {

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.run;
 
+import io.stretchc.cluster.snapshot.ServerState;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.stretchc.cluster.observe.ErrorCode;
 import io.stretchc.cluster.snapshot.ConsumerState;
@@ -28,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  *       the move. With three replicas or more, it is scaled to its leader and one old peer, and up again; the old peer is
  *       then replaced like any other. With fewer, it is scaled up to all its peers, and down again without the old ones.
  * </ul>
+ *
+ * <p>A move to another cluster must be ended by nats-server, or the stream would get its later peers from the former
+ * cluster. There, a removal only serves to {@linkplain #reassignConsumers move the consumers}.
  *
  * <p>Cancelling the move would drop the extra peers sooner, but can also drop a leader that has just taken over. That
  * paused writes for more than 30 s (2.12.15).
@@ -65,6 +69,9 @@ final class PeerRemovals {
 
     /** The last peer of a stream must not be left with the Raft group of a move, so a single replica needs scaling. */
     boolean canEnd(MovingStream move) {
+        if (move.formerCluster().isPresent()) {
+            return false;
+        }
         if (awaitedReplicas() == 1) {
             return survivesSecondReplica(move.state());
         }
@@ -199,17 +206,47 @@ final class PeerRemovals {
                 : Optional.of(session.consumerRepairs.scaleTemporarily(stream, smaller, peers));
     }
 
+    /**
+     * Returns the next call that takes the consumers off the peers in the former cluster, and leaves the stream its
+     * peers. That needs a meta leader without a replica, and no server that could replace a peer. Empty without them,
+     * and while consumers catch up.
+     */
+    Optional<Call> reassignConsumers(MovingStream move, List<ConsumerState> consumers) {
+        List<ServerName> outsiders =
+                move.serversWithoutReplica().stream().map(ServerState::name).toList();
+        if (outsiders.isEmpty()
+                || isSettling()
+                || move.formerCluster().filter(move::hasSpareServerIn).isPresent()
+                || move.state().config().replicas() == 1
+                || consumers.stream().anyMatch(move::isReplicating)) {
+            return Optional.empty();
+        }
+        if (!outsiders.contains(move.snapshot().meta().live().leader())) {
+            return Optional.of(
+                    session.actionCalls(move.snapshot()).leaderCalls().transferMetaLeader(outsiders));
+        }
+        return replicateSingleConsumers(move, consumers).or(() -> Optional.of(remove(move.leaving())));
+    }
+
     /** An empty peer can become the leader of a consumer that had one replica, so such consumers get more first. */
-    private Call prepareOrRemove(MovingStream move, List<ConsumerState> consumers, ActionCalls calls) {
+    private Optional<Call> replicateSingleConsumers(MovingStream move, List<ConsumerState> consumers) {
         List<ConsumerState> single = consumers.stream()
                 .filter(consumer -> consumer.durable()
                         && consumer.replicas() == 1
                         && consumer.members().size() == 1)
                 .toList();
-        int replicas = move.state().config().replicas();
-        if (!single.isEmpty()) {
-            return session.consumerRepairs.scaleTemporarily(stream, single, replicas);
+        return single.isEmpty()
+                ? Optional.empty()
+                : Optional.of(session.consumerRepairs.scaleTemporarily(
+                        stream, single, move.state().config().replicas()));
+    }
+
+    private Call prepareOrRemove(MovingStream move, List<ConsumerState> consumers, ActionCalls calls) {
+        Optional<Call> preparation = replicateSingleConsumers(move, consumers);
+        if (preparation.isPresent()) {
+            return preparation.get();
         }
+        int replicas = move.state().config().replicas();
         ServerName metaLeader = move.snapshot().meta().live().leader();
         if (lacksReplacement
                 && (move.hasExtraPeers() || isScaledUp(move))
