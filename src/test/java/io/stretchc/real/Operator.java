@@ -76,7 +76,15 @@ abstract class Operator {
     /** Runs a command that already says on which machine it runs. */
     CommandRun runWrapped(List<String> command) {
         ProcessResult result = new ProcessRunner(environment).run(command, home, TIMEOUT);
-        var run = new CommandRun(result.exitCode(), result.out(), result.err());
+        return record(command, new CommandRun(result.exitCode(), result.out(), result.err()));
+    }
+
+    /** Runs a command in this JVM, which saves its start. The files in its arguments need absolute paths. */
+    CommandRun runInProcess(List<String> arguments) {
+        return record(arguments, CommandRun.run(environment, arguments.toArray(String[]::new)));
+    }
+
+    private CommandRun record(List<String> command, CommandRun run) {
         appendToTranscript(command, run);
         assertThat(run.toString()).doesNotContain("admin-Secret", "app-Secret", "link-Secret", "PRIVATE KEY");
         return run;
