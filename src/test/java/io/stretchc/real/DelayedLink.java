@@ -15,6 +15,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /** A loopback proxy that delays the bytes of both directions and keeps their order. */
 final class DelayedLink implements AutoCloseable {
@@ -22,6 +23,7 @@ final class DelayedLink implements AutoCloseable {
     private final InetSocketAddress target;
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private final Duration oneWay;
+    private final Predicate<Socket> isReachableFrom;
     private final ScheduledExecutorService delivery = Threads.scheduledPool("delayed link", 1);
 
     DelayedLink(int port, int target, Duration oneWay) throws IOException {
@@ -29,6 +31,13 @@ final class DelayedLink implements AutoCloseable {
     }
 
     DelayedLink(int port, InetSocketAddress target, Duration oneWay) throws IOException {
+        this(port, target, oneWay, client -> true);
+    }
+
+    /** Creates a proxy that closes the new connections of some clients. */
+    DelayedLink(int port, InetSocketAddress target, Duration oneWay, Predicate<Socket> isReachableFrom)
+            throws IOException {
+        this.isReachableFrom = isReachableFrom;
         this.listener = new ServerSocket(port, 50, InetAddress.getLoopbackAddress());
         this.target = target;
         this.oneWay = oneWay;
@@ -46,6 +55,10 @@ final class DelayedLink implements AutoCloseable {
     }
 
     private void connect(Socket client) throws IOException {
+        if (!isReachableFrom.test(client)) {
+            client.close();
+            return;
+        }
         try {
             var server = new Socket(target.getAddress(), target.getPort());
             sockets.add(client);
