@@ -218,18 +218,24 @@ record HostPlanning(Console console, PlanVerifier verifier, ClusterPlanning clus
         }
     }
 
-    /** After a temporary failover, the cluster needs no step to lose a cluster, but the hosts need the record. */
+    /**
+     * A cluster that still runs behind a partition is stopped before a plan attests its loss. After a temporary
+     * failover, no plan attests it, but the hosts need the record.
+     */
     private Optional<Result> fenceUnrecordedCluster(Answers answers, PlanResult result) {
-        var lostClusters = new LostClusterHosts(hosts.topology(), hosts.inventory());
-        if (answers.lost().isEmpty()
-                || (result instanceof PlanResult.Planned planned && HostSteps.isAttested(planned.plan()))) {
+        Optional<Plan> attested = result instanceof PlanResult.Planned planned && HostSteps.isAttested(planned.plan())
+                ? Optional.of(planned.plan())
+                : Optional.empty();
+        Scenario scenario = attested.map(Plan::scenario).orElse(null);
+        SiteName scope = FailureScope.encode(
+                scenario instanceof Scenario.Converge change ? change.lostServers() : answers.lost());
+        if (!lostClusters().isLossUnrecorded(scope)) {
             return Optional.empty();
         }
-        SiteName scope = FailureScope.encode(answers.lost());
-        return lostClusters.isLossUnrecorded(scope)
-                ? fencePartitioned(answers)
-                        .or(() -> fence(lostClusters.findServersIfWholeCluster(scope), Cause.FAILOVER))
-                : Optional.empty();
+        Optional<Result> stop = fence(hosts.diagnose().findRunningServers(scope), Cause.PARTITIONED);
+        return stop.isPresent() || attested.isPresent()
+                ? stop
+                : fence(lostClusters().findServersIfWholeCluster(scope), Cause.FAILOVER);
     }
 
     private Optional<Result> fencePartitioned(Answers answers) {
@@ -254,7 +260,7 @@ record HostPlanning(Console console, PlanVerifier verifier, ClusterPlanning clus
         PlanInput input = planning.input();
         if (planning.result() instanceof PlanResult.Planned planned) {
             Optional<Refusal> missingStores =
-                    new LostClusterHosts(hosts.topology(), hosts.inventory()).findMissingStores(planned.plan());
+                    lostClusters().findMissingStores(planned.plan());
             if (missingStores.isPresent()) {
                 return new Result(input, new PlanResult.Refused(List.of(missingStores.get())));
             }
@@ -286,6 +292,10 @@ record HostPlanning(Console console, PlanVerifier verifier, ClusterPlanning clus
                         || input.snapshot().server(server).isEmpty())
                 .toList();
         hosts.warnOfUnreachableHosts("only what their servers report was compared", down);
+    }
+
+    private LostClusterHosts lostClusters() {
+        return new LostClusterHosts(hosts.topology(), hosts.inventory());
     }
 
     private HostSteps hostSteps(PlanInput input) {
