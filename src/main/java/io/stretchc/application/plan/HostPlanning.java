@@ -259,8 +259,7 @@ record HostPlanning(Console console, PlanVerifier verifier, ClusterPlanning clus
     private Result withHostSteps(Result planning) {
         PlanInput input = planning.input();
         if (planning.result() instanceof PlanResult.Planned planned) {
-            Optional<Refusal> missingStores =
-                    lostClusters().findMissingStores(planned.plan());
+            Optional<Refusal> missingStores = lostClusters().findMissingStores(planned.plan());
             if (missingStores.isPresent()) {
                 return new Result(input, new PlanResult.Refused(List.of(missingStores.get())));
             }
