@@ -1,5 +1,6 @@
 package io.stretchc.recovery.simulate;
 
+import io.stretchc.recovery.steps.StreamParked;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
@@ -74,9 +75,10 @@ class SnapshotProjectionTest {
                 .<Class<?>>extracting(Condition::getClass)
                 .containsAll(Stream.of(ServerCondition.class, MetaCondition.class, StreamCondition.class)
                         .flatMap(c -> Arrays.stream(c.getPermittedSubclasses()))
-                        // A world has no consumers.
+                        // A world has no consumers, and no subjects of offline streams.
                         .filter(kind ->
                                 kind != StreamCondition.ConsumerLeadersAmong.class && kind != ConsumerCondition.class)
+                        .filter(kind -> kind != StreamParked.class)
                         .toList());
     }
 
