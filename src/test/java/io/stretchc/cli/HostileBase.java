@@ -1,6 +1,5 @@
 package io.stretchc.cli;
 
-import io.stretchc.compiler.resolve.RouteAuthorization;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -13,6 +12,7 @@ import io.stretchc.cli.ConfTokens.Kind;
 import io.stretchc.cli.ConfTokens.Token;
 import io.stretchc.compiler.check.CheckedTopology;
 import io.stretchc.compiler.compile.ConfigCompiler;
+import io.stretchc.compiler.resolve.RouteAuthorization;
 import io.stretchc.language.schema.TopologySchema;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.render.Screen;
@@ -53,7 +53,13 @@ final class HostileBase {
     static List<HostileBase> all() throws IOException {
         var bases = new ArrayList<HostileBase>();
         for (String name : List.of(
-                "accounts.yaml", "mirrored.yaml", "operator.yaml", "resolver.yaml", "routes.yaml", "sites.yaml", "super-cluster.yaml")) {
+                "accounts.yaml",
+                "mirrored.yaml",
+                "operator.yaml",
+                "resolver.yaml",
+                "routes.yaml",
+                "sites.yaml",
+                "super-cluster.yaml")) {
             HostileTopology topology = HostileTopology.read(DIRECTORY.resolve(name));
             assertThat(load(topology.escaped()).checked().failed()).as(name).isFalse();
             bases.add(new HostileBase(name, topology));

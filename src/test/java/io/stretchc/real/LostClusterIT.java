@@ -93,6 +93,8 @@ final class LostClusterIT {
             promoteMirror(() -> declare("2.12.15", sites, PROMOTED, KEPT, SHARED));
             planAndApply();
             assertStreamsAreBack();
+            // The server of the stretched cluster was removed, and so must start empty.
+            Files.move(home.resolve("data/xe"), home.resolve("xe.old"));
             planAndApply();
 
             assertAcknowledged("shared", "SHARED", 3);

@@ -8,7 +8,6 @@ import io.stretchc.importer.ServerConf;
 import io.stretchc.importer.TopologyImporter;
 import io.stretchc.language.topology.GatewaySpec;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.recovery.plan.context.Lists;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -46,7 +45,9 @@ record ClusterFilter(Function<List<ServerConf>, List<String>> wanted) {
         List<String> external = backbone.externalGateways().stream()
                 .map(GatewaySpec.Remote::name)
                 .toList();
-        return new ClusterFilter(servers -> Lists.without(Clusters.findConnected(declared, servers), external));
+        return new ClusterFilter(servers -> Clusters.findConnected(declared, servers).stream()
+                .filter(cluster -> !external.contains(cluster))
+                .toList());
     }
 
     /**

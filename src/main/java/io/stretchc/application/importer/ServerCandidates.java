@@ -10,7 +10,6 @@ import io.stretchc.importer.deployment.ReadContext;
 import io.stretchc.importer.deployment.ShellVariables;
 import io.stretchc.importer.deployment.UnverifiedPart;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.recovery.plan.context.Lists;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -121,7 +120,8 @@ final class ServerCandidates {
         reportShellVariables();
         reportSharedRoutes(chosen);
         if (cluster == null) {
-            reportOmittedServers(Lists.without(all, chosen));
+            reportOmittedServers(
+                    all.stream().filter(server -> !chosen.contains(server)).toList());
         }
         Set<String> chosenFiles = chosen.stream().map(ServerConf::file).collect(Collectors.toSet());
         var unverified = new LinkedHashSet<>(context.unverified());

@@ -11,7 +11,6 @@ import io.stretchc.compiler.resolve.Workload;
 import io.stretchc.language.topology.Access;
 import io.stretchc.platform.text.Messages;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -83,7 +82,7 @@ public final class HelmValues {
     public static Values of(ClusterModel cluster, ConfigCompiler compiler) {
         String accounts = compiler.accounts(cluster).text();
         var releases = new LinkedHashMap<String, Map<Integer, ConfBlock>>();
-        var firstServers = new HashMap<String, ServerModel>();
+        var firstServers = new LinkedHashMap<String, ServerModel>();
         var obstacles = new ArrayList<String>();
         for (ServerModel server : cluster.servers()) {
             Matcher pod = POD_SERVER_NAME.matcher(server.name().text());

@@ -1,10 +1,10 @@
 package io.stretchc.recovery.run;
 
-import io.stretchc.cluster.snapshot.ServerState;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.stretchc.cluster.observe.ErrorCode;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Member;
+import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamConfig;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;

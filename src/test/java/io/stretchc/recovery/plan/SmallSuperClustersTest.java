@@ -1,13 +1,13 @@
 package io.stretchc.recovery.plan;
 
-import io.stretchc.cluster.snapshot.ConsumerState;
-import io.stretchc.compiler.compile.StreamSettingChange;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConnectedStream;
+import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.StreamConfig;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;

@@ -1,6 +1,5 @@
 package io.stretchc.recovery.simulate;
 
-import io.stretchc.recovery.steps.StreamParked;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
@@ -22,6 +21,7 @@ import io.stretchc.recovery.steps.StartServer;
 import io.stretchc.recovery.steps.StreamAbsent;
 import io.stretchc.recovery.steps.StreamCondition;
 import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.recovery.steps.StreamParked;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

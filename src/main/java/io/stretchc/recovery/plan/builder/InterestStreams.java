@@ -1,10 +1,5 @@
 package io.stretchc.recovery.plan.builder;
 
-import java.util.Optional;
-import io.stretchc.recovery.plan.warning.PlacementWarning;
-import io.stretchc.recovery.plan.warning.PlanWarning;
-import io.stretchc.release.ServerFact;
-import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.cluster.snapshot.IncompleteReplicas;
 import io.stretchc.recovery.plan.ApprovalLimits.Allowance;
 import io.stretchc.recovery.plan.ConsumerLoss;
@@ -12,7 +7,12 @@ import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
+import io.stretchc.recovery.plan.warning.PlacementWarning;
+import io.stretchc.recovery.plan.warning.PlanWarning;
+import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.release.ServerFact;
 import java.util.List;
+import java.util.Optional;
 
 /** Reports the consumers of interest streams that get new replicas, which can be {@link IncompleteReplicas}. */
 record InterestStreams(PlanningContext context, Scenario scenario, ProjectedState projected) {
