@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Some streams with one replica have only the first way. A durable consumer that blocks them is recreated.
  *
- * <p>In a move to another cluster, the second way only reassigns the consumers, as often as new ones block the move.
+ * <p>In a move to another cluster, {@link BlockingDurables} takes the place of the second way.
  *
  * <p>The second way also ends a {@link StalledHandover}.
  */
@@ -155,10 +155,11 @@ final class BlockedMoveRule implements RepairRule {
         }
         List<ConsumerState> ephemeral =
                 blocking.stream().filter(consumer -> !consumer.durable()).toList();
-        if (move.formerCluster().isPresent() && ephemeral.size() < blocking.size()) {
-            Optional<Call> reassignment = removals.reassignConsumers(move, protectConsumers(move));
-            if (reassignment.isPresent()) {
-                return reassignment;
+        if (move.formerCluster().isPresent()) {
+            Optional<Call> call =
+                    new BlockingDurables(session, stream, removals).findNextCall(move, protectConsumers(move));
+            if (call.isPresent()) {
+                return call;
             }
         }
         boolean deletionsSuffice = ephemeral.size() == blocking.size()

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.run;
 
+import io.stretchc.cluster.snapshot.ConsumerState;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
@@ -59,10 +60,17 @@ record LeaderCalls(
      * Makes the consumer leaders step down that are not on a preferred server. Empty while all of them are electing.
      */
     Optional<Call> transferConsumerLeaders(StreamId stream, List<ServerName> preferred) {
-        var requests = new TreeMap<String, String>();
-        stream.in(snapshot).stream()
+        List<ConsumerState> ledElsewhere = stream.in(snapshot).stream()
                 .flatMap(state ->
                         new StreamCondition.ConsumerLeadersAmong(stream, preferred).findLedElsewhere(state).stream())
+                .toList();
+        return transferConsumerLeaders(stream, ledElsewhere, preferred);
+    }
+
+    /** Makes the leaders of these consumers step down. Empty if none has a leader. */
+    Optional<Call> transferConsumerLeaders(StreamId stream, List<ConsumerState> consumers, List<ServerName> preferred) {
+        var requests = new TreeMap<String, String>();
+        consumers.stream()
                 .filter(consumer -> consumer.live() != null)
                 .forEach(consumer -> requests.put(
                         CONSUMER_STEP_DOWN_PREFIX + stream.name() + "." + consumer.name(),
