@@ -287,7 +287,7 @@ final class SuperClusterSequence implements AutoCloseable {
         environment.startEastBehindPartition();
         awaitWrites("orders", EAST, "ORDERS");
         awaitWrites("audit", EAST, "AUDIT");
-        CommandRun status = operator.run("status", Operator.TOPOLOGY, "--format", "json");
+        CommandRun status = operator.run("status", Operator.TOPOLOGY, "--exit-code", "--format", "json");
         findings.assertThat(status.code()).as("the exit code of status").isNotZero();
         findings.assertThat(Reports.elements(status.json().at("/split_brain/streams"))
                         .map(JsonNode::asText))
