@@ -1,5 +1,7 @@
 package io.stretchc.recovery.plan.builder;
 
+import io.stretchc.platform.text.Messages;
+import io.stretchc.release.ServerFact;
 import io.stretchc.cluster.snapshot.ConnectedStream;
 import io.stretchc.cluster.status.OfflineClusters;
 import io.stretchc.language.topology.ServerName;
@@ -67,13 +69,24 @@ record OfflineStreams(PlanningContext context, Scenario scenario, List<Step> ste
         String resumption = "is offline until " + offline.describe()
                 + " returns, and then resumes with the messages in its stores. It keeps its name and subjects.";
         if (isDeclaredThere || actions().noneMatch(action -> action.removedMetaPeer() != null)) {
-            return LossEntry.ofOfflineStream(stream, LossEntry.Offline.RESUMES, 0, "The stream " + resumption);
+            String reason = "The stream " + resumption + describeReplacement(stream);
+            return LossEntry.ofOfflineStream(stream, LossEntry.Offline.RESUMES, 0, reason);
         }
         return LossEntry.withUnknownLocation(
                 stream,
                 offline.peers().stream().map(ServerName::text).toList(),
                 "If only the removed servers had the stream, its messages are lost, and it can come back EMPTY. Otherwise it "
                         + resumption);
+    }
+
+    private String describeReplacement(StreamId origin) {
+        return context.streams(stream -> stream.mirrors(origin))
+                .filter(mirror -> ServerFact.MIRRORS_PROMOTED.isTrueFor(context.version()))
+                .findFirst()
+                .map(mirror -> " " + Messages.format("""
+                        To accept writes again before that, remove it from the topology, declare its subjects instead
+                        of `mirror` for `%s`, and create this plan again.""", mirror.name()))
+                .orElse("");
     }
 
     List<PlanWarning> findWarnings() {

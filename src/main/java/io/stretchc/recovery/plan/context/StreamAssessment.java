@@ -283,4 +283,11 @@ public record StreamAssessment(
     public int hashCode() {
         return id.hashCode();
     }
+
+    /** Returns whether this is a mirror of that stream of its own account and domain. */
+    public boolean mirrors(StreamId origin) {
+        return account().equals(origin.account())
+                && state().config().mirror().equals(Optional.of(origin.name()))
+                && !state().config().parsed().isExternalOrigin(origin.name());
+    }
 }

@@ -41,7 +41,7 @@ final class OriginReplacements {
         for (ConnectedStream origin : context.snapshot().connectedStreams()) {
             var id = new StreamId(origin.account(), origin.name());
             if (offline.contains(id)) {
-                context.streams(mirror -> mirrors(mirror, id))
+                context.streams(mirror -> mirror.mirrors(id))
                         .filter(mirror -> findSuccessors(mirror)
                                 .anyMatch(successor -> isChanged.test(StreamId.of(successor))
                                         && !Collections.disjoint(
@@ -50,12 +50,6 @@ final class OriginReplacements {
                         .ifPresent(mirror -> replacements.add(new Replacement(id, mirror)));
             }
         }
-    }
-
-    private static boolean mirrors(StreamAssessment stream, StreamId origin) {
-        return stream.account().equals(origin.account())
-                && stream.state().config().mirror().equals(Optional.of(origin.name()))
-                && !stream.state().config().parsed().isExternalOrigin(origin.name());
     }
 
     private Stream<StreamSpec> findSuccessors(StreamAssessment mirror) {
