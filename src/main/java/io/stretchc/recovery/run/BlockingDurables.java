@@ -1,9 +1,9 @@
 package io.stretchc.recovery.run;
 
 import io.stretchc.cluster.snapshot.ConsumerState;
+import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
 import java.util.Optional;
-import io.stretchc.recovery.steps.StreamId;
 
 /**
  * Takes durable consumers off the cluster that their stream leaves. A consumer that is scaled to one replica keeps its

@@ -1,9 +1,9 @@
 package io.stretchc.recovery.run;
 
-import io.stretchc.cluster.snapshot.ConsumerState;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;

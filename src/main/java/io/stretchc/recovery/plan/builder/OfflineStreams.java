@@ -1,10 +1,9 @@
 package io.stretchc.recovery.plan.builder;
 
-import io.stretchc.platform.text.Messages;
-import io.stretchc.release.ServerFact;
 import io.stretchc.cluster.snapshot.ConnectedStream;
 import io.stretchc.cluster.status.OfflineClusters;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Scenario;
@@ -18,6 +17,7 @@ import io.stretchc.recovery.steps.Peer;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.Trait;
+import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
