@@ -86,6 +86,10 @@ final class SmallSuperClustersTest {
             assertThat(reasonsOf(result)).containsExactly(Refusal.Reason.TECHNIQUE);
             return;
         }
+        if (wouldSplitAfterRescue(shape, lost)) {
+            assertThat(reasonsOf(result)).containsExactly(Refusal.Reason.TECHNIQUE);
+            return;
+        }
         Plan failover = LostSite.planned(result);
         assertThat(actionsOf(failover))
                 .noneMatch(action -> action.is(Trait.CREATES_STREAM) || action.is(Trait.DELETES_STREAM))
@@ -110,6 +114,18 @@ final class SmallSuperClustersTest {
                 .noneMatch(action -> action.is(Trait.EMPTIES_STORE))
                 .extracting(Action::startedServer)
                 .containsAll(kept);
+    }
+
+    /** Two survivors of five peers need two arbiters, and each could form the lowered quorum with one of them. */
+    private static boolean wouldSplitAfterRescue(SmallSuperCluster shape, ClusterSnapshot lost) {
+        return Technique.bestOn(ServerVersion.parse(shape.version()).orElseThrow()) == Technique.RESCUE
+                && shape.clusterServers("a").size() == 3
+                && lost.servers().size() == 2;
+    }
+
+    @Test
+    void aRescueIsRefusedIfItsArbitersCouldSplitTheMetaGroup() {
+        checkLossAndReturn(SmallSuperCluster.of("2.15.4", 3, 2, 0));
     }
 
     private static void checkMoves(SmallSuperCluster shape) {

@@ -115,7 +115,22 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
     private void checkArbitersCanStay() {
         int needed = quorumChoice.countStayingArbiters(context);
         int missing = needed - quorumChoice.findStayingArbiters(context).size();
-        if (missing > 0) {
+        int survivors = context.countVotes(context.votingMembers());
+        // Until it expires, a rescue lets each survivor win an election with as many votes as there are survivors.
+        if (quorumChoice.uses(Technique.RESCUE) && survivors > 1 && needed >= survivors) {
+            findings.refuse(
+                    Reason.TECHNIQUE,
+                    """
+                    The meta quorum cannot be restored safely without %s. The %s surviving peers need a rescue and %s
+                    arbiters, and two groups of them could then each elect a leader. The streams of the other clusters
+                    keep working.
+                    Start %s with [its store|their stores], on other machines if necessary. To prevent this, add a
+                    third cluster, or give the clusters equal sizes.""",
+                    context.offlineClusters().describe(),
+                    survivors,
+                    needed,
+                    context.keptMembers());
+        } else if (missing > 0) {
             findings.refuse(
                     Reason.STANDBYS_MISSING, """
                     The meta group would not keep its quorum. The servers of %s stay peers, so that they can
