@@ -144,7 +144,7 @@ record SiteInspection(KubernetesSite site, KubernetesSite.Objects objects, Map<S
                 && entries.stream().allMatch(entry -> entry.status() == ServersSecret.Status.FENCED);
     }
 
-    /** The same holds for a whole cluster of a super-cluster. */
+    /** A cluster of a super-cluster that was lost as a whole returns with its stores. */
     private boolean isLostWithItsCluster(ServerLocation server, Map<String, Long> losses) {
         ClusterModel cluster = site.bootChecks().cluster();
         long epoch = losses.getOrDefault(server.instance(), 0L);
