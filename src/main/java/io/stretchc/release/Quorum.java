@@ -39,4 +39,12 @@ public final class Quorum {
     public static int countMissingMembers(int up, int size) {
         return Math.max(0, size - 2 * up + 1);
     }
+
+    /**
+     * Returns whether two leaders could be elected if these members join during a rescue. Until it expires, each of
+     * several survivors wins an election with as many votes as there are survivors.
+     */
+    public static boolean canSplitDuringRescue(int survivors, int joining) {
+        return survivors > 1 && joining >= survivors;
+    }
 }

@@ -34,26 +34,37 @@ final class ClusterLossRules {
                 .distinct()
                 .toList();
         Technique technique = Objects.requireNonNullElse(declared, Technique.bestOn(coverage.version()));
-        String failover = technique == Technique.STAND_INS
-                ? Messages.format(
-                        "There is no failover %s: only stand-ins would work, and they would bring its streams back empty.",
-                        declared == null ? "on nats-server " + coverage.version() : "with `recovery: stand_ins`")
-                : "";
+        String obstacle = describeObstacle(coverage, technique, declared);
+        String moreVoters = describeMoreVoters(backbone, coverage.lost().size());
         diagnostics.add(
                 Code.QM109,
                 path,
                 """
                 If site `%s` is lost, and with it %s, the meta group loses quorum (%s/%s peers left, quorum is %s).%s
 
-                %s %s""",
+                %s""",
                 coverage.site(),
                 Messages.quoteAfterNoun("cluster", clusters),
                 coverage.survivors(),
                 coverage.members(),
                 Quorum.of(coverage.members()),
-                failover.isEmpty() ? "" : " " + failover,
-                describeMoreVoters(backbone, coverage.lost().size()),
-                describeFailover(coverage, technique));
+                obstacle.isEmpty() ? "" : " " + obstacle,
+                coverage.needsUnsafeRescue(technique)
+                        ? moreVoters
+                        : moreVoters + " " + describeFailover(coverage, technique));
+    }
+
+    /** Says why no standby makes a failover possible; empty if some do. */
+    private static String describeObstacle(
+            StandbyCoverage coverage, Technique technique, @Nullable Technique declared) {
+        if (technique == Technique.STAND_INS) {
+            return Messages.format(
+                    "There is no failover %s: only stand-ins would work, and they would bring its streams back empty.",
+                    declared == null ? "on nats-server " + coverage.version() : "with `recovery: stand_ins`");
+        }
+        return coverage.needsUnsafeRescue(technique)
+                ? "There is no failover: a rescue would need so many arbiters that two leaders could be elected."
+                : "";
     }
 
     private static String describeFailover(StandbyCoverage coverage, Technique technique) {

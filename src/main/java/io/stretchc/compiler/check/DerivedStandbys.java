@@ -84,7 +84,9 @@ public final class DerivedStandbys {
         Technique technique = Technique.bestOn(coverage.version());
         return switch (technique) {
             case ARBITER, NEW_SERVERS, RESCUE ->
-                factory.newArbiters(coverage.serversNeeded(technique) - coverage.arbiters());
+                coverage.needsUnsafeRescue(technique)
+                        ? List.of()
+                        : factory.newArbiters(coverage.serversNeeded(technique) - coverage.arbiters());
             case STAND_INS -> {
                 List<ServerName> uncovered = coverage.lost().stream()
                         .filter(name -> !coverage.standIns().contains(name))

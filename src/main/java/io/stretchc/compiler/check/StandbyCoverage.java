@@ -79,6 +79,11 @@ public record StandbyCoverage(
         return technique.serversNeeded(version, members, survivors());
     }
 
+    /** Returns whether the loss needs a rescue with so many arbiters that the planner refuses it. */
+    public boolean needsUnsafeRescue(Technique technique) {
+        return technique == Technique.RESCUE && Quorum.canSplitDuringRescue(survivors(), serversNeeded(technique));
+    }
+
     boolean isSufficient() {
         return Arrays.stream(Technique.values()).anyMatch(this::isSufficient);
     }
@@ -91,7 +96,7 @@ public record StandbyCoverage(
         return switch (technique) {
             case ARBITER, NEW_SERVERS -> arbiters >= needed;
             case STAND_INS -> keptPeers.isEmpty() && standIns.size() >= needed;
-            case RESCUE -> survivors() > 0 && arbiters >= needed;
+            case RESCUE -> survivors() > 0 && arbiters >= needed && !needsUnsafeRescue(technique);
         };
     }
 

@@ -116,16 +116,15 @@ public final class RecoverPlanner extends QuorumRecoveryPlanner {
         int needed = quorumChoice.countStayingArbiters(context);
         int missing = needed - quorumChoice.findStayingArbiters(context).size();
         int survivors = context.countVotes(context.votingMembers());
-        // Until it expires, a rescue lets each survivor win an election with as many votes as there are survivors.
-        if (quorumChoice.uses(Technique.RESCUE) && survivors > 1 && needed >= survivors) {
+        if (quorumChoice.uses(Technique.RESCUE) && Quorum.canSplitDuringRescue(survivors, needed)) {
             findings.refuse(
                     Reason.TECHNIQUE,
                     """
                     The meta quorum cannot be restored safely without %s. The %s surviving peers need a rescue and %s
                     arbiters, and two groups of them could then each elect a leader. The streams of the other clusters
                     keep working.
-                    Start %s with [its store|their stores], on other machines if necessary. To prevent this, add a
-                    third cluster, or give the clusters equal sizes.""",
+                    Start %s with [its store|their stores], on other machines if necessary. To prevent this, add
+                    servers to the other clusters until they are the majority.""",
                     context.offlineClusters().describe(),
                     survivors,
                     needed,
