@@ -2,6 +2,7 @@ package io.stretchc.real;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.application.session.ExitCode;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import java.io.IOException;
@@ -93,6 +94,40 @@ final class ProcessSuperClusterIT {
         change(operator, WEST, WEST + SOUTH);
         assertThat(clustersOfVoters(operator)).containsExactly("EAST", "EAST", "EAST", "SOUTH", "WEST", "WEST");
 
+        useCommands(operator);
+        change(operator, WEST, "");
+        assertThat(clustersOfVoters(operator)).containsExactly("EAST", "EAST", "EAST", "SOUTH");
+        assertThat(TestProcesses.findUnder(home)).hasSize(4);
+        assertThat(operator.file("e1.log")).content().contains("Server is ready");
+        operator.assertNoChanges();
+    }
+
+    @Test
+    void commandsDeployOnlyAClusterThatIsDeclaredNew() throws IOException {
+        var operator = new LocalOperator(home.resolve("operator"));
+        Files.writeString(operator.file(Operator.TOPOLOGY), TOPOLOGY);
+        assertThat(operator.tryPlan("--first-deployment").code())
+                .as("with the process driver")
+                .isEqualTo(ExitCode.USAGE.number());
+        useCommands(operator);
+        compile(operator);
+        assertThat(operator.tryPlan().code()).isEqualTo(ExitCode.UNREACHABLE.number());
+
+        operator.plan("--first-deployment");
+        Files.copy(operator.file(Operator.PLAN), operator.file("copy.yaml"));
+        operator.apply();
+
+        assertThat(clustersOfVoters(operator)).containsExactly("EAST", "EAST", "EAST", "WEST", "WEST");
+        assertThat(operator.observe().stream("APP", "ORDERS")).isPresent();
+        operator.assertNoChanges();
+        CommandRun secondPlan = operator.tryPlan("--first-deployment");
+        assertThat(secondPlan.code()).as("%s", secondPlan).isEqualTo(ExitCode.REFUSED.number());
+        CommandRun secondApply = operator.run("apply", "copy.yaml", "--yes");
+        assertThat(secondApply.code()).as("%s", secondApply).isEqualTo(ExitCode.REFUSED.number());
+        assertThat(secondApply.err()).contains("has a meta leader");
+    }
+
+    private static void useCommands(Operator operator) throws IOException {
         Path script = Files.writeString(operator.file("server"), SCRIPT.formatted(Binaries.of(VERSION)));
         assertThat(script.toFile().setExecutable(true)).isTrue();
         operator.edit("{ kind: process }", """
@@ -103,11 +138,6 @@ final class ProcessSuperClusterIT {
                   start: [./server, start, "{server}", "{config}"]
                   stop: [./server, stop, "{server}", "{config}"]\
                 """);
-        change(operator, WEST, "");
-        assertThat(clustersOfVoters(operator)).containsExactly("EAST", "EAST", "EAST", "SOUTH");
-        assertThat(TestProcesses.findUnder(home)).hasSize(4);
-        assertThat(operator.file("e1.log")).content().contains("Server is ready");
-        operator.assertNoChanges();
     }
 
     private static void change(Operator operator, String before, String after) throws IOException {

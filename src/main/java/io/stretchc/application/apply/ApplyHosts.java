@@ -3,6 +3,7 @@ package io.stretchc.application.apply;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LiveHosts;
 import io.stretchc.application.session.LiveTopology;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.driver.HostException;
 import io.stretchc.driver.HostProblem;
 import io.stretchc.driver.Hosts;
@@ -52,10 +53,26 @@ final class ApplyHosts implements AutoCloseable {
         return topology;
     }
 
-    /** Returns whether the servers are processes on this machine. Their driver itself leaves a running one alone. */
-    boolean areLocalProcesses() {
+    /** Returns whether the process or the command driver starts the servers. Neither has hosts to inspect or to lock. */
+    boolean areAbsent() {
+        return usesDriver(Lifecycle.Kind.PROCESS) || usesDriver(Lifecycle.Kind.COMMAND);
+    }
+
+    private boolean usesDriver(Lifecycle.Kind kind) {
         return topology.localCluster().isEmpty()
-                && topology.topology().source().lifecycle().kind() == Lifecycle.Kind.PROCESS;
+                && topology.topology().source().lifecycle().kind() == kind;
+    }
+
+    /** Lifecycle commands start a server on any store, even that of a lost one, so they only deploy what does not run. */
+    void checkClusterIsNew(ClusterSnapshot snapshot) throws ApplyFailure {
+        if (plan.scenario().isFirstDeployment()
+                && usesDriver(Lifecycle.Kind.COMMAND)
+                && snapshot.meta().live().leader() != null) {
+            throw ApplyFailure.refused(Reason.PLAN_NO_LONGER_POSSIBLE, """
+                    the plan deploys a new cluster, but this one has a meta leader
+
+                    No changes were made. Create a new plan, without `--first-deployment`.""");
+        }
     }
 
     /** Takes the lock of a plan that may begin while the cluster is down. */
@@ -80,7 +97,7 @@ final class ApplyHosts implements AutoCloseable {
     /** Refuses to start servers if the hosts have changed in a way that forbids it. */
     void checkStartIsSafe() throws ApplyFailure {
         Optional<Scenario.Start> start = PlanGoal.of(plan).startRequest();
-        if (start.isPresent() && !areLocalProcesses()) {
+        if (start.isPresent() && !areAbsent()) {
             Optional<Refusal> obstacle = requireHosts().diagnose().findObstacle(start.get());
             if (obstacle.isPresent()) {
                 throw ApplyFailure.refused(

@@ -166,13 +166,16 @@ final class ClusterApply implements ApplyTarget {
         LostServerCheck lostServers = probeLostServers();
         if (!plan.needsRunningCluster()
                 && takesLock()
-                && !hosts.areLocalProcesses()
+                && !hosts.areAbsent()
                 && topology.localCluster().isEmpty()) {
             cluster.alsoCheck(hosts.lock());
         }
         hosts.checkStartIsSafe();
         ClusterSnapshot snapshot = lockAndObserve();
         boolean resumesFromJournal = mayHaveChangedCluster();
+        if (!resumesFromJournal) {
+            hosts.checkClusterIsNew(snapshot);
+        }
         Decision decision = checkPlanFitsCluster(snapshot);
         if (decision instanceof Decision.NothingToDo nothing) {
             return Optional.of(nothing.reason());

@@ -1,6 +1,6 @@
 package io.stretchc.application.mirroring;
 
-import io.stretchc.application.plan.LocalDeployment;
+import io.stretchc.application.plan.FirstDeployment;
 import io.stretchc.application.plan.PlanCreator;
 import io.stretchc.application.plan.PlanRequest;
 import io.stretchc.application.session.CommandExitException;
@@ -55,7 +55,7 @@ record LiveSitePlanner(
     public Downtime inspect(SiteName site) {
         return askHosts(site, hosts -> findDowntime(site, hosts.diagnose()))
                 .orElseGet(() ->
-                        LocalDeployment.isPending(load(SiteView.ofServers(site))) ? Downtime.NEW : Downtime.UNKNOWN);
+                        FirstDeployment.isPending(load(SiteView.ofServers(site))) ? Downtime.NEW : Downtime.UNKNOWN);
     }
 
     private Downtime findDowntime(SiteName site, HostDiagnosis diagnosis) {
@@ -101,9 +101,9 @@ record LiveSitePlanner(
     @Override
     public PlanResult plan(SiteView view) throws QueryFault {
         LiveTopology topology = load(view);
-        if (!responding.contains(view.site()) && LocalDeployment.isPending(topology)) {
+        if (!responding.contains(view.site()) && FirstDeployment.isPending(topology)) {
             // The process driver starts servers from compiled files, which cannot deny writes, so it only deploys.
-            return LocalDeployment.plan(inputWithoutCluster(topology.topology()), new PlanVerifier());
+            return FirstDeployment.plan(inputWithoutCluster(topology.topology()), new PlanVerifier());
         }
         Optional<PlanResult> start = view.deniesWrites() ? askHosts(view.site(), this::planStart) : Optional.empty();
         return nameSite(view.site(), start.isPresent() ? start.get() : planGoal(view));

@@ -101,6 +101,11 @@ public final class PlanCreator {
             return false;
         }
 
+        /** Returns whether the operator says that the servers have never run. */
+        default boolean requestsFirstDeployment() {
+            return false;
+        }
+
         /** Returns what the operator has said about unreachable servers, if they leave the scenario to stretchc. */
         default Optional<RecommendationPresenter.Answers> findAnswers() {
             return Optional.empty();
@@ -264,6 +269,9 @@ public final class PlanCreator {
         LiveTopology topology = isLive
                 ? LiveTopology.load(request.file(), console, request.connection())
                 : LiveTopology.load(request.file(), console);
+        if (goal.requestsFirstDeployment()) {
+            FirstDeployment.checkRequest(topology, request);
+        }
         if (goal.needsOnlyStores()) {
             return complete(goal, topology, ClusterPlanning.planFromStores(console, request, verifier, topology, goal));
         }
@@ -287,15 +295,15 @@ public final class PlanCreator {
             return cluster.plan(goal, cluster.observe());
         } catch (QueryFault e) {
             ResolvedTopology declared = cluster.topology().topology();
-            boolean canDeploy = e.reason() == QueryFault.Reason.UNREACHABLE
-                    && goal.findAnswers().equals(Optional.of(RecommendationPresenter.Answers.NONE))
+            boolean isEvidentlyNew = goal.findAnswers().equals(Optional.of(RecommendationPresenter.Answers.NONE))
                     && declared.backbone().version() != null
-                    && !declared.backbone().isMirroredSite();
-            if (!canDeploy || !LocalDeployment.isPending(cluster.topology())) {
+                    && !declared.backbone().isMirroredSite()
+                    && FirstDeployment.isPending(cluster.topology());
+            if (e.reason() != QueryFault.Reason.UNREACHABLE || !(isEvidentlyNew || goal.requestsFirstDeployment())) {
                 throw e;
             }
             PlanInput input = cluster.inputFor(declared, ClusterSnapshot.ofStoppedCluster(declared.backbone()));
-            return new ClusterPlanning.Result(input, LocalDeployment.plan(input, verifier));
+            return new ClusterPlanning.Result(input, FirstDeployment.plan(input, verifier));
         }
     }
 

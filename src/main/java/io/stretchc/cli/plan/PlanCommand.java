@@ -262,7 +262,8 @@ public final class PlanCommand extends AbstractCommand {
                 .count();
         if (goals + overridingGoals > 1) {
             throw new UsageException("Use only one of --lost, --unavailable, --drain, --upgrade-to, --rebuild,"
-                    + " --rejoin, --remove-stale-peers, --rebalance, --prune, and --target, --restart or --reboot.");
+                    + " --rejoin, --remove-stale-peers, --rebalance, --prune, --first-deployment, and --target,"
+                    + " --restart or --reboot.");
         }
     }
 }

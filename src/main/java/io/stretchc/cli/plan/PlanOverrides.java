@@ -1,6 +1,7 @@
 package io.stretchc.cli.plan;
 
 import io.stretchc.application.plan.ConfigChangeGoal;
+import io.stretchc.application.plan.FirstDeployment;
 import io.stretchc.application.plan.PlanCreator;
 import io.stretchc.application.plan.PruneGoal;
 import io.stretchc.application.session.Console;
@@ -55,6 +56,11 @@ final class PlanOverrides {
                     "Delete these store backups and old stores, as `status` names them; or those of a server; or `all`.")
     private List<String> toPrune = List.of();
 
+    @Option(
+            names = "--first-deployment",
+            description = "With the command driver: the servers have never run. Start them, and create the streams.")
+    private boolean isFirstDeployment;
+
     /**
      * Returns the goals that the options request.
      *
@@ -82,6 +88,9 @@ final class PlanOverrides {
         }
         if (!toPrune.isEmpty()) {
             goals.add(new PruneGoal(console, toPrune));
+        }
+        if (isFirstDeployment) {
+            goals.add(FirstDeployment.requestedGoal());
         }
         return goals;
     }

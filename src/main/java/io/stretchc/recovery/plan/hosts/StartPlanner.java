@@ -2,6 +2,7 @@ package io.stretchc.recovery.plan.hosts;
 
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.recovery.plan.PlanResult;
@@ -71,7 +72,7 @@ public final class StartPlanner extends AbstractScenarioPlanner {
                     null, "These servers start with their stores, but clients cannot publish to their streams."));
         }
         String strategy = scenario.isFirstDeployment()
-                ? "All " + places() + " were inspected, and none had a store before this deployment."
+                ? describeEvidenceOfNewCluster()
                 : "These servers were running before the outage, and were not declared lost since, so they start with their stores.";
         return finish(new Strategy(null, strategy));
     }
@@ -83,6 +84,12 @@ public final class StartPlanner extends AbstractScenarioPlanner {
             findings.warn(new FollowUpWarning.PlanFailoverAfterStart(context.describeScope()));
         }
         return finish(new Strategy(null, "The servers of the reachable " + places() + " start with their stores."));
+    }
+
+    private String describeEvidenceOfNewCluster() {
+        return context.topology().lifecycle().kind() == Lifecycle.Kind.COMMAND
+                ? "No server responds, and you have declared the cluster new. stretchc cannot check that the stores are empty."
+                : "All " + places() + " were inspected, and none had a store before this deployment.";
     }
 
     private String places() {

@@ -1,0 +1,83 @@
+package io.stretchc.application.plan;
+
+import io.stretchc.application.session.CommandExitException;
+import io.stretchc.application.session.ExitCode;
+import io.stretchc.application.session.LiveTopology;
+import io.stretchc.cluster.host.ServerLocation;
+import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.language.topology.Lifecycle;
+import io.stretchc.recovery.plan.PlanInput;
+import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.Planner;
+import io.stretchc.recovery.plan.Refusal;
+import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.simulate.PlanVerifier;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * The first deployment with a driver that inspects no hosts. The process driver finds its stores on this machine. The
+ * command driver cannot tell a new cluster from an unreachable one, so the operator must request the plan.
+ */
+public final class FirstDeployment {
+    private FirstDeployment() {}
+
+    /** Returns whether the process driver is to run a topology of which no server has a store yet. */
+    public static boolean isPending(LiveTopology topology) {
+        return topology.localCluster().isEmpty()
+                && topology.topology().source().lifecycle().kind() == Lifecycle.Kind.PROCESS
+                && topology.topology().backbone().servers().stream()
+                        .noneMatch(server -> Files.exists(Path.of(server.storeDir(), "jetstream")));
+    }
+
+    /** Returns the goal of an operator who says that the servers have never run. */
+    public static PlanCreator.Goal requestedGoal() {
+        return new PlanCreator.Goal() {
+            @Override
+            public PlanResult plan(LiveTopology topology, PlanInput observed) {
+                return new PlanResult.Refused(List.of(Refusal.of(
+                        Refusal.Reason.PRECONDITION_UNMET,
+                        """
+                        The cluster is not new: %s [responds|respond].
+
+                        Run this command without `--first-deployment`. If a deployment was interrupted, apply its
+                        plan again.""",
+                        observed.snapshot().servers().stream()
+                                .map(ServerState::name)
+                                .toList())));
+            }
+
+            @Override
+            public boolean requestsFirstDeployment() {
+                return true;
+            }
+        };
+    }
+
+    /** Ends the command unless {@link #requestedGoal} suits this topology and source of observations. */
+    static void checkRequest(LiveTopology topology, PlanRequest request) {
+        ClusterModel cluster = topology.topology().backbone();
+        if (topology.topology().source().lifecycle().kind() != Lifecycle.Kind.COMMAND
+                || topology.localCluster().isPresent()
+                || cluster.isMirroredSite()
+                || cluster.version() == null
+                || request.snapshot() != null) {
+            throw new CommandExitException(ExitCode.USAGE, """
+                    --first-deployment needs `lifecycle.kind: command` and `cluster.server_version`
+
+                    It does not work with mirrored clusters, a lab or --snapshot. The process, SSH and Kubernetes drivers
+                    recognize a new cluster without it.""");
+        }
+    }
+
+    /** Plans the start of all servers, and the creation of the streams. */
+    public static PlanResult plan(PlanInput input, PlanVerifier verifier) {
+        List<ServerLocation> servers = input.topology().backbone().servers().stream()
+                .map(ServerLocation::of)
+                .toList();
+        return verifier.verify(
+                input, Planner.plan(input, new Scenario.Start(servers, /* isFirstDeployment= */ true, null)));
+    }
+}
