@@ -24,6 +24,9 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 final class KubernetesSuperClusterIT extends OnKubernetes {
     private static final List<String> SITES = List.of("east", "west", "south");
+    private static final List<String> ALL_SITES = List.of("east", "west", "south", "north");
+    private static final String FIRST_VERSION = "2.15.3";
+    private static final String VERSION = "2.15.4";
     private static final List<Integer> ORDINALS = List.of(0, 1, 2);
     private static final String LOAD_BALANCER = "south-gateway.nats-south.svc:7222";
 
@@ -39,13 +42,15 @@ final class KubernetesSuperClusterIT extends OnKubernetes {
             """;
 
     @Test
-    void threeClustersAreDeployedAndChangedAndOneIsLostAndRetired() throws Exception {
+    void threeClustersAreDeployedAndChangedLostReplacedAndUpgraded() throws Exception {
         prepareExample();
         putSouthBehindLoadBalancer();
         deployExample();
         changeLimitAndNameWithoutRestart();
         loseEastAndLetItReturn();
         retireEast();
+        addNorth();
+        upgrade();
 
         writer.awaitWrites();
         writer.assertNoAcknowledgedMessageIsLost();
@@ -56,11 +61,13 @@ final class KubernetesSuperClusterIT extends OnKubernetes {
     }
 
     private void prepareExample() throws IOException, InterruptedException {
-        boot("2.15.4");
+        boot(FIRST_VERSION);
         operator.createSite("south");
+        operator.createSite("north");
         Files.writeString(
                 operator.file(Operator.TOPOLOGY),
                 Files.readString(Path.of("src/docs/examples/kubernetes-super-cluster.yaml")));
+        operator.edit(VERSION, FIRST_VERSION);
         operator.environment.put("ROUTE_PASSWORD", "route/link-Secret@1");
         operator.environment.put("GATEWAY_PASSWORD", "gateway-link-Secret");
         List<String> variables = Stream.of(
@@ -70,11 +77,11 @@ final class KubernetesSuperClusterIT extends OnKubernetes {
         var authority = new Certificates(operator.file("route-authority"));
         authority.issue(
                 "tls",
-                SITES.stream()
+                ALL_SITES.stream()
                         .map(site -> "DNS:" + hostOf("*", site) + ",DNS:*." + namespaceOf(site) + ".svc")
                         .collect(Collectors.joining(",")),
                 90);
-        for (String site : SITES) {
+        for (String site : ALL_SITES) {
             cluster.saveSecret(namespaceOf(site), site + "-variables", variables);
             cluster.setCertificate(namespaceOf(site), site + "-files", authority);
         }
@@ -168,6 +175,35 @@ final class KubernetesSuperClusterIT extends OnKubernetes {
 
         assertThat(ORDINALS).noneMatch(ordinal -> runsServer("east", "east-" + ordinal));
         assertThat(serversOfOrders()).containsExactlyInAnyOrder("south-0", "south-1", "south-2");
+    }
+
+    private void addNorth() throws IOException {
+        operator.edit("  - name: west\n", """
+                  - name: north
+                    cluster: NORTH
+                    servers: [{ name: north-0 }]
+                  - name: west
+                """);
+        operator.edit(
+                "    west: { context", "    north: { context: north, namespace: nats-north }\n    west: { context");
+        operator.syncReleases(List.of("north"), "out/GLOBE/helm/SITE.yaml");
+        cluster.awaitRunningPods(namespaceOf("north"), 1);
+        operator.planAndApply();
+
+        assertThat(settingOf("north", "north-0", "cluster.name")).isEqualTo("NORTH");
+        assertThat(settingOf("north", "north-0", "jetstream.meta.cluster_size")).isEqualTo("7");
+        writer.awaitWrites();
+    }
+
+    private void upgrade() throws IOException {
+        cluster.addImage(VERSION);
+        operator.edit(FIRST_VERSION, VERSION);
+        operator.syncReleases(List.of("north", "west", "south"), "out/GLOBE/helm/SITE.yaml");
+        operator.planAndApply();
+
+        assertThat(operator.observe().servers())
+                .hasSize(7)
+                .allMatch(server -> server.version().toString().equals(VERSION));
     }
 
     private List<String> serversOfOrders() throws IOException {
