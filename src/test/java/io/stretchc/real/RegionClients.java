@@ -85,6 +85,7 @@ final class RegionClients {
     private final Map<String, CheckedApplications> checked = new TreeMap<>();
     private final List<LedgerFile> ledgers = new ArrayList<>();
     private final Set<ContentViolation> reported = ConcurrentHashMap.newKeySet();
+    private final Set<String> killedRegions = ConcurrentHashMap.newKeySet();
     private final ScheduledExecutorService tasks = Threads.scheduledPool("application", 48);
 
     private interface Task {
@@ -236,6 +237,7 @@ final class RegionClients {
         try {
             switch (line.get(1)) {
                 case "check" -> check(arguments).forEach(problem -> out.println("problem " + number + " " + problem));
+                case "killed" -> killedRegions.addAll(arguments);
                 case "fill" -> fill(Integer.parseInt(arguments.get(0)));
                 case "read" -> read(arguments.get(0)).forEach(id -> out.println("stored " + number + " " + id));
                 default -> throw new IllegalArgumentException(line.get(1));
@@ -262,9 +264,19 @@ final class RegionClients {
                         failures.stream(),
                         applications.audit().violations().stream()
                                 .filter(reported::add)
+                                .filter(violation -> !followsFromKill(violation, region))
                                 .map(ContentViolation::describe))
                 .map(problem -> region + ": " + problem)
                 .toList();
+    }
+
+    /** A killed server restores the messages that a limit had discarded; see {@link DiscardedMessagesIT}. */
+    private boolean followsFromKill(ContentViolation violation, String region) {
+        return killedRegions.contains(region)
+                && violation.kind() == ContentViolation.Kind.RESURRECTED
+                && Stream.of(CheckedStream.values())
+                        .anyMatch(stream -> stream.maxPerSubject() > 0
+                                && stream.streamName().equals(violation.stream()));
     }
 
     private void fill(int messages) throws IOException, JetStreamApiException {
