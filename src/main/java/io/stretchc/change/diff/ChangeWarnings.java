@@ -52,7 +52,7 @@ final class ChangeWarnings {
         after.clusters().forEach(cluster -> seedRouteWarning(servers, cluster).ifPresent(collector.warnings::add));
         Warning.ofNewSecretFiles(before.backbone(), after.backbone()).ifPresent(collector.warnings::add);
         gatewayWarning(servers, after.backbone()).ifPresent(collector::add);
-        collector.checkAddressVariables(before.backbone(), after.backbone());
+        collector.checkAddressVariables(before.backbone(), after);
         collector.checkAddresses(servers);
         collector.checkLimits(servers, accounts);
         collector.checkPermissions(accounts);
@@ -131,7 +131,8 @@ final class ChangeWarnings {
         }
     }
 
-    private void checkAddressVariables(ClusterModel before, ClusterModel after) {
+    private void checkAddressVariables(ClusterModel before, ResolvedTopology target) {
+        ClusterModel after = target.backbone();
         var gatewayVariables = new TreeSet<String>();
         boolean changesRoutes = false;
         for (ServerModel server : after.servers()) {
@@ -147,7 +148,7 @@ final class ChangeWarnings {
                     .forEach(gatewayVariables::add);
         }
         if (changesRoutes) {
-            RouteAuthorization.findRoutesVariable(after)
+            RouteAuthorization.findRoutesVariableToUpdate(target)
                     .map(FileWarning.RoutesVariableOutdated::new)
                     .ifPresent(this::add);
         }

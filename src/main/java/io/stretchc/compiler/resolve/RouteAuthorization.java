@@ -1,6 +1,7 @@
 package io.stretchc.compiler.resolve;
 
 import io.stretchc.language.topology.GatewaySpec;
+import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.language.topology.RouteCredentials;
 import io.stretchc.language.topology.ServerSettings;
 import io.stretchc.language.topology.Setting;
@@ -114,6 +115,13 @@ public final class RouteAuthorization {
         return cluster.servers().stream()
                 .flatMap(s -> Stream.ofNullable(routesVariable(s)))
                 .findFirst();
+    }
+
+    /** Returns the routes variable unless a driver derives it, as all do in a super-cluster, where it has no one value. */
+    public static Optional<String> findRoutesVariableToUpdate(ResolvedTopology topology) {
+        boolean isDerived = topology.backbone().isSuperCluster()
+                && topology.source().lifecycle().kind() != Lifecycle.Kind.MANUAL;
+        return isDerived ? Optional.empty() : findRoutesVariable(topology.backbone());
     }
 
     /**
