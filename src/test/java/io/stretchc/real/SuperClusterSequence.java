@@ -178,16 +178,13 @@ final class SuperClusterSequence implements AutoCloseable {
         checkApplications("the upgrade", REGIONS);
     }
 
-    /** Moves a stream of each retention policy and a bucket, with their consumers, from west to south. The interest stream moves
-     * with limits retention, as the guide says. */
+    /** Moves a stream of each retention policy and a bucket, with their consumers, from west to south. */
     Move moveStreams() throws IOException {
         List<String> consumers = List.of("indexer", "archiver");
         for (String consumer : consumers) {
             awaitReceived(consumer, ack -> ack.stream().equals("EVENTS"));
         }
         operator.edit("{ name: moving, cluster: WEST }", "{ name: moving, cluster: SOUTH }");
-        // A new replica of an interest stream discards what arrives before it has the consumer (2.15.4).
-        operator.edit("retention: interest", "retention: limits");
         plan();
         long bulkDeliveries = countBulkDeliveries(consumers);
         Instant start = Instant.now();
@@ -201,10 +198,7 @@ final class SuperClusterSequence implements AutoCloseable {
                 pauses.merge(topic, findLongestPause(topic, region, start), BinaryOperator.maxBy(Duration::compareTo));
             }
         }
-        operator.edit("retention: limits", "retention: interest");
-        assertThat(plan().steps()).isNotEmpty();
-        CommandRun restoration = operator.tryApply();
-        findings.assertThat(restoration.code()).as("%s", restoration).isZero();
+        findings.assertThat(plan().steps()).as("the plan after the move").isEmpty();
 
         assertMovedStreamsAreInSouth();
         checkApplications("the move", REGIONS);
@@ -256,6 +250,7 @@ final class SuperClusterSequence implements AutoCloseable {
         List<String> mirrored = readIds(ack -> ack.stream().equals("ORDERS"));
         await().pollInSameThread().until(() -> new HashSet<>(readStored("ORDERS_DR")).containsAll(mirrored));
         environment.loseEast();
+        assertThat(clients().ask("killed " + EAST).problems()).isEmpty();
         checkApplications("the loss", SURVIVORS);
 
         Plan failover = plan("--lost", EAST);

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.stretchc.language.jetstream.ApiSetting;
 import io.stretchc.language.jetstream.DeclaredSettings;
 import io.stretchc.language.jetstream.JetStreamDomain;
@@ -86,6 +87,16 @@ public final class StreamEdit {
     /** Returns the change that seals a stream which was created from its declaration. */
     public static StreamSettingChange sealing() {
         return StreamSettingChange.of(StreamRequest.SEALED, BooleanNode.FALSE, BooleanNode.TRUE);
+    }
+
+    /** Returns the change with which an interest stream keeps all its messages. */
+    public static StreamSettingChange toLimitsRetention() {
+        return StreamSettingChange.of("retention", TextNode.valueOf("interest"), TextNode.valueOf("limits"));
+    }
+
+    /** Returns the reverse of {@link #toLimitsRetention}. */
+    public static StreamSettingChange toInterestRetention() {
+        return StreamSettingChange.of("retention", TextNode.valueOf("limits"), TextNode.valueOf("interest"));
     }
 
     private static StreamSettings declaration(StreamSpec spec) {

@@ -135,7 +135,7 @@ final class ApprovalGuard {
                 .toList();
         var present = new Risks(
                 inMemory.isEmpty() ? List.of() : List.of(step),
-                Stream.concat(inMemory.streams().stream(), RetentionLosses.of(step.action(), snapshot).stream())
+                Stream.concat(inMemory.streams().stream(), RetentionLosses.of(step, plan.steps(), snapshot).stream())
                         .toList(),
                 plan.allows(Allowance.ABANDON_UNLISTED_REPLICAS) ? inMemory.consumers() : consumers,
                 SkippedSources.ofSteps(List.of(step), snapshot, plan.version()).getOrDefault(step.id(), List.of()));

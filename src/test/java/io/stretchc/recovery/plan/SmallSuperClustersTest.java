@@ -7,6 +7,7 @@ import io.stretchc.cluster.snapshot.ConnectedStream;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.StreamConfig;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.compiler.compile.StreamEdit;
 import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.compiler.resolve.ResolvedTopology;
@@ -16,6 +17,7 @@ import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.SmallSuperCluster.Placed;
 import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.recovery.plan.risk.RetentionLosses;
 import io.stretchc.recovery.plan.warning.PlacementWarning;
 import io.stretchc.recovery.simulate.ActionEffects;
 import io.stretchc.recovery.simulate.SnapshotProjection;
@@ -162,20 +164,52 @@ final class SmallSuperClustersTest {
     }
 
     @Test
-    void anInterestStreamIsAtRiskInAMove() {
-        PlanResult.Planned result = moveInterestStream("interest");
+    void anInterestStreamHasLimitsRetentionWhileItMoves() {
+        PlanResult.Planned result = moveInterestStream("2.15.4", "interest");
 
-        assertThat(result.plan().consumers())
-                .extracting(ConsumerLoss::outcome)
-                .containsExactly(ConsumerLoss.Outcome.MAY_SKIP);
+        assertThat(result.plan().consumers()).isEmpty();
+        assertThat(result.plan().losses()).isEmpty();
+        assertThat(result.warnings())
+                .contains(new PlacementWarning.MovesWithLimitsRetention(new StreamId("APP", "three-a")));
+        assertThat(actionsOf(result.plan()).stream()
+                        .filter(action -> action.destinationCluster().isPresent()
+                                || action.awaitsReplication()
+                                || !action.settingChanges().isEmpty())
+                        .map(action -> action.settingChanges()))
+                .containsExactly(
+                        List.of(StreamEdit.toLimitsRetention()),
+                        List.of(),
+                        List.of(),
+                        List.of(StreamEdit.toInterestRetention()));
+    }
+
+    @Test
+    void onlyAPlanThatEndedInterestRetentionRestoresItWithoutRisk() {
+        List<Step> steps = moveInterestStream("2.15.4", "interest").plan().steps();
+        Step restoration = steps.stream()
+                .filter(step -> step.action().settingChanges().contains(StreamEdit.toInterestRetention()))
+                .findFirst()
+                .orElseThrow();
+        ClusterSnapshot withLimits = SmallSuperCluster.of("2.15.4", 3, 3, 3).observe(List.of());
+
+        assertThat(RetentionLosses.of(restoration, steps, withLimits)).isEmpty();
+        assertThat(RetentionLosses.of(restoration, List.of(restoration), withLimits))
+                .isPresent();
+    }
+
+    @Test
+    void anInterestStreamIsAtRiskInAMoveIfItsRetentionCannotChange() {
+        PlanResult.Planned result = moveInterestStream("2.9.25", "interest");
+
+        assertThat(result.plan().consumers()).extracting(ConsumerLoss::outcome).contains(ConsumerLoss.Outcome.MAY_SKIP);
         assertThat(result.warnings())
                 .contains(new PlacementWarning.InterestStreamsChangeCluster(
-                        List.of(new StreamId("APP", "three-a")), /* canChangeRetention= */ true));
+                        List.of(new StreamId("APP", "three-a")), /* canChangeRetention= */ false));
     }
 
     @Test
     void anInterestStreamThatGetsLimitsRetentionFirstIsNotAtRisk() {
-        PlanResult.Planned result = moveInterestStream("limits");
+        PlanResult.Planned result = moveInterestStream("2.15.4", "limits");
 
         assertThat(result.plan().consumers()).isEmpty();
         assertThat(result.warnings()).noneMatch(PlacementWarning.InterestStreamsChangeCluster.class::isInstance);
@@ -187,8 +221,8 @@ final class SmallSuperClustersTest {
     }
 
     /** Plans the move of a stream that has interest retention and a consumer. */
-    private static PlanResult.Planned moveInterestStream(String declaredRetention) {
-        SmallSuperCluster shape = SmallSuperCluster.of("2.15.4", 3, 3, 3);
+    private static PlanResult.Planned moveInterestStream(String version, String declaredRetention) {
+        SmallSuperCluster shape = SmallSuperCluster.of(version, 3, 3, 3);
         var three = new Placed("three-a", "A", shape.clusterServers("a"));
         ClusterSnapshot healthy = shape.observe(List.of());
         StreamState limits = three.id().in(healthy).orElseThrow();

@@ -48,12 +48,13 @@ record InterestStreams(PlanningContext context, Scenario scenario, ProjectedStat
      */
     private boolean hasInterestRetention(StreamAssessment stream) {
         boolean hasItNow = stream.state().config().hasInterestRetention();
-        boolean hasItAfterEdits = context.declarationOf(stream)
-                .filter(spec -> scenario.changesTopology())
-                .map(spec -> spec.config().retention().equals("interest"))
-                .orElse(hasItNow);
-        boolean isEditedFirst = stream.changesCluster() && !stream.isDegraded();
-        return hasItAfterEdits || (hasItNow && !isEditedFirst);
+        boolean getsIt = context.declarationOf(stream)
+                .filter(spec ->
+                        scenario.changesTopology() && spec.config().retention().equals("interest"))
+                .isPresent();
+        boolean movesWithoutIt =
+                stream.changesCluster() && !stream.isDegraded() && projected.hasLimitsRetentionFirst(stream);
+        return (hasItNow || getsIt) && !movesWithoutIt;
     }
 
     /** Applications that have created an interest stream may create others, which a successor plan must move too. */

@@ -45,6 +45,7 @@ public final class ProjectedState {
 
     private final StreamChanges unchanged = new StreamChanges();
     private final Map<StreamId, StreamChanges> changesByStream = new HashMap<>();
+    private final Set<StreamId> withLimitsRetentionFirst = new HashSet<>();
     private final List<Move> placementChanges = new ArrayList<>();
     private final Set<ServerName> restartedServers = new HashSet<>();
     private final SortedMap<ServerName, List<String>> hostTags;
@@ -63,6 +64,18 @@ public final class ProjectedState {
         return isMovedOrScaled(stream.id())
                 || !changesOf(stream.id()).removedPeers.isEmpty()
                 || movedReplicas(stream.id()) > 0;
+    }
+
+    /** Records that an interest stream gets limits retention. */
+    void recordLimitsRetention(StreamAssessment stream) {
+        if (!hasPeerChanges(stream)) {
+            withLimitsRetentionFirst.add(stream.id());
+        }
+    }
+
+    /** Returns whether an interest stream gets limits retention before any step changes its peers. */
+    boolean hasLimitsRetentionFirst(StreamAssessment stream) {
+        return withLimitsRetentionFirst.contains(stream.id());
     }
 
     /** Returns whether the stream still has the peers of the snapshot. Removing its placement changes none. */

@@ -452,8 +452,12 @@ public final class StreamSteps {
 
     /** Changes settings other than the placement and the number of replicas. The caller sets the risk. */
     public StepDraft edit(StreamAssessment stream, List<StreamSettingChange> changes) {
-        String editedConfig = StreamEdit.apply(stream.state().config().json(), changes);
+        String editedConfig = StreamEdit.apply(
+                editedConfigs.getOrDefault(stream.id(), stream.state().config().json()), changes);
         editedConfigs.put(stream.id(), editedConfig);
+        if (changes.contains(StreamEdit.toLimitsRetention())) {
+            projected.recordLimitsRetention(stream);
+        }
         // If a later step scales the stream, a resumed plan may find it with either number of replicas.
         int finalReplicas =
                 context.declarationOf(stream).map(StreamSpec::replicas).orElse(stream.replicas());

@@ -6,7 +6,6 @@ import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.RouteAuthorization;
 import io.stretchc.compiler.resolve.ServerModel;
-import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.language.topology.Password;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
@@ -417,6 +416,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
         LeaderScope leaders = change.partial() ? LeaderScope.INVOLVED_STREAMS : LeaderScope.ALL;
         missingStreams.forEach(spec -> spreadQuorum(spec, targets.findTags(spec).orElseThrow()));
         spreadQuorums(leaders);
+        streamEdits.forEach(edit -> edit.addStepAfterMove(steps, findings));
         missingStreams.forEach(
                 spec -> moveLeaderToPreferredSite(spec, targets.findTags(spec).orElseThrow()));
         addWarnings();
@@ -710,11 +710,8 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
             findings.warn(new ServerWarning.RemovedServersMustStayDown(leavingMembers));
         }
         warnAboutNewPasswords();
-        // The variable differs between the clusters of a super-cluster, so drivers derive it there.
-        boolean isVariableDerived = context.cluster().isSuperCluster()
-                && context.topology().lifecycle().kind() != Lifecycle.Kind.MANUAL;
-        if (change.settings().contains("cluster.routes") && !isVariableDerived) {
-            RouteAuthorization.findRoutesVariable(context.cluster())
+        if (change.settings().contains("cluster.routes")) {
+            RouteAuthorization.findRoutesVariableToUpdate(context.input().topology())
                     .ifPresent(variable -> findings.warn(new ServerWarning.RoutesVariableChanges(variable)));
         }
     }

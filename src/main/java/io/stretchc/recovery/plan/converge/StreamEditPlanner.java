@@ -20,9 +20,11 @@ import io.stretchc.recovery.plan.builder.PlanBuilder;
 import io.stretchc.recovery.plan.builder.PlanFindings;
 import io.stretchc.recovery.plan.builder.StepDraft;
 import io.stretchc.recovery.plan.builder.StreamSteps;
+import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.plan.warning.DataWarning;
+import io.stretchc.recovery.plan.warning.PlacementWarning;
 import io.stretchc.recovery.plan.warning.PlanWarning;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.StreamId;
@@ -59,10 +61,39 @@ final class StreamEditPlanner {
         this.context = context;
         this.stream = stream;
         this.spec = spec;
-        changes = StreamEdit.changes(stream.state().config().json(), spec, droppedSettings).stream()
-                .filter(change -> stream.cluster() == null || !change.setting().equals(StreamRequest.PLACEMENT_CLUSTER))
-                .toList();
+        List<StreamSettingChange> declared =
+                StreamEdit.changes(stream.state().config().json(), spec, droppedSettings).stream()
+                        .filter(change ->
+                                stream.cluster() == null || !change.setting().equals(StreamRequest.PLACEMENT_CLUSTER))
+                        .toList();
+        changes =
+                movesWithLimitsRetention() ? Lists.concat(declared, List.of(StreamEdit.toLimitsRetention())) : declared;
         details = changes.stream().flatMap(change -> change.details().stream()).toList();
+    }
+
+    /**
+     * The new replicas of an interest stream discard messages until its consumers have moved too (2.15.4). In another
+     * cluster all replicas are new, so none would be left with those messages.
+     */
+    private boolean movesWithLimitsRetention() {
+        return stream.changesCluster()
+                && !stream.isDegraded()
+                && stream.state().config().hasInterestRetention()
+                && spec.config().retention().equals("interest")
+                && !stream.state().consumers().isEmpty()
+                && ServerFact.RETENTION_CHANGES.isTrueFor(context.version());
+    }
+
+    /** Adds the step that ends the limits retention of a move, if the stream has it. It must follow all new replicas. */
+    void addStepAfterMove(PlanBuilder steps, PlanFindings findings) {
+        if (movesWithLimitsRetention()) {
+            findings.warn(new PlacementWarning.MovesWithLimitsRetention(stream.id()));
+            steps.streams()
+                    .edit(stream, List.of(StreamEdit.toInterestRetention()))
+                    .disruptive("set `retention: limits`")
+                    .addWithReason("The stream and its consumers have moved, so it gets its declared retention back."
+                            + " It then removes the messages that no consumer needs.");
+        }
     }
 
     /** Returns the reasons why the stream cannot get its declared settings. */

@@ -5,6 +5,7 @@ import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.snapshot.StreamState.Replica;
 import io.stretchc.compiler.compile.ConsumerEdit;
+import io.stretchc.compiler.compile.StreamEdit;
 import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.compiler.compile.StreamUpdateRules;
 import io.stretchc.platform.text.Messages;
@@ -12,7 +13,9 @@ import io.stretchc.recovery.plan.ConsumerDifference;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ConsumerAction;
+import io.stretchc.recovery.steps.Step;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -28,6 +31,17 @@ public final class RetentionLosses {
                 .flatMap(stream -> action.consumerAction()
                         .map(change -> ofConsumerChange(change, stream))
                         .orElseGet(() -> ofEdit(action.settingChanges(), stream)));
+    }
+
+    /** Like {@link #of(Action, ClusterSnapshot)}, but a stream loses nothing by getting back the retention that it had. */
+    public static Optional<LossEntry> of(Step step, List<Step> plan, ClusterSnapshot snapshot) {
+        Action action = step.action();
+        boolean restoresRetention = action.settingChanges().equals(List.of(StreamEdit.toInterestRetention()))
+                && plan.stream()
+                        .map(Step::action)
+                        .filter(other -> Objects.equals(other.stream(), action.stream()))
+                        .anyMatch(other -> other.settingChanges().contains(StreamEdit.toLimitsRetention()));
+        return restoresRetention ? Optional.empty() : of(action, snapshot);
     }
 
     private static Optional<LossEntry> ofEdit(List<StreamSettingChange> changes, StreamState stream) {

@@ -58,6 +58,15 @@ public sealed interface PlacementWarning extends PlanWarning {
         }
     }
 
+    record MovesWithLimitsRetention(StreamId stream) implements PlacementWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                    Interest stream `%s` has limits retention while it moves, because its new replicas would otherwise
+                    discard messages. Meanwhile, acknowledged messages stay, and count towards its limits.""", stream);
+        }
+    }
+
     record InterestStreamsChangeCluster(List<StreamId> streams, boolean canChangeRetention)
             implements PlacementWarning {
         @Override
