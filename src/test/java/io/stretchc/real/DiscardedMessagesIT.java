@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * again, which keeps them if the newer messages were purged.
  */
 @Tag("slow")
+@SuppressWarnings("try") // closing a connection can be interrupted
 final class DiscardedMessagesIT {
     private static final String ADDRESS = "127.0.0.1:24540";
     private static final String BUCKET = "SETTINGS";
