@@ -65,7 +65,8 @@ final class ApplyHosts implements AutoCloseable {
 
     /** Lifecycle commands start a server on any store, even that of a lost one, so they only deploy what does not run. */
     void checkClusterIsNew(ClusterSnapshot snapshot) throws ApplyFailure {
-        if (plan.scenario().isFirstDeployment()
+        Optional<Scenario.Start> start = PlanGoal.of(plan).startRequest();
+        if (start.filter(Scenario.Start::isFirstDeployment).isPresent()
                 && usesDriver(Lifecycle.Kind.COMMAND)
                 && snapshot.meta().live().leader() != null) {
             throw ApplyFailure.refused(Reason.PLAN_NO_LONGER_POSSIBLE, """
