@@ -28,6 +28,7 @@ import io.stretchc.recovery.steps.ServerCondition;
 import io.stretchc.recovery.steps.StreamAbsent;
 import io.stretchc.recovery.steps.StreamCondition;
 import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.recovery.steps.StreamParked;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -132,6 +133,7 @@ record EveryCheck(ResolvedTopology topology, ClusterSnapshot complete) {
         StreamId stream = StreamId.of(state);
         var conditions = new ArrayList<Condition>(List.of(
                 new StreamAbsent(stream),
+                new StreamParked(stream),
                 new StreamCondition.StreamNeverWritten(stream),
                 new StreamCondition.StreamTagged(stream, List.of()),
                 new StreamCondition.StreamScaled(stream, 1),
