@@ -140,7 +140,7 @@ final class LabOfSuperClusterIT {
         String plan =
                 Files.createTempDirectory(home, "change").resolve("plan.yaml").toString();
         run("plan", topology, "-o", plan);
-        run("apply", plan, "--yes");
+        run("apply", plan, "--approve", PlanFiles.readId(Path.of(plan)));
         Reports.assertNothingPlanned(run("plan", topology));
     }
 
