@@ -110,6 +110,8 @@ public enum ServerFact {
     DESIRED_GROUPS_RESPECTED,
     /** A consumer that is created during the move of its stream can keep that move from ending. */
     NEW_CONSUMERS_BLOCK_MOVES,
+    /** A server that crashes before its next snapshot of the meta group keeps the replicas that have moved to it. */
+    REPLAY_KEEPS_NEW_REPLICAS,
     /** A rejected request to move a replica adds its tags to the placement of the stream. */
     REJECTED_MOVE_ALTERS_PLACEMENT,
 

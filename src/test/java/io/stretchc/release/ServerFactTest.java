@@ -65,6 +65,7 @@ class ServerFactTest {
         GROUP_CHANGES_DESIRED        2.14.99 | 2.15.0
         DESIRED_GROUPS_RESPECTED     2.14.6  | 2.14.7
         NEW_CONSUMERS_BLOCK_MOVES    2.8.99  | 2.9.0 -- 2.14.99 | 2.15.0
+        REPLAY_KEEPS_NEW_REPLICAS    2.14.99 | 2.15.0
         REJECTED_MOVE_ALTERS_PLACEMENT 2.8.99 | 2.9.0 -- 2.10.99 | 2.11.0
         STEP_DOWN_NAMES_SUCCESSOR    2.10.99 | 2.11.0
         CONFIG_DIGEST                2.10.99 | 2.11.0

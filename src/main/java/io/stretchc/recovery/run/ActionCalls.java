@@ -26,6 +26,7 @@ import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ClusterAction.AttestLost;
 import io.stretchc.recovery.steps.ClusterAction.AwaitMembers;
 import io.stretchc.recovery.steps.ClusterAction.AwaitMetaLeader;
+import io.stretchc.recovery.steps.ClusterAction.AwaitMetaSnapshot;
 import io.stretchc.recovery.steps.ClusterAction.AwaitNaturalQuorum;
 import io.stretchc.recovery.steps.ClusterAction.CopyStores;
 import io.stretchc.recovery.steps.ClusterAction.MoveMetaLeader;
@@ -150,6 +151,11 @@ record ActionCalls(
 
     @Override
     public Optional<Call> awaitMembers(AwaitMembers action) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<Call> awaitMetaSnapshot(AwaitMetaSnapshot action) {
         return Optional.empty();
     }
 

@@ -35,6 +35,10 @@ final class StepConditions {
         return !postconditions.isEmpty();
     }
 
+    void startAt(ClusterSnapshot snapshot) {
+        postconditions.replaceAll(condition -> condition.startingAt(snapshot));
+    }
+
     void addPostcondition(Condition condition) {
         if (!postconditions.contains(condition)) {
             postconditions.add(condition);

@@ -130,6 +130,7 @@ final class StepExecution {
                 return;
             }
             if (state == ExecutionState.NEW) {
+                conditions.startAt(snapshot);
                 requireRestartProof(snapshot);
                 transitionTo(ExecutionState.WAITING);
             }

@@ -16,6 +16,7 @@ import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ClusterAction.AttestLost;
 import io.stretchc.recovery.steps.ClusterAction.AwaitMembers;
 import io.stretchc.recovery.steps.ClusterAction.AwaitMetaLeader;
+import io.stretchc.recovery.steps.ClusterAction.AwaitMetaSnapshot;
 import io.stretchc.recovery.steps.ClusterAction.AwaitNaturalQuorum;
 import io.stretchc.recovery.steps.ClusterAction.CopyStores;
 import io.stretchc.recovery.steps.ClusterAction.MoveMetaLeader;
@@ -187,6 +188,11 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
     }
 
     /** A rescue expires by itself; a leader that had only the lowered quorum then steps down. */
+    @Override
+    public Outcome awaitMetaSnapshot(AwaitMetaSnapshot action) {
+        return new AlreadyDone(world);
+    }
+
     @Override
     public Outcome awaitNaturalQuorum(AwaitNaturalQuorum action) {
         Meta meta = world.meta();

@@ -10,6 +10,7 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.steps.ClusterAction.AttestLost;
 import io.stretchc.recovery.steps.ClusterAction.AwaitMembers;
 import io.stretchc.recovery.steps.ClusterAction.AwaitMetaLeader;
+import io.stretchc.recovery.steps.ClusterAction.AwaitMetaSnapshot;
 import io.stretchc.recovery.steps.ClusterAction.AwaitNaturalQuorum;
 import io.stretchc.recovery.steps.ClusterAction.CopyStores;
 import io.stretchc.recovery.steps.ClusterAction.MoveMetaLeader;
@@ -370,6 +371,8 @@ public sealed interface Action permits ClusterAction, HostAction, Action.OnServe
         R awaitMetaLeader(AwaitMetaLeader action);
 
         R awaitMembers(AwaitMembers action);
+
+        R awaitMetaSnapshot(AwaitMetaSnapshot action);
 
         R awaitNaturalQuorum(AwaitNaturalQuorum action);
 

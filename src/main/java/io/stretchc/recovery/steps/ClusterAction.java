@@ -171,6 +171,35 @@ public sealed interface ClusterAction extends Action {
         }
     }
 
+    /** Waits until the servers have written the changes of the earlier steps to a Raft snapshot of the meta group. */
+    @JsonTypeName("await_meta_snapshot")
+    record AwaitMetaSnapshot(@JsonProperty("servers") List<ServerName> savingServers) implements ClusterAction {
+        @Override
+        public String title() {
+            return "Wait until the new placement is persisted on " + NameLists.joinAll(savingServers);
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.awaitMetaSnapshot(this);
+        }
+
+        @Override
+        public Set<Trait> traits() {
+            return EnumSet.of(WAITS);
+        }
+
+        @Override
+        public List<NatsCommand> commands() {
+            return List.of();
+        }
+
+        @Override
+        public String hint() {
+            return " A server with `meta_compact` or `meta_compact_size` writes no snapshot below that threshold.";
+        }
+    }
+
     /**
      * Waits until no server has a lowered quorum. A {@link RescueQuorum} expires five minutes after the request (2.15).
      */

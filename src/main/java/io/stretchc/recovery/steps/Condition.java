@@ -52,6 +52,11 @@ public sealed interface Condition permits ServerCondition, MetaCondition, Stream
         return Optional.empty();
     }
 
+    /** Returns what a step must await of this postcondition, if it begins in the state of the snapshot. */
+    default Condition startingAt(ClusterSnapshot snapshot) {
+        return this;
+    }
+
     /** Returns whether waiting is pointless, because the condition cannot become true without an intervention. */
     default boolean isUnsatisfiable(ClusterSnapshot snapshot) {
         return false;

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** A condition on the meta group. */
@@ -103,7 +104,7 @@ public sealed interface MetaCondition extends Condition {
             List<Assumption> assumptions)
             implements MetaCondition, Condition.OfServers {
         /** The interval between two Raft snapshots, and time to write one. */
-        private static final Duration TIME_TO_SAVE = Duration.ofSeconds(75);
+        public static final Duration TIME_TO_SAVE = Duration.ofSeconds(75);
 
         /** A server that still does not report its log counts as having saved it after this Unix time, by its own clock. */
         public record Assumption(
@@ -122,22 +123,45 @@ public sealed interface MetaCondition extends Condition {
 
         /** Requires all entries, which takes at most a minute only if the log has stopped growing. */
         public static MetaSnapshotSaved ofAllEntries(List<ServerName> servers, ClusterSnapshot snapshot) {
-            return new MetaSnapshotSaved(servers, 0, findAssumptions(servers, snapshot));
+            return new MetaSnapshotSaved(
+                    servers, 0, findAssumptions(servers, snapshot, MetaSnapshotSaved::lacksReportOfLog));
         }
 
         /** Requires the entries that exist now. While there is a meta leader, applications keep adding others. */
         public static MetaSnapshotSaved ofPresentEntries(List<ServerName> servers, ClusterSnapshot snapshot) {
-            long lastIndex = servers.stream()
+            return new MetaSnapshotSaved(
+                    servers,
+                    findLastIndex(servers, snapshot),
+                    findAssumptions(servers, snapshot, MetaSnapshotSaved::lacksReportOfLog));
+        }
+
+        /** A step awaits only the entries that exist when it begins, but it does so on every version. */
+        @Override
+        public Condition startingAt(ClusterSnapshot snapshot) {
+            List<ServerName> unsaved = servers.stream()
+                    .filter(server -> snapshot.server(server)
+                                    .filter(MetaSnapshotSaved::reportsLog)
+                                    .isEmpty()
+                            || !holds(snapshot, server))
+                    .toList();
+            return new MetaSnapshotSaved(
+                    unsaved,
+                    findLastIndex(unsaved, snapshot),
+                    findAssumptions(unsaved, snapshot, state -> !reportsLog(state)));
+        }
+
+        private static long findLastIndex(List<ServerName> servers, ClusterSnapshot snapshot) {
+            return servers.stream()
                     .flatMap(server -> findLog(snapshot, server).stream())
                     .mapToLong(ServerState.MetaLog::lastIndex)
                     .reduce(0, Math::max);
-            return new MetaSnapshotSaved(servers, lastIndex, findAssumptions(servers, snapshot));
         }
 
-        private static List<Assumption> findAssumptions(List<ServerName> servers, ClusterSnapshot snapshot) {
+        private static List<Assumption> findAssumptions(
+                List<ServerName> servers, ClusterSnapshot snapshot, Predicate<ServerState> isAssumed) {
             return servers.stream()
                     .flatMap(server -> snapshot.server(server).stream())
-                    .filter(MetaSnapshotSaved::lacksReportOfLog)
+                    .filter(isAssumed)
                     .flatMap(state -> state.time().stream()
                             .map(now -> new Assumption(
                                     state.name(), now.plus(TIME_TO_SAVE).getEpochSecond())))
@@ -155,15 +179,24 @@ public sealed interface MetaCondition extends Condition {
                         ? CheckResult.YES
                         : CheckResult.unknown(Messages.format("`%s` did not respond to the RAFTZ request", server));
             }
+            if (!reportsLog(state)
+                    && assumptions.stream()
+                            .anyMatch(assumption -> assumption.server().equals(server))) {
+                return CheckResult.of(isAssumedSaved(state));
+            }
             return CheckResult.of(findLog(snapshot, server).stream().allMatch(this::isSaved));
         }
 
-        /** Up to 2.11, nothing depends on the log. */
-        private static boolean lacksReportOfLog(ServerState state) {
+        private static boolean reportsLog(ServerState state) {
             ServerState.MetaView view = state.live().meta();
+            return view != null && (view.log() != null || view.isLogSaved());
+        }
+
+        /** Up to 2.11, servers are not asked for their log. */
+        private static boolean lacksReportOfLog(ServerState state) {
             return ServerFact.EMPTY_VOTES_NEED_ALL_MEMBERS.isTrueFor(state.version())
                     && state.jetstream() != ServerState.JetStream.DISABLED
-                    && (view == null || (view.log() == null && !view.isLogSaved()));
+                    && !reportsLog(state);
         }
 
         private boolean isSaved(ServerState.MetaLog log) {

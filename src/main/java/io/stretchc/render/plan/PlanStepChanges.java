@@ -16,6 +16,7 @@ import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ClusterAction.AttestLost;
 import io.stretchc.recovery.steps.ClusterAction.AwaitMembers;
 import io.stretchc.recovery.steps.ClusterAction.AwaitMetaLeader;
+import io.stretchc.recovery.steps.ClusterAction.AwaitMetaSnapshot;
 import io.stretchc.recovery.steps.ClusterAction.AwaitNaturalQuorum;
 import io.stretchc.recovery.steps.ClusterAction.CopyStores;
 import io.stretchc.recovery.steps.ClusterAction.MoveMetaLeader;
@@ -202,6 +203,11 @@ record PlanStepChanges(Plan plan, Step step) implements Action.Visitor<List<Plan
 
     @Override
     public List<PlanChange> awaitMembers(AwaitMembers action) {
+        return List.of();
+    }
+
+    @Override
+    public List<PlanChange> awaitMetaSnapshot(AwaitMetaSnapshot action) {
         return List.of();
     }
 

@@ -8,6 +8,7 @@ import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ClusterAction.AttestLost;
 import io.stretchc.recovery.steps.ClusterAction.AwaitMembers;
 import io.stretchc.recovery.steps.ClusterAction.AwaitMetaLeader;
+import io.stretchc.recovery.steps.ClusterAction.AwaitMetaSnapshot;
 import io.stretchc.recovery.steps.ClusterAction.AwaitNaturalQuorum;
 import io.stretchc.recovery.steps.ClusterAction.CopyStores;
 import io.stretchc.recovery.steps.ClusterAction.MoveMetaLeader;
@@ -137,6 +138,11 @@ public record ShellActions(Step step) implements Action.Visitor<List<String>> {
 
     @Override
     public List<String> awaitMembers(AwaitMembers action) {
+        return List.of();
+    }
+
+    @Override
+    public List<String> awaitMetaSnapshot(AwaitMetaSnapshot action) {
         return List.of();
     }
 

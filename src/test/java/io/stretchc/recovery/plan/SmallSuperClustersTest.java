@@ -39,6 +39,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Plans and verifies the loss, the return, the moves and the retirement of every {@link SmallSuperCluster}. */
@@ -161,6 +162,22 @@ final class SmallSuperClustersTest {
 
         assertThat(((PlanResult.Planned) result).warnings())
                 .contains(new PlacementWarning.GatewayTransfer(List.of(three.id()), "A", "C", 150));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2.10.27, true", "2.14.11, true", "2.15.4, false"})
+    void aMoveEndsWhenACrashCanNoLongerUndoIt(String version, boolean mustWait) {
+        SmallSuperCluster shape = SmallSuperCluster.of(version, 3, 3, 3);
+        var three = new Placed("three-a", "A", shape.clusterServers("a"));
+
+        Plan plan = LostSite.planned(SmallSuperCluster.plan(
+                shape.topology(shape.sites(), List.of(three.declaration("C"))), shape.observe(List.of()), CHANGE));
+
+        assertThat(actionsOf(plan)
+                        .contains(new ClusterAction.AwaitMetaSnapshot(shape.clusterServers("c").stream()
+                                .map(ServerName::new)
+                                .toList())))
+                .isEqualTo(mustWait);
     }
 
     @Test

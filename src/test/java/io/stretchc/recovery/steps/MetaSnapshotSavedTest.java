@@ -41,6 +41,22 @@ final class MetaSnapshotSavedTest {
     }
 
     @Test
+    void aStepAwaitsOnlyTheEntriesThatExistWhenItBegins() {
+        Condition awaited = new MetaSnapshotSaved(SERVERS).startingAt(withLog(100, 20));
+
+        assertThat(awaited.holds(withLog(130, 31))).isFalse();
+        assertThat(awaited.holds(withLog(130, 30))).isTrue();
+    }
+
+    @Test
+    void aStepWaitsForOneSnapshotIntervalWhereServersDoNotReportTheirLog() {
+        Condition awaited = new MetaSnapshotSaved(SERVERS).startingAt(at("12:00:00", "2.10.27", null));
+
+        assertThat(awaited.holds(at("12:01:15", "2.10.27", null))).isFalse();
+        assertThat(awaited.holds(at("12:01:16", "2.10.27", null))).isTrue();
+    }
+
+    @Test
     void aLogThatWasNotReportedIsUnknown() {
         var condition = new MetaSnapshotSaved(SERVERS);
         ClusterSnapshot snapshot = at("12:00:00", "2.12.15", null);

@@ -10,6 +10,7 @@ import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.OwnerTask;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Scenario;
@@ -31,10 +32,12 @@ import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.MetaCondition.MetaCurrent;
 import io.stretchc.recovery.steps.MetaCondition.MetaLeaderAmong;
+import io.stretchc.recovery.steps.MetaCondition.MetaSnapshotSaved;
 import io.stretchc.recovery.steps.RecordedValues;
 import io.stretchc.recovery.steps.ServerCondition.JetStreamEnabled;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -413,8 +416,26 @@ public abstract class AbstractScenarioPlanner {
                             "The meta leader belongs in the preferred site. It moves last, because earlier steps can"
                                     + " trigger elections.");
         }
+        awaitPersistenceOfClusterChanges();
         steps.cluster().verify(null).addWithReason("Runs the checks of `stretchc verify`.");
         return finishIfNeeded(strategy, nothingToDoReason);
+    }
+
+    /** A move to another cluster replaces all replicas of a stream, with servers that are likely to fail together. */
+    private void awaitPersistenceOfClusterChanges() {
+        List<ServerName> newPeers = context.streams(steps.projected()::hasChangedCluster)
+                .flatMap(stream -> possiblePeersAfterChanges(stream).stream())
+                .distinct()
+                .sorted()
+                .toList();
+        if (newPeers.isEmpty() || ServerFact.REPLAY_KEEPS_NEW_REPLICAS.isTrueFor(context.version())) {
+            return;
+        }
+        steps.cluster()
+                .awaitMetaSnapshot(newPeers)
+                .addWithReason(Messages.format("""
+                Until its next Raft snapshot of the meta group, a server that crashes deletes the replicas that it has just
+                received. One that does not report its Raft log counts as having that snapshot after %s s.""", MetaSnapshotSaved.TIME_TO_SAVE.toSeconds()));
     }
 
     /** Returns whether the steps so far only edit streams and consumers, or reload servers. The meta leader then stays. */

@@ -10,6 +10,7 @@ import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.steps.ClusterAction.AttestLost;
 import io.stretchc.recovery.steps.ClusterAction.AwaitMembers;
 import io.stretchc.recovery.steps.ClusterAction.AwaitMetaLeader;
+import io.stretchc.recovery.steps.ClusterAction.AwaitMetaSnapshot;
 import io.stretchc.recovery.steps.ClusterAction.AwaitNaturalQuorum;
 import io.stretchc.recovery.steps.ClusterAction.CopyStores;
 import io.stretchc.recovery.steps.ClusterAction.MoveMetaLeader;
@@ -23,6 +24,7 @@ import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.MetaCondition.MetaCurrent;
 import io.stretchc.recovery.steps.MetaCondition.MetaLeaderAmong;
 import io.stretchc.recovery.steps.MetaCondition.MetaLeaderElected;
+import io.stretchc.recovery.steps.MetaCondition.MetaSnapshotSaved;
 import io.stretchc.recovery.steps.MetaCondition.NaturalQuorum;
 import io.stretchc.recovery.steps.MetaCondition.NoMetaLeaderKnown;
 import io.stretchc.recovery.steps.MetaCondition.NotMetaMember;
@@ -143,6 +145,14 @@ public final class ClusterSteps {
                         "one server is marked as the leader (*), and these are listed as current: "
                                 + NameLists.joinAll(members),
                         commands.jetStreamReport());
+    }
+
+    /** Waits until a crash can no longer make these servers go back to an earlier placement of their streams. */
+    StepDraft awaitMetaSnapshot(List<ServerName> servers) {
+        return sequence.draft("await-meta-snapshot", new AwaitMetaSnapshot(servers))
+                .ensures(new MetaSnapshotSaved(servers))
+                .timeout(MetaSnapshotSaved.TIME_TO_SAVE.multipliedBy(2))
+                .manually("wait for " + MetaSnapshotSaved.TIME_TO_SAVE.toSeconds() + " s");
     }
 
     /** Lowers the quorum of the meta group for five minutes ({@code META.RESCUE}, from 2.15 on). */

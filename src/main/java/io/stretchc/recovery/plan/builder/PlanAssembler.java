@@ -397,7 +397,7 @@ final class PlanAssembler {
     private List<PlanWarning> describeGatewayTransfers() {
         record Link(String from, String to) {}
         var streamsByLink = new LinkedHashMap<Link, List<StreamAssessment>>();
-        context.streams(stream -> stream.changesCluster() && projected.hasNewPlacement(stream))
+        context.streams(projected::hasChangedCluster)
                 .forEach(stream -> streamsByLink
                         .computeIfAbsent(
                                 new Link(String.valueOf(stream.cluster()), String.valueOf(stream.targetCluster())),

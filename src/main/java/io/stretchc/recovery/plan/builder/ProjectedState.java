@@ -120,6 +120,11 @@ public final class ProjectedState {
         return changesOf(stream.id()).effectiveTags != null;
     }
 
+    /** Returns whether an earlier step moves the stream to another cluster. */
+    boolean hasChangedCluster(StreamAssessment stream) {
+        return stream.changesCluster() && hasNewPlacement(stream);
+    }
+
     /** Returns whether the plan moves the stream to another cluster, and no step has done so yet. */
     boolean isYetToChangeCluster(StreamAssessment stream) {
         return stream.changesCluster() && changesOf(stream.id()).configuredTags == null;

@@ -54,8 +54,7 @@ public sealed interface PlacementWarning extends PlanWarning {
         public String text() {
             return Messages.format("""
                     Moving %s from cluster `%s` to `%s` sends about %s (%s bytes) through the gateways, because each new
-                    replica copies all messages. Writes pause for some seconds when the leader changes. Before nats-server
-                    2.15, a stream can lose all messages if its new servers are killed within a minute of the move.""", streams, from, to, ByteCounts.formatMegabytes(bytes), bytes);
+                    replica copies all messages. Writes pause for some seconds when the leader changes.""", streams, from, to, ByteCounts.formatMegabytes(bytes), bytes);
         }
     }
 
