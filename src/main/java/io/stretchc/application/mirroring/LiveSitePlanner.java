@@ -120,8 +120,8 @@ record LiveSitePlanner(
         if (!(result instanceof PlanResult.Planned planned)) {
             return result;
         }
-        Plan plan = new HostSteps(input, hosts.inventory(), hosts::findOutdated).addTo(planned.plan());
-        return new PlanVerifier().verify(input, new PlanResult.Planned(plan));
+        var hostSteps = new HostSteps(input, hosts.inventory(), hosts::findOutdated);
+        return new PlanVerifier().verify(input, hostSteps.addTo(planned));
     }
 
     private PlanResult planGoal(SiteView view) throws QueryFault {

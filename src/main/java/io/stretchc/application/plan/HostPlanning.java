@@ -268,7 +268,7 @@ record HostPlanning(Console console, PlanVerifier verifier, ClusterPlanning clus
             }
             List<ServerName> newNames = Generations.findNewNames(planned.plan(), input);
             var steps = new HostSteps(input, hosts.inventory(), version -> hosts.findOutdatedAfter(newNames, version));
-            return new Result(input, verifier.verify(input, new PlanResult.Planned(steps.addTo(planned.plan()))));
+            return new Result(input, verifier.verify(input, steps.addTo(planned)));
         }
         return planning;
     }

@@ -116,10 +116,7 @@ record ManualActionAdvisor(StatusInputs inputs, String commandSuffix, List<NextS
         if (connected.unobservedPeers().isEmpty() || !inputs.meta().hasQuorum()) {
             return;
         }
-        var remedy = new Remedy(ConnectedClusterAdvice.describeUnreachablePeers(connected));
-        if (steps.stream().noneMatch(step -> remedy.equals(step.remedy()))) {
-            steps.add(NextStep.manual(remedy.render(commandSuffix), remedy));
-        }
+        addRemedy(new Remedy(ConnectedClusterAdvice.describeUnreachablePeers(connected)));
     }
 
     private void addStreamRemedies() {
@@ -152,12 +149,14 @@ record ManualActionAdvisor(StatusInputs inputs, String commandSuffix, List<NextS
         steps.add(NextStep.run(NextStep.Kind.CHECK_AGAIN, text, Stretchc.status(), commandSuffix));
     }
 
-    /** Adds the remedy of an invariant, unless an earlier step, such as a planner's refusal, already quotes it. */
     private void addRemedy(Invariant invariant) {
-        Remedy remedy = invariant.suggestedRemedy();
-        String text = remedy.render(commandSuffix);
-        if (steps.stream().noneMatch(step -> remedy.equals(step.remedy()))) {
-            steps.add(NextStep.manual(text, remedy));
+        addRemedy(invariant.suggestedRemedy());
+    }
+
+    /** Adds a remedy, unless an earlier step, such as a planner's refusal, already quotes it. */
+    private void addRemedy(Remedy remedy) {
+        if (steps.stream().noneMatch(step -> step.suggests(remedy))) {
+            steps.add(NextStep.manual(new NextStep.Advice("", remedy), commandSuffix));
         }
     }
 

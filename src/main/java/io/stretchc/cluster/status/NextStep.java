@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.stretchc.language.topology.ServerName;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param text when and why to take the step
  * @param command the command line to run; null for a manual step
  * @param servers the servers that need a stand-in, for {@link Kind#DECLARE_STAND_INS}; otherwise empty
- * @param remedy the remedy that the text ends with, so that no later step repeats it; null if there is none
+ * @param advice the parts of the text if it ends with a remedy; otherwise null
  * @param choice the parts of the text if this step is one of several alternatives; otherwise null
  */
 public record NextStep(
@@ -22,7 +23,7 @@ public record NextStep(
         @JsonProperty("text") String text,
         @JsonProperty("command") @Nullable String command,
         @JsonProperty("servers") List<ServerName> servers,
-        @JsonIgnore @Nullable Remedy remedy,
+        @JsonIgnore @Nullable Advice advice,
         @JsonIgnore @Nullable Choice choice) {
     /**
      * One answer to a question that only the operator can decide.
@@ -32,6 +33,17 @@ public record NextStep(
      * @param instruction what to do in that case
      */
     public record Choice(String question, String label, String instruction) {}
+    /**
+     * A remedy and what leads up to it. Its commands can be rendered again for other arguments.
+     *
+     * @param cause the sentences before the remedy; may be empty
+     */
+    public record Advice(String cause, Remedy remedy) {
+        public String render(Function<Instruction, String> renderer) {
+            return (cause + " " + remedy.instructions().stream().map(renderer).collect(Collectors.joining())).strip();
+        }
+    }
+
     /** What the operator is asked to do. */
     public enum Kind {
         /** Create the plan that brings the cluster to its declared state. */
@@ -80,9 +92,14 @@ public record NextStep(
     public static NextStep manual(String text) {
         return new NextStep(Kind.MANUAL, text, null, List.of(), null, null);
     }
-    /** Creates a manual step whose text ends with the rendered remedy. */
-    public static NextStep manual(String text, Remedy remedy) {
-        return new NextStep(Kind.MANUAL, text, null, List.of(), remedy, null);
+    /**
+     * Creates a manual step that ends with a remedy.
+     *
+     * @param clusterArguments the topology file and the connection options, quoted for a shell
+     */
+    public static NextStep manual(Advice advice, String clusterArguments) {
+        return new NextStep(
+                Kind.MANUAL, advice.render(part -> part.render(clusterArguments)), null, List.of(), advice, null);
     }
 
     public static NextStep declareStandIns(String text, List<ServerName> servers) {
@@ -91,7 +108,13 @@ public record NextStep(
 
     /** Returns this step as what to do for one answer to a question. */
     public NextStep asChoice(String question, String label) {
-        String fullText = question + " " + label + ": " + text;
-        return new NextStep(kind, fullText, command, servers, remedy, new Choice(question, label, text));
+        String answer = question + " " + label + ":";
+        Advice fullAdvice =
+                advice == null ? null : new Advice((answer + " " + advice.cause()).strip(), advice.remedy());
+        return new NextStep(kind, answer + " " + text, command, servers, fullAdvice, new Choice(question, label, text));
+    }
+
+    boolean suggests(Remedy remedy) {
+        return advice != null && advice.remedy().equals(remedy);
     }
 }

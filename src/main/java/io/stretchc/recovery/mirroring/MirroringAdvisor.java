@@ -3,7 +3,6 @@ package io.stretchc.recovery.mirroring;
 import io.stretchc.cluster.status.DisplayedArgument;
 import io.stretchc.cluster.status.Instruction.Stretchc;
 import io.stretchc.cluster.status.NextStep;
-import io.stretchc.cluster.status.Remedy;
 import io.stretchc.compiler.mirroring.MirroredTopology;
 import io.stretchc.compiler.mirroring.SiteRoles;
 import io.stretchc.compiler.mirroring.SiteView;
@@ -16,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -62,21 +60,18 @@ public record MirroringAdvisor(
                                 .orElse(step.command())
                         : step.command(),
                 step.servers(),
-                step.remedy(),
+                null,
                 null));
     }
 
     private String adaptText(MirroredStatus.Site site, NextStep step) {
-        Remedy remedy = step.remedy();
+        NextStep.Advice advice = step.advice();
         Optional<Stretchc> plan = findPlanWithStreams(site.name());
-        if (remedy == null || plan.isEmpty()) {
+        if (advice == null || plan.isEmpty()) {
             return step.text();
         }
-        String adapted = remedy.instructions().stream()
-                .map(part ->
-                        part.equals(Stretchc.plan()) ? plan.get().render(arguments) : part.render(site.arguments()))
-                .collect(Collectors.joining());
-        return step.text().replace(remedy.render(site.arguments()), adapted);
+        return advice.render(
+                part -> part.equals(Stretchc.plan()) ? plan.get().render(arguments) : part.render(site.arguments()));
     }
 
     /** A plan with {@code --in-site} changes no declared stream. Only a standby without its primary has no other. */

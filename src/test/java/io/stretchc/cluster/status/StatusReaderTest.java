@@ -56,7 +56,7 @@ final class StatusReaderTest {
 
     private static NextStep remedyOf(Invariant invariant) {
         Remedy remedy = invariant.suggestedRemedy();
-        return NextStep.manual(remedy.render("stretch.yaml"), remedy);
+        return NextStep.manual(new NextStep.Advice("", remedy), "stretch.yaml");
     }
 
     private static void assertMetaMembers(ClusterStatus status, int live, int size, int quorum) {
@@ -800,7 +800,7 @@ final class StatusReaderTest {
         ClusterFixture world = ClusterFixture.healthy();
         world.stream("foo").leader = null;
         Remedy remedy = Invariant.IV204.suggestedRemedy();
-        NextStep refusal = NextStep.manual("No plan. " + remedy.render("stretch.yaml"), remedy);
+        NextStep refusal = NextStep.manual(new NextStep.Advice("No plan.", remedy), "stretch.yaml");
 
         ClusterStatus status =
                 StatusReader.read(ClusterFixture.TOPOLOGY, world.snapshot(), null, "stretch.yaml", List.of(refusal));

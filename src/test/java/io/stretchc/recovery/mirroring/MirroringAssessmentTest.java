@@ -51,7 +51,7 @@ final class MirroringAssessmentTest {
         var remedy = new Remedy("Run `stretchc plan TOPOLOGY`, then `stretchc verify TOPOLOGY`.");
         var advisor = new MirroringAdvisor(sites.topology(), sites.state(), sites.assess(), "t.yaml");
 
-        NextStep step = advisor.adapt(site, NextStep.manual(remedy.render(site.arguments()), remedy))
+        NextStep step = advisor.adapt(site, NextStep.manual(new NextStep.Advice("", remedy), site.arguments()))
                 .orElseThrow();
 
         assertThat(step.text()).contains("`" + PLAN + "`", "`stretchc verify t.yaml --in-site east`");

@@ -61,11 +61,10 @@ public record LossAdvice(LossQuestion question, PlanInput input, String commandA
 
     /** Returns a refusal as a step of {@code status}. */
     public static NextStep stepFor(Refusal refusal, String commandArguments) {
-        String text = (refusal.problem() + " " + refusal.suggestedRemedy().render(commandArguments)).strip();
+        NextStep step =
+                NextStep.manual(new NextStep.Advice(refusal.problem(), refusal.suggestedRemedy()), commandArguments);
         List<ServerName> servers = refusal.serversWithoutStandIn();
-        return servers.isEmpty()
-                ? NextStep.manual(text, refusal.suggestedRemedy())
-                : NextStep.declareStandIns(text, servers);
+        return servers.isEmpty() ? step : NextStep.declareStandIns(step.text(), servers);
     }
 
     private String whatToFindOut() {

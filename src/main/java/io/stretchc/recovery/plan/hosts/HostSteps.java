@@ -12,6 +12,7 @@ import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
+import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ByHand;
@@ -46,7 +47,15 @@ public record HostSteps(
                     + " get the configuration of the topology, with permissions that deny publishing to the streams.";
 
     /** Returns the plan with the steps for its hosts, and with the places of the old stores. */
-    public Plan addTo(Plan plan) {
+    public PlanResult.Planned addTo(PlanResult.Planned planned) {
+        var result = new PlanResult.Planned(addSteps(planned.plan()), planned.warnings());
+        return new OldStores(input, inventory)
+                .describe(planned.plan())
+                .map(result::withWarning)
+                .orElse(result);
+    }
+
+    private Plan addSteps(Plan plan) {
         List<Step> original = plan.steps();
         int firstChange = (int)
                 original.stream().takeWhile(step -> isCheck(step.action())).count();
@@ -62,15 +71,12 @@ public record HostSteps(
         prepareStep("update-hosts", findServersToPrepareLast(plan, preparedFirst), finalVersion(plan), plan.scenario())
                 .ifPresent(steps::add);
         steps.addAll(original.subList(verification, original.size()));
-        List<String> warnings = Stream.concat(
-                        plan.warnings().stream(), new OldStores(input, inventory).describe(plan).stream())
-                .toList();
-        return with(plan, plan.scenario(), steps, warnings);
+        return with(plan, plan.scenario(), steps);
     }
 
     /** Returns the plan for a cluster that needs no change; it is empty if the hosts need none either. */
     public Plan planUpdate() {
-        return addTo(emptyPlan(
+        return addSteps(emptyPlan(
                 "The cluster needs no change, but its " + wording().places() + " are not prepared for every failure."));
     }
 
@@ -78,7 +84,7 @@ public record HostSteps(
     public Plan planFencing(List<ServerLocation> servers, FenceServers.Cause cause) {
         String nextStep = cause == FenceServers.Cause.PROMOTION ? "" : " Then run `plan` again.";
         Plan empty = emptyPlan(wording().fencingStrategy() + nextStep);
-        return with(empty, empty.scenario(), List.of(fenceStep(servers, cause)), List.of());
+        return with(empty, empty.scenario(), List.of(fenceStep(servers, cause)));
     }
 
     private HostWording wording() {
@@ -86,7 +92,7 @@ public record HostSteps(
     }
 
     private Plan emptyPlan(String strategy) {
-        return with(Plan.empty(input, strategy), new Scenario.UpdateHosts(), List.of(), List.of());
+        return with(Plan.empty(input, strategy), new Scenario.UpdateHosts(), List.of());
     }
 
     private static boolean isCheck(Action action) {
@@ -264,7 +270,7 @@ public record HostSteps(
                 scenario.deniesWrites() ? DENIAL_REASON : wording().preparationReason()));
     }
 
-    private static Plan with(Plan plan, Scenario scenario, List<Step> steps, List<String> warnings) {
+    private static Plan with(Plan plan, Scenario scenario, List<Step> steps) {
         StepId pointOfNoReturn = steps.stream()
                 .filter(step -> step.risk() == Risk.IRREVERSIBLE)
                 .map(Step::id)
@@ -281,7 +287,7 @@ public record HostSteps(
                 plan.consumers(),
                 plan.messageEffects(),
                 pointOfNoReturn,
-                warnings,
+                plan.warnings(),
                 List.copyOf(steps),
                 plan.accounts(),
                 plan.limits());

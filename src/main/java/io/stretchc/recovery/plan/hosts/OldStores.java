@@ -9,9 +9,9 @@ import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.compiler.resolve.Workload;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.language.topology.SshSettings;
-import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
+import io.stretchc.recovery.plan.warning.DataWarning;
 import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.Step;
 import java.time.Instant;
@@ -20,7 +20,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Says where the stores of lost servers are after a plan that starts servers empty, and how to read them. */
@@ -28,7 +27,7 @@ record OldStores(PlanInput input, HostInventory inventory) {
     private record KeptStore(ServerLocation server, String path) {}
 
     /** Returns the warning for a plan; empty if it starts no regular server empty, or no old store has data. */
-    Optional<String> describe(Plan plan) {
+    Optional<DataWarning> describe(Plan plan) {
         List<ServerLocation> emptyStarts = input.topology()
                 .backbone()
                 .all()
@@ -39,17 +38,16 @@ record OldStores(PlanInput input, HostInventory inventory) {
         if (stores.isEmpty()) {
             return Optional.empty();
         }
-        String places = stores.stream()
-                .map(store -> "`" + Messages.escapeControls(store.server().host() + ":" + store.path()) + "`")
-                .collect(Collectors.joining(", "));
+        List<String> places = stores.stream()
+                .map(store -> store.server().host() + ":" + store.path())
+                .toList();
         KeptStore first = stores.get(0);
-        String copy = ShellWord.quote(first.server().instance() + ".store");
-        return Optional.of(Messages.format(
-                """
-                No old store is deleted. After this plan, the data is in %s. To read a stream from one of them, fetch \
-                it with `mkdir %s && %s | tar -C %s -xf -`, then run `stretchc salvage %s --stream %s \
-                --server-version %s --out salvaged`.""",
-                places, copy, describeDownload(first), copy, copy, ShellWord.quote(exampleStream()), plan.version()));
+        return Optional.of(new DataWarning.OldStoresOnHosts(
+                places,
+                describeDownload(first),
+                first.server().instance() + ".store",
+                exampleStream(),
+                plan.version()));
     }
 
     private static boolean startsEmpty(ServerLocation server, Plan plan) {

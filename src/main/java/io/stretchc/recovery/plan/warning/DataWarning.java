@@ -2,10 +2,13 @@ package io.stretchc.recovery.plan.warning;
 
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.text.ByteCounts;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.steps.ShellWord;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Messages that a plan deletes, may lose or cannot recover. */
 public sealed interface DataWarning extends PlanWarning {
@@ -78,6 +81,29 @@ public sealed interface DataWarning extends PlanWarning {
             return Messages.joinLines("""
                 These directories may have the only copy of messages that a failover lost. Extract what you need with
                 `stretchc salvage` before you apply this plan.""");
+        }
+    }
+
+    /**
+     * Says where the stores of lost servers are kept, and how to read a stream from the first of them.
+     *
+     * @param places the stores, as {@code HOST:PATH}
+     * @param download the command that prints the first store as a tar archive
+     * @param directory where to unpack it
+     */
+    record OldStoresOnHosts(
+            List<String> places, String download, String directory, String exampleStream, ServerVersion version)
+            implements DataWarning {
+        @Override
+        public String text() {
+            String allPlaces = places.stream()
+                    .map(place -> "`" + Messages.escapeControls(place) + "`")
+                    .collect(Collectors.joining(", "));
+            String copy = ShellWord.quote(directory);
+            return Messages.format("""
+                    No old store is deleted. After this plan, the data is in %s. To read a stream from one of them, fetch \
+                    it with `mkdir %s && %s | tar -C %s -xf -`, then run `stretchc salvage %s --stream %s \
+                    --server-version %s --out salvaged`.""", allPlaces, copy, download, copy, copy, ShellWord.quote(exampleStream), version);
         }
     }
 

@@ -128,7 +128,7 @@ class HostStepsTest {
     /** Also checks that the plan can be saved and read again. */
     private static Plan addHostSteps(PlanInput input, Inventories hosts, Plan plan) {
         return LostSite.planned(
-                new PlanResult.Planned(new HostSteps(input, hosts.build(), version -> List.of()).addTo(plan)));
+                new HostSteps(input, hosts.build(), version -> List.of()).addTo(new PlanResult.Planned(plan)));
     }
 
     private static Stream<Action> actionsOf(Plan plan) {

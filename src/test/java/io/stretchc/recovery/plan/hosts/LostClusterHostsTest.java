@@ -14,6 +14,7 @@ import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
+import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.steps.Action;
@@ -114,7 +115,9 @@ class LostClusterHostsTest {
                 empty.accounts(),
                 empty.limits());
         return new HostSteps(INPUT, hosts.build(), version -> List.of())
-                .addTo(plan).steps().stream().map(Step::action).toList();
+                .addTo(new PlanResult.Planned(plan)).plan().steps().stream()
+                        .map(Step::action)
+                        .toList();
     }
 
     private LostClusterHosts view() {

@@ -124,7 +124,8 @@ class MirroredSiteStartTest {
 
         Scenario.Start start = ((StartDecision.Possible) diagnose(hosts).decideStart(absent)).scenario();
         Plan plan = new HostSteps(input(), hosts.build(), version -> List.of())
-                .addTo(LostSite.planned(Planner.plan(input().withFailureScope(absent), start)));
+                .addTo((PlanResult.Planned) Planner.plan(input().withFailureScope(absent), start))
+                .plan();
 
         assertThat(start.deniesWrites()).isTrue();
         assertThat(plan.needsRunningCluster()).isFalse();
@@ -173,7 +174,9 @@ class MirroredSiteStartTest {
 
     private static Plan addHostSteps(Inventories hosts) {
         Plan start = LostSite.planned(Planner.plan(input(), decide(hosts)));
-        return new HostSteps(input(), hosts.build(), version -> List.of()).addTo(start);
+        return new HostSteps(input(), hosts.build(), version -> List.of())
+                .addTo(new PlanResult.Planned(start))
+                .plan();
     }
 
     /** Returns the plan, which has passed the simulation. */
