@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 /** Reads the paged listings of the JetStream API. */
 public final class JetStreamList {
     private static final int MAX_PAGES = 10_000;
+    private static final Duration ACCOUNT_LOADING_TIME = Duration.ofMillis(200);
 
     private JetStreamList() {}
 
@@ -46,7 +47,7 @@ public final class JetStreamList {
         var missing = new TreeSet<String>();
         long offset = 0;
         for (int page = 0; page < MAX_PAGES; page++) {
-            Reply reply = account.ask("$JS.API." + endpoint, "{\"offset\":" + offset + "}", timeout);
+            Reply reply = requestPage(account, endpoint, offset, timeout);
             JsonNode response = reply.tree();
             if (!response.isObject() || response.path("error").isObject()) {
                 throw new ListingException(
@@ -62,6 +63,22 @@ public final class JetStreamList {
             }
         }
         throw new ListingException("the list has more than " + MAX_PAGES + " pages");
+    }
+
+    /**
+     * In operator mode, a server loads an account on its first use, and enables JetStream for it a moment later. It can
+     * reject the request that has caused the loading (2.10.27), so only a second rejection counts.
+     */
+    private static Reply requestPage(ClusterQuery account, String endpoint, long offset, Duration timeout)
+            throws QueryFault {
+        String subject = "$JS.API." + endpoint;
+        String request = "{\"offset\":" + offset + "}";
+        Reply reply = account.ask(subject, request, timeout);
+        if (!reply.hasError(ErrorCode.NOT_ENABLED_FOR_ACCOUNT)) {
+            return reply;
+        }
+        account.pause(ACCOUNT_LOADING_TIME);
+        return account.ask(subject, request, timeout);
     }
 
     /** Reads a listing of names, including those reported as {@code missing}. */

@@ -1,6 +1,7 @@
 package io.stretchc.cluster.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,7 +23,7 @@ class JetStreamListTest {
         var listed = new ArrayList<String>();
 
         Set<String> missing = JetStreamList.read(
-                new PagedAccount(),
+                new PagedAccount(0),
                 "CONSUMER.LIST.S",
                 "consumers",
                 Duration.ZERO,
@@ -32,7 +33,29 @@ class JetStreamListTest {
         assertThat(missing).containsExactly("c0", "c2", "c3");
     }
 
+    @Test
+    void anAccountThatTheServerIsStillLoadingIsListed() throws Exception {
+        assertThat(JetStreamList.readNames(new PagedAccount(1), "CONSUMER.LIST.S", "consumers", Duration.ZERO))
+                .contains("c0");
+    }
+
+    @Test
+    void anAccountWithoutJetStreamIsNotListed() {
+        assertThatThrownBy(() ->
+                        JetStreamList.readNames(new PagedAccount(2), "CONSUMER.LIST.S", "consumers", Duration.ZERO))
+                .isInstanceOf(JetStreamList.ListingException.class);
+    }
+
     private static final class PagedAccount implements ClusterQuery {
+        private int rejectionsLeft;
+
+        PagedAccount(int rejections) {
+            rejectionsLeft = rejections;
+        }
+
+        @Override
+        public void pause(Duration duration) {}
+
         @Override
         public List<String> askAll(String subject, String payload, Duration quiet, Duration deadline) {
             throw new UnsupportedOperationException(subject);
@@ -40,6 +63,10 @@ class JetStreamListTest {
 
         @Override
         public Reply ask(String subject, String payload, Duration deadline) {
+            if (rejectionsLeft > 0) {
+                rejectionsLeft--;
+                return new Reply.Answer("{\"error\":{\"code\":503,\"err_code\":10039}}");
+            }
             return new Reply.Answer(Objects.requireNonNull(PAGES.get(payload), payload));
         }
 
