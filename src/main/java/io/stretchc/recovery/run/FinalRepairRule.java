@@ -36,6 +36,7 @@ abstract class FinalRepairRule<T> implements RepairRule {
     static List<RepairRule> allFor(ApplySession session, Step verification, RepairRule incompleteReplicas) {
         return List.of(
                 new RestoreConsumersRule(session, verification),
+                new RestoreReplicaCountRule(session),
                 incompleteReplicas,
                 new RepeatConsumerDeletionRule(session, verification),
                 new DropFormerPeersRule(session, verification));

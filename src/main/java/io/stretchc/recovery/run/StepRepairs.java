@@ -21,7 +21,6 @@ import io.stretchc.recovery.steps.Repair;
 import io.stretchc.recovery.steps.RestartServer;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamAction.MoveStream;
-import io.stretchc.recovery.steps.StreamAction.ScaleStream;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.Quorum;
 import java.time.Duration;
@@ -90,7 +89,12 @@ final class StepRepairs {
             var reelection = new ReelectLeaderRule(stream);
             rules.add(new RecreateConsumerRule(stream));
             rules.add(reelection);
-            rules.add(new RescaleStreamRule(stream, reelection, blockedMove));
+            rules.add(new RescaleStreamRule(
+                    session,
+                    step,
+                    stream,
+                    snapshot -> reelection.findRepair(snapshot).isPresent(),
+                    blockedMove::isUnderWay));
             rules.add(new ResendStreamConfigRule(stream));
             rules.add(new TransferToNewPeerRule(stream));
             rules.add(new RescaleConsumerRule(stream, blockedMove));
@@ -160,7 +164,7 @@ final class StepRepairs {
         return new RepairRule.Request(step, call);
     }
 
-    private static boolean isReachable(Member peer, ClusterSnapshot snapshot) {
+    static boolean isReachable(Member peer, ClusterSnapshot snapshot) {
         return snapshot.ownClusterServers().stream()
                 .anyMatch(server -> server.peer().equals(peer.peer()));
     }
@@ -379,61 +383,6 @@ final class StepRepairs {
         @Override
         public void beforeCall() {
             watchdog.restartTimeout();
-        }
-    }
-
-    /** Scales a stream that lacks replicas, and whose peers are all healthy, down to those peers and back. */
-    private final class RescaleStreamRule implements RepairRule {
-        private final StreamId stream;
-        private final ReelectLeaderRule reelection;
-
-        private final BlockedMoveRule blockedMove;
-
-        RescaleStreamRule(StreamId stream, ReelectLeaderRule reelection, BlockedMoveRule blockedMove) {
-            this.blockedMove = blockedMove;
-            this.stream = stream;
-            this.reelection = reelection;
-        }
-
-        @Override
-        public Policy policy() {
-            return Policy.of(RepairKind.RESCALE_STREAM, Repair.RESCALE_STREAM);
-        }
-
-        @Override
-        public Optional<Request> findRepair(ClusterSnapshot snapshot) {
-            return findUnderReplicated(snapshot)
-                    .filter(state -> !isScaledDown(state))
-                    .flatMap(state -> scale(state.members().size(), snapshot));
-        }
-
-        /** The stream's configuration shows a half-done repair, so this works even without the journal. */
-        @Override
-        public Optional<Request> findCompletion(ClusterSnapshot snapshot) {
-            return findUnderReplicated(snapshot)
-                    .filter(state -> isScaledDown(state) && !blockedMove.isUnderWay(snapshot))
-                    .flatMap(state -> scale(step.action().awaitedReplicas(), snapshot));
-        }
-
-        private boolean isScaledDown(StreamState state) {
-            return state.config().replicas() < step.action().awaitedReplicas();
-        }
-
-        /** Scaling does not help while replicas are expected to be down, or while the stream needs an election. */
-        private Optional<StreamState> findUnderReplicated(ClusterSnapshot snapshot) {
-            return stream.in(snapshot)
-                    .filter(state -> step.action().unavailableReplicas() == 0
-                            && state.live().leader() != null)
-                    .filter(state -> state.members().size() < step.action().awaitedReplicas())
-                    .filter(state ->
-                            state.members().stream().allMatch(peer -> peer.keepsUp() && isReachable(peer, snapshot)))
-                    .filter(state -> reelection.findRepair(snapshot).isEmpty());
-        }
-
-        private Optional<Request> scale(int replicas, ClusterSnapshot snapshot) {
-            return session.actionCalls(snapshot)
-                    .scaleStream(new ScaleStream(stream, replicas))
-                    .map(StepRepairs.this::request);
         }
     }
 

@@ -15,6 +15,7 @@ import io.stretchc.recovery.simulate.StreamGroup;
 import io.stretchc.recovery.simulate.StreamGroup.Replica;
 import io.stretchc.recovery.steps.StepId;
 import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.recovery.steps.Trait;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ReplanningEngineTest {
     private static final StreamId NEW_STREAM = new StreamId("APP", "jobs");
@@ -77,6 +79,37 @@ class ReplanningEngineTest {
         assertThat(apply(drain)).isEqualTo(new Engine.End.Finished(List.of()));
         assertThat(countSuccessors(drain)).isOne();
         assertThat(peersOf(drain, NEW_STREAM)).containsExactly("emea_1", "emea_2", "emea_3");
+    }
+
+    /** After a move, the next leader can count two of three replicas (2.10.27). */
+    @ParameterizedTest
+    @ValueSource(strings = {"home", "converge", "restore", "evacuate"})
+    void aReplicaThatIsMissingAtTheVerificationIsRestored(String scenario) throws Exception {
+        var run = SimulatedRun.of(scenario, "2.10.27");
+        Plan plan = run.scenario().plan();
+        StreamId moved = plan.steps().stream()
+                .filter(step -> step.action().is(Trait.CHANGES_REPLICAS))
+                .flatMap(step -> Stream.ofNullable(step.action().stream()))
+                .filter(id -> peersOf(run, id).size() > 1)
+                .findFirst()
+                .orElseThrow();
+        apply(run, plan, plan.steps().get(plan.steps().size() - 2).id());
+        StreamGroup whole = run.cluster().servers.stream(moved).orElseThrow();
+        var fewerPeers = new TreeMap<>(whole.peers());
+        fewerPeers.remove(fewerPeers.lastKey());
+        run.cluster()
+                .servers
+                .add(new StreamGroup(
+                        moved,
+                        whole.replicas(),
+                        whole.tags(),
+                        fewerPeers,
+                        fewerPeers.firstKey(),
+                        /* recreated= */ false,
+                        StreamGroup.PeerChange.NONE));
+
+        assertThat(apply(run)).isEqualTo(new Engine.End.Finished(List.of()));
+        assertThat(peersOf(run, moved)).hasSize(whole.replicas());
     }
 
     /** Plans of formats 1 and 2 have no limits. */
