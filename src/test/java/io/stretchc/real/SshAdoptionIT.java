@@ -56,6 +56,25 @@ final class SshAdoptionIT extends OnSystemdHosts {
         await().until(() ->
                 hosts.run("h3", "journalctl -b -u nats-madrid_1-boot").contains("stays stopped"));
         assertThat(hosts.pidOf("h3", UNIT)).as("its entire site was down").isEqualTo("0");
+
+        leaveStretchc(hosts);
+    }
+
+    /** Follows the manual on the first host, which then boots without any file of stretchc. */
+    private static void leaveStretchc(SystemdHosts hosts) throws IOException {
+        String guide = Files.readString(Path.of("src/docs/deployment.md"));
+        int start = guide.indexOf("server=/opt/stretchc/SHOP");
+        String script = guide.substring(start, guide.indexOf("```", start))
+                .replace("SHOP/servers/n1 unit=nats-server", "STRETCH/servers/paris_1 unit=" + UNIT);
+        String process = hosts.pidOf("h1", UNIT);
+
+        hosts.run("h1", "set -e\n" + script + "rm -r /opt/stretchc; sync");
+        assertThat(hosts.pidOf("h1", UNIT)).isEqualTo(process);
+
+        hosts.cutPower(List.of("h1"));
+        hosts.boot(List.of("h1"));
+        await().untilAsserted(() ->
+                assertThat(hosts.run("h1", "journalctl -b -u " + UNIT)).contains("2.12.15", "Server is ready"));
     }
 
     @Test
