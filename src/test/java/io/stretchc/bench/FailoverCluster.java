@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.nats.client.Connection;
 import io.nats.client.ErrorListener;
 import io.nats.client.Message;
@@ -14,7 +15,6 @@ import io.stretchc.platform.json.JsonText;
 import io.stretchc.real.Binaries;
 import io.stretchc.real.TestProcesses;
 import io.stretchc.release.Technique;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,8 +37,7 @@ import org.jspecify.annotations.Nullable;
  * A fresh cluster of two sites with three servers each, started from compiled files. Every stream has five messages,
  * two replicas in site us and one in site emea. All leaders are in site us, which is the site to be lost.
  */
-final class FailoverCluster implements AutoCloseable {
-    private static final String PASSWORD = "benchmark";
+final class FailoverCluster implements TwoSites {
     private static final int MESSAGES = 5;
     private static final int SETUP_THREADS = 32;
     private static final int ROUTE_PORT_OFFSET = 10;
@@ -111,8 +110,8 @@ final class FailoverCluster implements AutoCloseable {
         this.streams = IntStream.range(0, streamCount).mapToObj(i -> "s" + i).toList();
     }
 
-    /** Returns the names of the streams. Each is also the stream's subject. */
-    List<String> streams() {
+    @Override
+    public List<String> streams() {
         return streams;
     }
 
@@ -173,18 +172,20 @@ final class FailoverCluster implements AutoCloseable {
                         .has("config"));
     }
 
-    /** Kills the servers of site us. */
-    void loseSite() throws InterruptedException {
+    @Override
+    @CanIgnoreReturnValue
+    public String loseSite() throws InterruptedException {
         lostSite.forEach(Process::destroyForcibly);
         for (Process server : lostSite) {
             server.waitFor();
         }
+        return "us";
     }
 
-    /** Connects to a surviving server. The connection is closed with the cluster. */
-    Connection connect(String user) {
+    @Override
+    public Connection connect(String user) {
         Options options = Options.builder()
-                .server(survivorUrl())
+                .server(clientUrl())
                 .userInfo(user, PASSWORD)
                 .errorListener(new ErrorListener() {})
                 .build();
@@ -195,30 +196,15 @@ final class FailoverCluster implements AutoCloseable {
         return connection;
     }
 
-    /**
-     * Starts a command in the cluster's directory, with its output in {@code NAME.log}. It finds {@code nats-server} on
-     * its path, and has the variables {@code STRETCHC}, {@code SURVIVOR} (a URL), {@code STREAMS} and {@code
-     * BENCH_PASSWORD}.
-     */
-    Process run(String name, String... command) throws IOException {
-        var builder = new ProcessBuilder(command)
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(directory.resolve(name + ".log").toFile());
-        Map<String, String> environment = builder.environment();
-        environment.keySet().removeIf(variable -> variable.startsWith("NATS_"));
-        environment.put("PATH", Binaries.of(version).getParent() + File.pathSeparator + environment.get("PATH"));
-        environment.put("STRETCHC_STATE", directory.resolve("state").toString());
-        environment.put("STRETCHC", launcher.toString());
-        environment.put("SURVIVOR", survivorUrl());
-        environment.put("STREAMS", String.join(" ", streams));
-        environment.put("BENCH_PASSWORD", PASSWORD);
-        Process process = builder.start();
-        process.getOutputStream().close();
-        return process;
+    /** The command also has the variables {@code SURVIVOR} (a URL) and {@code STREAMS}. */
+    @Override
+    public Process run(String name, String... command) throws IOException {
+        return new BenchShell(directory, launcher, version)
+                .start(name, Map.of("SURVIVOR", clientUrl(), "STREAMS", String.join(" ", streams)), command);
     }
 
-    private String survivorUrl() {
+    @Override
+    public String clientUrl() {
         return "nats://127.0.0.1:" + firstPort;
     }
 

@@ -1,137 +1,165 @@
 package io.stretchc.bench;
 
-import static org.awaitility.Awaitility.await;
-
+import com.fasterxml.jackson.databind.JsonNode;
+import io.nats.client.JetStreamApiException;
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.platform.json.JsonText;
 import io.stretchc.release.Technique;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Measures for each technique how long the loss of a site pauses writes, and how much of that passes before {@code apply}
- * has done its first step. Each run has a fresh {@link FailoverCluster}, and {@code plan} starts right after the loss.
+ * Measures for each technique, and for mirrored clusters, how long the loss of a site pauses writes, and stretchc's own share
+ * of that. Each run has fresh servers with a {@link BenchLoad}, and {@code plan} starts right after the loss.
  *
- * <p>The properties, with their defaults, are {@code bench.techniques} (all), {@code bench.runs=5}, {@code
- * bench.streams=10}, {@code bench.port=20800} (the first of 20) and {@code bench.launcher=stretchc}.
+ * <p>The properties, with their defaults, are {@code bench.techniques} (all, and {@code mirrored}), {@code bench.runs=5},
+ * {@code bench.streams=10}, {@code bench.port=20800} (the first of 20) and {@code bench.launcher=stretchc}.
  */
 public final class TechniqueBench {
-
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final int RUNS = Integer.getInteger("bench.runs", 5);
     private static final int STREAMS = Integer.getInteger("bench.streams", 10);
     private static final int FIRST_PORT = Integer.getInteger("bench.port", 20_800);
     private static final Path LAUNCHER =
             Path.of(System.getProperty("bench.launcher", "stretchc")).toAbsolutePath();
-    private static final String APPLY = """
-            id=$(sed -n 's/.*--approve \\([0-9a-f]*\\).*/\\1/p' plan.log)
-            exec "$STRETCHC" apply plan.yaml --approve "$id" --attest-lost us --reason benchmark
+    private static final String MIRRORED = "mirrored";
+    private static final String MIRRORED_VERSION = "2.15.4";
+
+    private static final String FAILOVER = """
+            "$STRETCHC" plan topology.yaml --lost %1$s -o failover.yaml %2$s
+            id=$(sed -n 's/^id: "sha256:\\(.*\\)"/\\1/p' failover.yaml)
+            exec "$STRETCHC" apply failover.yaml --approve "$id" --attest-lost %1$s --reason benchmark
             """;
 
     private TechniqueBench() {}
 
-    /** The seconds from the loss of the site to three moments. */
-    private record Run(double planned, double firstStep, double writable) {}
+    /**
+     * The seconds from the loss of the site to two moments.
+     *
+     * @param prepared {@code apply} has done its checks and its store backup, and turns to the servers
+     * @param writable every stream has acknowledged a message
+     */
+    private record Run(double prepared, double writable) {}
 
-    /** Prints each run, and the medians and ranges for each technique. */
-    public static void main(String[] arguments) throws IOException, InterruptedException, ExecutionException {
-        String selected = System.getProperty("bench.techniques");
-        for (Technique technique : Technique.values()) {
-            if (selected == null || Arrays.asList(selected.split(",", -1)).contains(technique.toString())) {
-                measureAll(technique);
-            }
-        }
+    private interface Trial {
+        Run runIn(Path directory)
+                throws IOException, InterruptedException, ExecutionException, QueryFault, JetStreamApiException;
     }
 
-    /** Returns the newest release of the series whose failovers use a technique. */
+    /** Prints each run, and the medians and ranges for each technique. */
+    public static void main(String[] arguments) throws Exception {
+        for (Technique technique : Technique.values()) {
+            measureIfSelected(
+                    technique.toString(), versionFor(technique), directory -> runStretched(directory, technique));
+        }
+        measureIfSelected(MIRRORED, MIRRORED_VERSION, TechniqueBench::runMirrored);
+    }
+
+    /** Returns the newest release of the newest series whose failovers use a technique. */
     private static String versionFor(Technique technique) {
         return switch (technique) {
             case ARBITER -> "2.10.27";
             case NEW_SERVERS -> "2.11.17";
-            case STAND_INS -> "2.12.15";
+            case STAND_INS -> "2.14.11";
             case RESCUE -> "2.15.4";
         };
     }
 
-    private static void measureAll(Technique technique) throws IOException, InterruptedException, ExecutionException {
+    private static void measureIfSelected(String name, String version, Trial trial) throws Exception {
+        if (!List.of(System.getProperty("bench.techniques", name).split(",", -1))
+                .contains(name)) {
+            return;
+        }
         var runs = new ArrayList<Run>();
         while (runs.size() < RUNS) {
-            runs.add(measure(technique));
-            print(technique + ", run " + runs.size(), runs.subList(runs.size() - 1, runs.size()));
+            Path directory =
+                    Files.createTempDirectory("stretchc-technique-bench").toRealPath();
+            Run run = trial.runIn(directory);
+            Directories.deleteRecursively(directory); // A failure leaves the logs.
+            runs.add(run);
+            print(name + ", run " + runs.size(), List.of(run));
         }
-        print(technique + " on " + versionFor(technique) + ", medians of " + RUNS + " runs", runs);
+        print(name + " on " + version + ", medians of " + RUNS + " runs", runs);
     }
 
     /** A cluster that does not form has nothing to measure; see {@link FailoverCluster#start}. */
-    private static Run measure(Technique technique) throws IOException, InterruptedException, ExecutionException {
+    private static Run runStretched(Path parent, Technique technique)
+            throws IOException, InterruptedException, ExecutionException, QueryFault, JetStreamApiException {
         for (int attempt = 1; attempt <= FailoverBench.SETUP_ATTEMPTS; attempt++) {
-            Path directory =
-                    Files.createTempDirectory("stretchc-technique-bench").toRealPath();
-            Optional<Run> run = measureIn(directory, technique);
-            if (run.isPresent()) {
-                Directories.deleteRecursively(directory);
-                return run.get();
+            Path directory = Files.createTempDirectory(parent, "cluster");
+            try (var cluster =
+                    new FailoverCluster(directory, LAUNCHER, FIRST_PORT, STREAMS, technique, versionFor(technique))) {
+                if (cluster.start()) {
+                    cluster.createStreams();
+                    return failOver(cluster, "--technique " + technique, directory);
+                }
             }
-            FailoverBench.printLine("A cluster did not form (see %s). Starting another one.", directory);
+            FailoverBench.printLine("A cluster did not form. Starting another one.");
         }
-        throw new IOException("No cluster formed in " + FailoverBench.SETUP_ATTEMPTS + " attempts.");
+        throw new IOException("No cluster formed in " + FailoverBench.SETUP_ATTEMPTS + " attempts. See " + parent);
     }
 
-    private static Optional<Run> measureIn(Path directory, Technique technique)
-            throws IOException, InterruptedException, ExecutionException {
-        try (var cluster =
-                new FailoverCluster(directory, LAUNCHER, FIRST_PORT, STREAMS, technique, versionFor(technique))) {
-            if (!cluster.start()) {
-                return Optional.empty();
-            }
-            cluster.createStreams();
-            return Optional.of(failOver(cluster, technique, directory));
+    private static Run runMirrored(Path directory)
+            throws IOException, InterruptedException, QueryFault, JetStreamApiException {
+        try (var sites = new MirroredSites(directory, LAUNCHER, FIRST_PORT, STREAMS, MIRRORED_VERSION)) {
+            sites.deploy();
+            return failOver(sites, "", directory);
         }
     }
 
-    private static Run failOver(FailoverCluster cluster, Technique technique, Path directory)
-            throws IOException, InterruptedException {
-        var probe = new WriteProbe(cluster.connect("app"), cluster.streams());
-        cluster.loseSite();
-        long start = System.nanoTime();
-        String plan = "exec \"$STRETCHC\" plan topology.yaml --lost us -o plan.yaml --technique " + technique;
-        if (cluster.run("plan", "sh", "-c", plan).waitFor() != 0) {
-            throw new IOException("`plan` failed. See " + directory);
-        }
-        double planned = secondsSince(start);
-        Process apply = cluster.run("apply", "sh", "-c", APPLY);
-        try {
-            await("the first step in " + directory)
-                    .pollInterval(Duration.ofMillis(20))
-                    .atMost(TIMEOUT)
-                    .until(() ->
-                            Files.readString(directory.resolve("apply.log")).contains("Preflight check"));
-            double firstStep = secondsSince(start);
-            if (probe.awaitWrites(TIMEOUT) > 0) {
-                throw new IOException("Streams still reject writes. See " + directory);
+    private static Run failOver(TwoSites sites, String planOptions, Path directory)
+            throws IOException, InterruptedException, QueryFault, JetStreamApiException {
+        try (var load = new BenchLoad(sites)) {
+            load.start();
+            var probe = new WriteProbe(sites.connect("app"), sites.streams());
+            String lostSite = sites.loseSite();
+            Instant loss = Instant.now();
+            Process failover = sites.run("failover", "sh", "-e", "-c", FAILOVER.formatted(lostSite, planOptions));
+            try {
+                if (probe.awaitWrites(TIMEOUT) > 0) {
+                    throw new IOException("Streams still reject writes. See " + directory);
+                }
+                double writable = secondsBetween(loss, Instant.now());
+                return new Run(secondsBetween(loss, findEndOfPreparation(directory)), writable);
+            } finally {
+                failover.destroyForcibly().waitFor();
             }
-            return new Run(planned, firstStep, secondsSince(start));
-        } finally {
-            apply.destroyForcibly().waitFor();
         }
     }
 
-    private static double secondsSince(long nanoTime) {
-        return Duration.ofNanos(System.nanoTime() - nanoTime).toMillis() / 1000.0;
+    /** The store backup follows the checks. Mirrored clusters need none, and their first stage follows the attestation. */
+    private static Instant findEndOfPreparation(Path directory) throws IOException {
+        return Files.readAllLines(directory.resolve("failover.yaml.journal.jsonl")).stream()
+                .map(JsonText::parseOrMissing)
+                .filter(TechniqueBench::isPreparation)
+                .map(entry -> Instant.parse(entry.path("at").asText()))
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+    }
+
+    private static boolean isPreparation(JsonNode entry) {
+        return entry.path("event").asText().equals("attested")
+                || entry.path("step").asText().equals("copy-stores");
+    }
+
+    private static double secondsBetween(Instant start, Instant end) {
+        return Duration.between(start, end).toMillis() / 1000.0;
     }
 
     private static void print(String title, List<Run> runs) {
         FailoverBench.printLine(
-                "%s: pause of writes %s, until the first step %s, of which plan %s",
-                title, describe(runs, Run::writable), describe(runs, Run::firstStep), describe(runs, Run::planned));
+                "%s: pause of writes %s, stretchc's own share %s",
+                title, describe(runs, Run::writable), describe(runs, Run::prepared));
     }
 
     private static String describe(List<Run> runs, ToDoubleFunction<Run> seconds) {
