@@ -21,8 +21,8 @@
   <properties>
     <!-- src/dist/release.sh sets it to the version of the tag. -->
     <revision>0.1.0-SNAPSHOT</revision>
-    <!-- What -Pall adds: slow tests, unit tests of many more cases, and integration tests that are long, start mirrored clusters or need root. -->
-    <tests.excluded>slow | exhaustive</tests.excluded>
+    <!-- What -Pall adds: unit tests of many more cases, and integration tests that are slow or long, start mirrored clusters or need root. -->
+    <tests.excluded>exhaustive</tests.excluded>
     <its.excluded>slow | mirrored | long | root</its.excluded>
     <its.included/>
     <its.forks>2</its.forks>
@@ -419,7 +419,7 @@
           <trimStackTrace>false</trimStackTrace>
           <!-- they wait for elections more than they work; each has ports of its own, or FixedPorts -->
           <forkCount>${its.forks}</forkCount>
-          <!-- In the order of the file system, PipelineIT may start last and run alone for minutes. -->
+          <!-- The longest classes are late in the alphabet. Started last, one would run alone for minutes. -->
           <runOrder>reversealphabetical</runOrder>
           <argLine>${tests.jvm}</argLine>
           <systemPropertyVariables>
@@ -450,7 +450,7 @@
       <properties>
         <tests.excluded></tests.excluded>
         <its.excluded></its.excluded>
-        <!-- Some long tests need both cores: beside a drill, the servers of BlockedMoveIT fall behind the meta log. -->
+        <!-- The tests that are tagged heavy or mirrored need both cores. .ci/part runs the others in pairs. -->
         <its.forks>1</its.forks>
         <jacoco.skip>false</jacoco.skip>
         <!-- The exhaustive tests run long enough for the optimising compiler to pay off. -->
@@ -497,11 +497,9 @@
       </build>
     </profile>
     <profile>
-      <!-- Only the tests that are tagged slow: .ci/run runs them after the default ones. -->
+      <!-- Of the integration tests, only those that are tagged slow: .ci/run runs them after the default ones. -->
       <id>slow</id>
       <properties>
-        <groups>slow</groups>
-        <tests.excluded>exhaustive</tests.excluded>
         <its.included>slow</its.included>
         <its.excluded>long | root</its.excluded>
       </properties>

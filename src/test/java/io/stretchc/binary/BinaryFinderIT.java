@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Fetches real binaries with the machine's real clients, into an empty cache. */
+@Tag("long")
 class BinaryFinderIT {
     private static final System.Logger LOG = System.getLogger("fetch");
     private final List<String> progress = new ArrayList<>();
@@ -52,7 +53,6 @@ class BinaryFinderIT {
     }
 
     /** One of them is compiled by go install, which takes half a minute. */
-    @Tag("long")
     @Test
     void fetchesFourMinorVersionsAndFindsThemInTheCache() throws Exception {
         BinaryFinder finder = finder();
@@ -78,7 +78,6 @@ class BinaryFinderIT {
     }
 
     /** Downloads a package list of 10 MB. */
-    @Tag("long")
     @Test
     void debianProvidesAWorkingBinary() throws Exception {
         assertProvidesWorkingBinary(SourceName.DEBIAN, "2.10.27");
@@ -93,7 +92,6 @@ class BinaryFinderIT {
     }
 
     /** Tries every source, which includes a package list of 10 MB. */
-    @Tag("long")
     @Test
     void nonexistentVersionFailsWithOneReasonPerSource() throws Exception {
         BinaryFinder finder = finder();

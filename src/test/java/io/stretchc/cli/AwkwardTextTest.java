@@ -73,7 +73,7 @@ class AwkwardTextTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    @Tag("slow")
+    @Tag("exhaustive")
     void textReachesTheServerUnchangedAndBreaksNoCommand(int seed) throws IOException {
         var random = new Random(seed * 0x9E3779B97F4A7C15L); // consecutive seeds would give similar first numbers
         String description = text(random);

@@ -79,7 +79,7 @@ class HostileInputTest {
     }
 
     @TestFactory
-    @Tag("slow")
+    @Tag("exhaustive")
     Stream<DynamicTest> aHostileValueIsRefusedOrCarriedLiterally() throws IOException {
         return tests(hostileValues(), Selection.SAMPLE);
     }

@@ -340,7 +340,7 @@ class ImportMeaningTest {
 
     @ParameterizedTest
     @MethodSource("unboundedInputs")
-    @Tag("slow")
+    @Tag("exhaustive")
     void unboundedInputIsRefusedWithTheLimit(String name, String text, InputLimit limit) throws IOException {
         String file = write(name, text);
 

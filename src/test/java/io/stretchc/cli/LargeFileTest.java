@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** An input beyond a limit is refused before it is processed, and the refusal names the limit. */
-@Tag("slow")
+@Tag("exhaustive")
 class LargeFileTest {
     private static final int LIMIT = 10 * 1024 * 1024;
 

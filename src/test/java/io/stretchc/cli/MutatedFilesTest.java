@@ -140,7 +140,7 @@ class MutatedFilesTest {
 
     @ParameterizedTest
     @EnumSource
-    @Tag("slow")
+    @Tag("exhaustive")
     void aMutatedFileIsReadOrRefused(Kind kind) throws Exception {
         checkMutations(kind, 40);
     }

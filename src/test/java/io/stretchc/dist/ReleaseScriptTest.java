@@ -7,26 +7,36 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the release script in a repository of its own, with a {@code mvn} that prints what it was asked for. */
 class ReleaseScriptTest {
+    private static final String FORGET_FAILOVER = "git update-ref -d refs/tested/$(git rev-parse HEAD)/failover";
+
     @TempDir
     private Path work;
 
     @BeforeEach
     void createRepositoryWithOneCommit() throws IOException, InterruptedException {
-        write("bin/mvn", "#!/bin/sh\nmkdir -p target; echo \"mvn $*\"\n");
+        write(
+                "bin/mvn",
+                "#!/bin/sh\nmkdir -p target; echo \"mvn $*\"; case $* in *\"${FAIL:-never}\"*) exit 1; esac\n");
         assertThat(work.resolve("bin/mvn").toFile().setExecutable(true)).isTrue();
         write(
                 "src/docs/CHANGELOG.md",
                 "## [Unreleased]\n\nC\n\n## [1.2.3] - 2026-02-03\n\nB\n\n## [1.2.2] - 2026-01-02\n\nA\n");
-        Path script = Files.createDirectories(work.resolve("src/dist")).resolve("release.sh");
-        Files.copy(Path.of("src/dist/release.sh"), script, StandardCopyOption.COPY_ATTRIBUTES);
+        for (String script : List.of("src/dist/release.sh", ".ci/part")) {
+            Files.createDirectories(work.resolve(script).getParent());
+            Files.copy(Path.of(script), work.resolve(script), StandardCopyOption.COPY_ATTRIBUTES);
+        }
+        write(".ci/install", "");
+        write(".gitignore", "target\n");
         run("git init -q && git add . && git -c user.name=a -c user.email=a@example.com commit -q -m First"
                 + " --date 2026-02-03T04:05:06Z");
+        run("for part in $(.ci/part --list); do git update-ref refs/tested/$(git rev-parse HEAD)/$part HEAD; done");
     }
 
     @Test
@@ -69,6 +79,33 @@ class ReleaseScriptTest {
         assertThat(run("src/dist/release.sh"))
                 .contains("changes that v1.2.3 does not have")
                 .endsWith("\n1\n");
+    }
+
+    @Test
+    void everyPartOfTheTestsMustHavePassedOnTheCommit() throws IOException, InterruptedException {
+        run("git tag v1.2.3 && " + FORGET_FAILOVER);
+        assertThat(run("src/dist/release.sh"))
+                .contains("have not passed on v1.2.3: failover.")
+                .endsWith("\n1\n");
+
+        assertThat(run(".ci/part failover")).endsWith("\n0\n");
+        assertThat(run("src/dist/release.sh")).endsWith("\n0\n");
+    }
+
+    @Test
+    void aPartThatFailsOrTestsOtherFilesIsNotRecorded() throws IOException, InterruptedException {
+        run("git tag v1.2.3 && " + FORGET_FAILOVER);
+
+        assertThat(run("FAIL=failsafe:verify .ci/part failover")).endsWith("\n1\n");
+        assertThat(run("touch new.txt && .ci/part failover && rm new.txt")).contains("not recorded");
+        assertThat(run("src/dist/release.sh")).contains("have not passed");
+    }
+
+    @Test
+    void resultsAreFetchedFromTheOrigin() throws IOException, InterruptedException {
+        run("git tag v1.2.3 && git clone -q . target/clone");
+
+        assertThat(run("target/clone/src/dist/release.sh")).endsWith("\n0\n");
     }
 
     private void write(String name, String text) throws IOException {

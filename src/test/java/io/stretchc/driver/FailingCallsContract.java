@@ -64,7 +64,7 @@ public abstract class FailingCallsContract {
 
     @ParameterizedTest
     @EnumSource
-    @Tag("slow")
+    @Tag("exhaustive")
     void aRestartKeepsTheFile(Fault fault) {
         failEachCall(
                 fault,
@@ -75,7 +75,7 @@ public abstract class FailingCallsContract {
 
     @ParameterizedTest
     @EnumSource
-    @Tag("slow")
+    @Tag("exhaustive")
     void aServerThatCannotStartIsRolledBackByThisRunOrTheNext(Fault fault) {
         Function<ServerRuntime, Outcome> operation = driver -> driver.configure(RESTART, REACHABLE);
         String rolledBack = "runs as it did before this plan";
@@ -100,7 +100,7 @@ public abstract class FailingCallsContract {
 
     @ParameterizedTest
     @EnumSource
-    @Tag("slow")
+    @Tag("exhaustive")
     void aStoppedServerStartsWithItsLastFile(Fault fault) {
         var start = new StartServer(SERVER, Role.SERVER, new SiteName("east"), /* blank= */ false);
         failEachCall(
@@ -143,7 +143,7 @@ public abstract class FailingCallsContract {
 
     @ParameterizedTest
     @EnumSource
-    @Tag("slow")
+    @Tag("exhaustive")
     void otherChangesKeepTheInstalledSettings(Fault fault) {
         var version = ServerVersion.parse("2.12.15").orElseThrow();
         List<Function<ServerRuntime, Outcome>> operations = List.of(

@@ -276,7 +276,7 @@ class StoreBackupsTest {
         /** The transports remove noise before it gets here. */
         @ParameterizedTest
         @EnumSource(names = "NOISE", mode = EnumSource.Mode.EXCLUDE)
-        @Tag("slow")
+        @Tag("exhaustive")
         void aFailedCallIsReportedAndTheNextRunMakesAnIndependentBackup(CallFaults.Fault fault) {
             var faults = new CallFaults(1);
             ShellStoreFiles.Shell shell = (script, timeout) -> faults.call(() -> runShell(System.getenv(), script));

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Injects further faults before and while {@code apply} recovers from the loss of a site (2.10.27). */
 @DisabledOnOs(OS.WINDOWS)
 @Tag("long")
+@Tag("failover")
 final class ApplyUnderFaultsIT {
     private static final int PORTS = 17_700;
     private static final String JOURNAL = "plan.yaml.journal.jsonl";

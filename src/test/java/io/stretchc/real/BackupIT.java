@@ -43,14 +43,14 @@ final class BackupIT {
 
     /** Compares every message and consumer. Without the nats CLI, only the round trip within stretchc is checked. */
     @ParameterizedTest
-    @ValueSource(strings = "2.15.1")
+    @ValueSource(strings = "2.15.4")
     void stretchcAndTheNatsCliRestoreEachOthersBackups(String version, @TempDir Path home) throws Exception {
         assertBackupsAreInterchangeable(version, home, 400);
     }
 
     @Tag("long")
     @ParameterizedTest
-    @ValueSource(strings = {"2.10.27", "2.15.1"})
+    @ValueSource(strings = {"2.10.27", "2.15.4"})
     void stretchcAndTheNatsCliRestoreEachOthersLargeBackups(String version, @TempDir Path home) throws Exception {
         assertBackupsAreInterchangeable(version, home, 100_000);
     }
@@ -124,7 +124,7 @@ final class BackupIT {
      * Covers each kind of damage with and without a manifest. The two intact backups beside it are not restored either.
      */
     @ParameterizedTest
-    @ValueSource(strings = "2.15.1")
+    @ValueSource(strings = "2.15.4")
     void aDamagedBackupIsRefusedBeforeAnythingIsTouched(String version, @TempDir Path home) throws Exception {
         try (var lab = BackupLab.up(home, version, PORTS, "");
                 var client = lab.client()) {
@@ -232,7 +232,7 @@ final class BackupIT {
      * {@code salvage} reads the last messages from a copy of a store into a new stream, and does not change the store.
      */
     @ParameterizedTest
-    @ValueSource(strings = {"2.10.27", "2.15.3"})
+    @ValueSource(strings = {"2.10.27", "2.15.4"})
     @Tag("long")
     void salvageRecoversMessagesFromTheStoreOfALostServer(String version, @TempDir Path home) throws Exception {
         try (var lab = BackupLab.up(home, version, PORTS, "");

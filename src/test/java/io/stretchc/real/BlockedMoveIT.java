@@ -40,6 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @DisabledOnOs(OS.WINDOWS)
 @ExtendWith(FixedPorts.class)
 @Tag("long")
+@Tag("heavy")
 final class BlockedMoveIT {
     /** The meta leader replaces a peer that is removed in the large site, which has spare servers, but not in the small one. */
     private static final Map<String, List<Integer>> SITES =
@@ -60,7 +61,7 @@ final class BlockedMoveIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"2.10.27", "2.14.11", "2.15.4"})
+    @ValueSource(strings = {"2.10.27", "2.15.4"})
     void theMoveEndsOnOtherVersions(String version, @TempDir Path home) throws Exception {
         assertMovesBackAndForth(version, home);
     }

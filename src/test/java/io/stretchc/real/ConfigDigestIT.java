@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The configuration digest that stretchc computes equals the one that {@code nats-server -t} prints. */
 final class ConfigDigestIT {
     @ParameterizedTest
-    @ValueSource(strings = {"2.12.15", "2.15.1"})
+    @ValueSource(strings = {"2.12.15", "2.15.4"})
     void theDigestOfCompiledFilesMatchesTheServers(String version, @TempDir Path home) throws Exception {
         int compared = 0;
         for (String topology : List.of("stretch", "three-site", "cross-region", "leaf")) {
@@ -36,7 +36,7 @@ final class ConfigDigestIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"2.12.15", "2.15.1"})
+    @ValueSource(strings = {"2.12.15", "2.15.4"})
     void theDigestOfHandWrittenSettingsMatchesTheServers(String version, @TempDir Path home) throws Exception {
         for (String text : List.of(
                 "max_payload: 8MB",

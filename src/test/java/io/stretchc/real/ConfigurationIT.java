@@ -31,19 +31,19 @@ final class ConfigurationIT {
         "stretch, STRETCH, 2.9.10, true, true",
         "stretch, STRETCH, 2.10.27, true, true",
         "stretch, STRETCH, 2.12.15, true, true",
-        "stretch, STRETCH, 2.15.1, true, true",
+        "stretch, STRETCH, 2.15.4, true, true",
         "three-site, TRIAD, 2.9.10, false, false",
         "three-site, TRIAD, 2.10.27, true, true",
         "three-site, TRIAD, 2.12.15, true, true",
-        "three-site, TRIAD, 2.15.1, true, true",
+        "three-site, TRIAD, 2.15.4, true, true",
         "cross-region, GLOBE, 2.9.10, false, false",
         "cross-region, GLOBE, 2.10.27, true, true",
         "cross-region, GLOBE, 2.12.15, true, true",
-        "cross-region, GLOBE, 2.15.1, true, true",
+        "cross-region, GLOBE, 2.15.4, true, true",
         "leaf, BACKBONE, 2.9.10, true, false",
         "leaf, BACKBONE, 2.10.27, true, true",
         "leaf, BACKBONE, 2.12.15, true, true",
-        "leaf, BACKBONE, 2.15.1, true, true"
+        "leaf, BACKBONE, 2.15.4, true, true"
     })
     void serversAcceptCompiledFilesIfTheirVersionHasTheFeatures(
             String topology, String cluster, String version, boolean accepted, boolean valid, @TempDir Path home)
@@ -55,7 +55,7 @@ final class ConfigurationIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"2.9.10, false", "2.10.27, true", "2.12.15, true", "2.15.1, true"})
+    @CsvSource({"2.9.10, false", "2.10.27, true", "2.12.15, true", "2.15.4, true"})
     void serversAcceptTheProductionFilesWithCertificatesAndKeys(String version, boolean accepted, @TempDir Path home)
             throws Exception {
         var production = ProductionFixture.create(home);
@@ -68,7 +68,7 @@ final class ConfigurationIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"2.10.27, STRETCH", "2.12.15, GLOBE", "2.15.1, STRETCH"})
+    @CsvSource({"2.10.27, STRETCH", "2.12.15, GLOBE", "2.15.4, STRETCH"})
     void serversAcceptFilesCompiledFromAnImport(String version, String cluster, @TempDir Path home) throws Exception {
         Path topology = home.resolve("topology.yaml");
 
@@ -86,7 +86,7 @@ final class ConfigurationIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"2.10.27", "2.11.17", "2.12.15", "2.14.11", "2.15.3"})
+    @ValueSource(strings = {"2.10.27", "2.11.17", "2.12.15", "2.14.11", "2.15.4"})
     void serversAcceptSiteSpecificMappings(String version, @TempDir Path home) throws Exception {
         String topology = Files.readString(Path.of("topologies/stretch.yaml"))
                 .replace("  - name: acc1\n", "  - name: acc1\n    mappings: [{ subject: a, to: b, site: us }]\n");

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two labs that gateways join into one supercluster. Each is observed separately while one is lost and returns. */
 @Tag("long")
+@Tag("heavy")
 final class ConnectedLabsIT {
     private static final int FIRST_PORT = 28_200;
 

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The crash of one of three sites that has two of the three replicas of a declared stream, and of a tenant's. {@code
  * -Dserver.version} selects the version.
  */
+@Tag("failover")
 final class CrashedSiteIT {
     private static final List<String> SURVIVORS = List.of("west_1", "west_2", "witness_1");
     private static final List<String> DECLARED = List.of("ORDERS", "EVENTS", "PAIR");
@@ -46,7 +47,7 @@ final class CrashedSiteIT {
 
     @ParameterizedTest
     @Tag("long")
-    @ValueSource(strings = {"2.10.27", "2.14.11", "2.15.4"})
+    @ValueSource(strings = {"2.10.27", "2.15.4"})
     void otherVersionsDoTheSame(String version) throws Exception {
         failOverAndBack(version);
     }

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A replica loses a block of old messages, and clients keep writing. Results are judged by what clients can read. */
 @DisabledOnOs(OS.WINDOWS)
+@Tag("failover")
 final class DamagedReplicaIT {
 
     private static final int FIRST_PORT = 20_900;
@@ -113,7 +114,7 @@ final class DamagedReplicaIT {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void damageAfterThePlanStopsApplyAndNoReplicaIsDiscardedWithoutACompleteOne() throws Exception {
         try (var cluster = new FaultyCluster(new Shape("2.15.4", 3, FIRST_PORT), home)) {
             fill(cluster, Kind.LOG);
@@ -158,7 +159,7 @@ final class DamagedReplicaIT {
 
     @ParameterizedTest
     @MethodSource("sampledSeeds")
-    @Tag("slow")
+    @Tag("long")
     void noMessageIsGoneUnlessThePlanListedIt(String version, int seed) throws Exception {
         damageAndOperate(version, seed);
     }

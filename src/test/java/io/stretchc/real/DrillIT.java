@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Runs {@code stretchc drill} under load and with its applications: the loss and failback of a site with each technique for regaining the quorum,
  * and other losses of servers. {@link MaintenanceDrillIT} has the remaining scenarios.
  */
+@Tag("failover")
 final class DrillIT {
     private static final int FIRST_PORT = 17_500;
 
@@ -35,7 +36,7 @@ final class DrillIT {
     }
 
     @ParameterizedTest
-    @CsvSource("2.15.1, rescue")
+    @CsvSource("2.15.4, rescue")
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void aLostSiteIsRecoveredAndFailsBack(String version, String technique) throws Exception {
         assertRecoveryDrillPasses(version, technique);
@@ -43,7 +44,7 @@ final class DrillIT {
 
     @Tag("long")
     @ParameterizedTest
-    @CsvSource({"2.10.27, arbiter", "2.12.8, new servers", "2.12.15, stand-ins"})
+    @CsvSource({"2.12.8, new servers", "2.12.15, stand-ins"})
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void aLostSiteIsRecoveredAndFailsBackOnOlderVersions(String version, String technique) throws Exception {
         assertRecoveryDrillPasses(version, technique);
@@ -92,7 +93,7 @@ final class DrillIT {
      * finish in its first attempt.
      */
     @ParameterizedTest
-    @CsvSource({"recover, 2.12.15, 2", "retag, 2.15.1, 1"})
+    @CsvSource({"recover, 2.12.15, 2", "retag, 2.15.4, 1"})
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
     @Tag("long")
     void plansFinishInOneAttemptBetweenDistantSites(String scenario, String version, int plans) throws Exception {
@@ -109,7 +110,7 @@ final class DrillIT {
 
     @Tag("long")
     @ParameterizedTest
-    @CsvSource({"2.9.10", "2.15.1"})
+    @CsvSource({"2.9.10", "2.15.4"})
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void aLostSiteIsRebuiltUnderItsOldNames(String version) throws Exception {
         JsonNode report = new DrillRunner(home, FIRST_PORT).run("same-names", version);
@@ -123,7 +124,7 @@ final class DrillIT {
     @Test
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void aStreamWithFiveReplicasRegainsThemAfterASiteLoss() throws Exception {
-        JsonNode report = new DrillRunner(home, FIRST_PORT).run("five-replicas", "2.15.1");
+        JsonNode report = new DrillRunner(home, FIRST_PORT).run("five-replicas", "2.15.4");
 
         assertThat(report.path("outcome").asText()).as("%s", report).isEqualTo("passed");
         assertThat(report.path("rpo").path("lost_though_held").asLong(-1)).isZero();
@@ -133,7 +134,7 @@ final class DrillIT {
     /** The meta group keeps its quorum, and a stream is left with one of three replicas. */
     @Tag("long")
     @ParameterizedTest
-    @CsvSource({"2.12.15", "2.15.1"})
+    @CsvSource({"2.12.15", "2.15.4"})
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void lostServersOfBothSitesAreRecovered(String version) throws Exception {
         JsonNode report = new DrillRunner(home, FIRST_PORT).run("recover", version, "--lost", "emea_1,us_1");

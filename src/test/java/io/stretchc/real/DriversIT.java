@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @DisabledOnOs(OS.WINDOWS)
 @Tag("long")
+@Tag("failover")
 final class DriversIT {
     private static final List<String> SERVERS = List.of("emea_1", "emea_2", "emea_3", "us_1", "us_2", "us_3");
     private static final String START_SCRIPT = """

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * the messages acknowledged before are lost.
  */
 @Tag("long")
+@Tag("failover")
 final class EmptyQuorumIT {
     private static final int PORTS = 183;
     private static final String STREAM = "LOAD_R3";

@@ -46,6 +46,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * {@code applications.jsonl}, with {@code commands.log} and the logs of the servers.
  */
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
+@Tag("mirrored")
 final class ExactCopyIT {
 
     private static final System.Logger LOG = System.getLogger(ExactCopyIT.class.getName());
@@ -66,7 +67,6 @@ final class ExactCopyIT {
     @TempDir
     private Path home = Path.of("");
 
-    @Tag("mirrored")
     @Test
     void applicationsFindWhatTheirCallsImply() throws Exception {
         run(System.getProperty(VERSION_PROPERTY, "2.15.4"), Long.getLong(SEED_PROPERTY, 1));

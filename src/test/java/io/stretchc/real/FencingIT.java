@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the command of the shipped boot unit, and {@code status}, while the larger of two sites is lost and returns. */
+@Tag("failover")
 final class FencingIT {
     private static final Path UNIT = Path.of("src/docs/examples/nats-boot@.service");
     private static final Map<String, String> ENVIRONMENT = Map.of("FENCING_PASSWORD", "a-secret");

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Former peers and deleted consumers that nats-server brings back from an earlier assignment. */
-@Tag("slow")
+@Tag("long")
 final class FormerAssignmentsIT {
     private static final FaultyCluster.Shape SHAPE = new FaultyCluster.Shape("2.12.15", 4, 23960);
 

@@ -107,7 +107,7 @@ final class HostileValuesIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"2.9.10", "2.10.27", "2.12.15", "2.15.1"})
+    @ValueSource(strings = {"2.9.10", "2.10.27", "2.12.15", "2.15.4"})
     void aServerReportsEveryValueAsItIsInTheTopology(String version, @TempDir Path home) throws Exception {
         boolean isVersion29 = version.startsWith("2.9."); // 2.9 reports neither the tag prefix nor permissions.
         Path binary = Binaries.of(version);

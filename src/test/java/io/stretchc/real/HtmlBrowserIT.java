@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Opens the HTML pages in a real browser: they cause no errors, load nothing external, and fit the screen of a phone.
  */
-@Tag("long")
+@Tag("slow")
 final class HtmlBrowserIT {
     private static final Path SCREENSHOTS = Path.of("target/pictures");
 

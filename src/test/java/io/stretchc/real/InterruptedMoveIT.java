@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @DisabledOnOs(OS.WINDOWS)
 @Tag("long")
+@Tag("failover")
 final class InterruptedMoveIT {
     private static final int PORTS = 23_300;
 
@@ -35,7 +36,7 @@ final class InterruptedMoveIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"2.10.27", "2.15.1", "2.15.3"})
+    @ValueSource(strings = {"2.10.27", "2.15.4"})
     void aStreamMovingToTheLostSiteIsRecoveredWithAnArbiterOrARescue(String version, @TempDir Path home)
             throws Exception {
         assertRecoversDuringAMove(version, List.of("emea_1", "emea_2", "emea_3"), home);

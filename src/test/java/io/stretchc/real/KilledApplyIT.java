@@ -21,12 +21,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Kills {@code apply} with SIGKILL during each call and after each completed step of one recovery. */
 @DisabledOnOs(OS.WINDOWS)
-@Tag("long")
+@Tag("failover")
 final class KilledApplyIT {
     private static final int PORTS = 17_600;
 
     @ParameterizedTest
     @CsvSource("2.10.27, 'emea_1,emea_2,emea_3'")
+    @Tag("slow")
     void aRecoveryFinishesAlthoughApplyIsKilledAtEveryStep(String version, String members, @TempDir Path home)
             throws Exception {
         recoverWithKills(version, members, home);
@@ -34,6 +35,7 @@ final class KilledApplyIT {
 
     @ParameterizedTest
     @CsvSource({"2.12.15, 'emea_1,emea_2,emea_3,us_1,us_2,us_3'", "2.15.1, 'emea_1,emea_2,emea_3'"})
+    @Tag("long")
     void aRecoveryFinishesAlthoughApplyIsKilledAtEveryStepOnNewerVersions(
             String version, String members, @TempDir Path home) throws Exception {
         recoverWithKills(version, members, home);

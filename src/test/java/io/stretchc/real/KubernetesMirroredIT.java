@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** Mirrored clusters on Kubernetes, from the manual's example, with TLS. */
 @Tag("long")
+@Tag("mirrored")
 final class KubernetesMirroredIT extends OnKubernetes implements MirroredSequence.Environment {
     private static final System.Logger LOG = System.getLogger(KubernetesMirroredIT.class.getName());
     private static final List<Integer> ORDINALS = List.of(0, 1, 2);

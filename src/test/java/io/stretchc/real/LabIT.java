@@ -83,7 +83,7 @@ final class LabIT {
     }
 
     @ParameterizedTest
-    @CsvSource("2.15.1")
+    @CsvSource("2.15.4")
     void aLabStartsLosesASiteRestartsItAndShutsDownCleanly(String version) throws Exception {
         CommandRun up = up("--server-version", version);
         assertThat(up.code()).as(up.err()).isZero();
@@ -126,10 +126,10 @@ final class LabIT {
     @Test
     @Tag("long")
     void aSiteCanRunAVersionOfItsOwn() {
-        CommandRun up = up("--server-version", "2.10.27", "--server-version", "us=2.15.1", "--no-streams");
+        CommandRun up = up("--server-version", "2.10.27", "--server-version", "us=2.15.4", "--no-streams");
         assertThat(up.code()).as(up.err()).isZero();
-        assertThat(up.out()).containsPattern("emea_1 .* 2.10.27").containsPattern("us_1 .* 2.15.1");
-        assertThat(stretchc("observe", STRETCH).err()).contains("`2.10.27`", "`2.15.1`");
+        assertThat(up.out()).containsPattern("emea_1 .* 2.10.27").containsPattern("us_1 .* 2.15.4");
+        assertThat(stretchc("observe", STRETCH).err()).contains("`2.10.27`", "`2.15.4`");
         assertThat(lab("down").code()).isZero();
     }
 
@@ -159,7 +159,7 @@ final class LabIT {
     @Tag("long")
     @EnabledIf("io.stretchc.lab.process.Lab#canFill")
     void aFullDiskDisablesJetStreamAndNothingIsLostOnceItIsFreed() {
-        assertThat(up("--server-version", "2.15.1").code()).isZero();
+        assertThat(up("--server-version", "2.15.4").code()).isZero();
         assertFails(lab("fill", "us_1"), 4, "stretchc lab kill us_1");
         assertThat(lab("kill", "us_1").code()).isZero();
         assertChanged(lab("fill", "us_1"), "us_1");

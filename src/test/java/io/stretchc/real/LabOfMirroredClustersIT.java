@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Drills mirrored clusters, and then changes the lab that the drill has kept. */
 @Tag("long")
+@Tag("mirrored")
 final class LabOfMirroredClustersIT {
     private static final String VERSION = "2.14.11";
     private static final String FIRST_PORT = "18600";

@@ -24,7 +24,7 @@ final class LeafClusterIT {
     private static final Path OUT = Path.of("out/BACKBONE");
 
     @ParameterizedTest
-    @ValueSource(strings = "2.15.1")
+    @ValueSource(strings = "2.15.4")
     void leafClustersHaveTheirOwnMetaGroupsAndPublishToTheHub(String version, @TempDir Path home) throws Exception {
         Path binary = Binaries.of(version);
         try (var hub = RealCluster.boot(binary, OUT, home);

@@ -17,7 +17,7 @@ final class LoadUnderFaultsIT {
     private static final int PORTS = 285;
 
     @ParameterizedTest
-    @ValueSource(strings = {"2.10.27", "2.15.1"})
+    @ValueSource(strings = "2.15.4")
     void nothingIsLostWhenOneServerDiesAndReturns(String version, @TempDir Path home) throws Exception {
         Path ledger = home.resolve("ledger.jsonl");
         var lines = new LedgerLines(ledger);

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * restore.
  */
 @DisabledOnOs(OS.WINDOWS)
+@Tag("failover")
 final class LostStreamIT {
     private static final int PORTS = 20_600;
     private static final int MESSAGES = 300;

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Observes two thousand streams on three real servers. */
 @Tag("long")
+@Tag("heavy")
 final class ManyStreamsIT {
     private static final int STREAMS = 2000;
     private static final int BATCH_SIZE = 200;

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Mirrored clusters on real servers, with TLS, 80 ms between the sites, and busy applications. */
 @Tag("long")
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
+@Tag("mirrored")
 final class MirroredClustersIT {
     private static final System.Logger LOG = System.getLogger(MirroredClustersIT.class.getName());
     private static final int FIRST_PORT = 27_300;

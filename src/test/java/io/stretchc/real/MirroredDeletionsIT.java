@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Covers each way in which a checkpoint finds and removes messages, and the cases in which it must not. */
 @Tag("mirrored")
+@Tag("long")
 final class MirroredDeletionsIT {
     private static final String VERSION = System.getProperty("mirrored.version", "2.15.4");
     private static final int FIRST_PORT = 25300;

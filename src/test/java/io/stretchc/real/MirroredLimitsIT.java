@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Promotes streams that are full, and one whose messages have all expired, with three real servers in each site. */
 @Tag("long")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Tag("mirrored")
 final class MirroredLimitsIT {
     private static final int FIRST_PORT = 27_360;
     private static final int MESSAGES = 20;

@@ -34,6 +34,8 @@ import org.junit.jupiter.api.io.TempDir;
  * checks that each row has a case here.
  */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Tag("mirrored")
+@Tag("long")
 final class MirroredSettingsIT {
     private static final int FIRST_PORT = 27_640;
     private static final String APP = "APP";
@@ -61,19 +63,16 @@ final class MirroredSettingsIT {
     private int round;
 
     @Test
-    @Tag("mirrored")
     void supportedSettingsSurviveEveryPromotion() throws Exception {
         runSupportedCases("2.15.4", 3);
     }
 
     @Test
-    @Tag("long")
     void soTheyDoOnTheOldestVersion() throws Exception {
         runSupportedCases("2.14.11", 3);
     }
 
     @Test
-    @Tag("long")
     void soTheyDoInSitesOfOneServer() throws Exception {
         runSupportedCases("2.15.4", 1);
     }
@@ -272,7 +271,6 @@ final class MirroredSettingsIT {
     }
 
     @Test
-    @Tag("mirrored")
     void unsupportedSettingsAreNamedAndRefuseASwitchover() throws Exception {
         List<UnsupportedCase> cases = Lists.concat(UnsupportedCase.OF_STREAMS, UnsupportedCase.OF_CONSUMERS);
         List<String> streams = Lists.concat(

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Applications that create or update their streams at every start, with three real servers in each site. */
 @Tag("mirrored")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Tag("long")
 final class MirroredStartUpIT {
     private static final int FIRST_PORT = 27_840;
     private static final int SUBJECTS_OVERLAP = 10_065;

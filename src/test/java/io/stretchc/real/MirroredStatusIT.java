@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The status of mirrored clusters on real servers, with TLS and 80 ms between the sites. */
 @Tag("long")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Tag("mirrored")
 final class MirroredStatusIT {
     private static final int FIRST_PORT = 27_340;
     private static final String STREAM = "ORDERS";

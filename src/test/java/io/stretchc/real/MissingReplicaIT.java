@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * replica itself, the removal reports an error but takes effect, and the replica is never replaced (2.12.15).
  */
 @Tag("long")
+@Tag("failover")
 final class MissingReplicaIT {
     private static final int PORTS = 19_400;
 

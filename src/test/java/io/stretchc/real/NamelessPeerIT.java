@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * purge must still remove it from the stream, the consumer and the meta group.
  */
 @DisabledOnOs(OS.WINDOWS)
+@Tag("failover")
 final class NamelessPeerIT {
     private static final int PORTS = 22_700;
     private static final String LAB = "nameless";

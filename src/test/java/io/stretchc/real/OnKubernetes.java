@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 25, unit = TimeUnit.MINUTES)
 @SuppressWarnings("NullAway.Init") // a test boots the cluster before it uses these fields
 @Tag("root")
+@Tag("kubernetes")
 abstract class OnKubernetes {
     @TempDir
     private Path home = Path.of("");

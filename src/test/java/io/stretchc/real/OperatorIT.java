@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A server in operator mode. The topology has only the credentials for its accounts. */
 final class OperatorIT {
     @ParameterizedTest
-    @ValueSource(strings = {"2.10.27", "2.15.3"})
+    @ValueSource(strings = {"2.10.27", "2.15.4"})
     void theDeclaredCredentialsAuthenticateInOperatorMode(String version, @TempDir Path home) throws Exception {
         NKey system = NKey.createAccount(null);
         NKey shop = NKey.createAccount(null);
@@ -61,7 +61,7 @@ final class OperatorIT {
 
     /** The compiled files must include the operator and its accounts, which were only in the server's own file. */
     @ParameterizedTest
-    @ValueSource(strings = {"2.10.27", "2.15.3"})
+    @ValueSource(strings = {"2.10.27", "2.15.4"})
     void anOperatorInTheFileOfTheServerIsImported(String version, @TempDir Path home) throws Exception {
         NKey shop = NKey.createAccount(null);
         Path original = Files.writeString(

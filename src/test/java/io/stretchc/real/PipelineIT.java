@@ -88,6 +88,7 @@ final class PipelineIT {
     private TestClient app;
 
     @Test
+    @Tag("slow")
     void theGitLabPipelineAppliesAChangeAndFailsOver() throws Exception {
         repository = new GitRepository(home);
         pipeline = new GitLabPipeline(home, repository);
@@ -103,7 +104,7 @@ final class PipelineIT {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void theGitLabPipelineOperatesAClusterFromItsFirstCommitToAFailover() throws Exception {
         repository = new GitRepository(home);
         pipeline = new GitLabPipeline(home, repository);

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * one replica of the stream, and do not know its peers.
  */
 @Tag("long")
+@Tag("failover")
 final class PowerFailureIT {
     private static final int PORTS = 29_500;
     private static final String NEW_STREAM = "KV_LOAD";

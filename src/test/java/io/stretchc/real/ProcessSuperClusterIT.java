@@ -20,9 +20,9 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The process and command drivers operate a super-cluster whose operator has set only the passwords. */
-@Tag("slow")
 @EnabledOnOs(OS.LINUX)
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Tag("long")
 final class ProcessSuperClusterIT {
     private static final String VERSION = "2.12.15";
 

@@ -30,7 +30,7 @@ final class ProductionClusterIT {
     private static final List<String> ADDRESSES = List.of("127.0.0.1:4620", "127.0.0.1:4623");
 
     @ParameterizedTest
-    @ValueSource(strings = "2.15.1")
+    @ValueSource(strings = "2.15.4")
     void theProductionTopologyEnforcesTlsAndKeyAuthentication(String version, @TempDir Path home) throws Exception {
         var production = ProductionFixture.create(home);
         Path out = production.out();

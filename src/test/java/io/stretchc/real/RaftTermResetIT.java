@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * restarts at one, and the meta leader rejects each new leader until the term has caught up (2.15.3).
  */
 @Tag("long")
+@Tag("failover")
 final class RaftTermResetIT {
     private static final int PORTS = 28_600;
 

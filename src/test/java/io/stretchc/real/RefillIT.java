@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Two replicas restart with empty disks and elect a leader, while the third, which has all messages, is down. */
 @DisabledOnOs(OS.WINDOWS)
 @Tag("long")
+@Tag("failover")
 final class RefillIT {
     private static final int PORTS = 28_300;
 

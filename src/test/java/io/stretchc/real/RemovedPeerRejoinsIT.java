@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A server of a lost site that starts after its removal becomes a meta peer again within minutes (2.15.1). */
 @Tag("long")
 @DisabledOnOs(OS.WINDOWS)
+@Tag("failover")
 final class RemovedPeerRejoinsIT {
     private static final int PORTS = 18_700;
 

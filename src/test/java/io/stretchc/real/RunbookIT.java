@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Recovers a cluster with the shell runbook of a plan and the real {@code nats} CLI. The test performs the manual
  * steps. Skipped without the CLI.
  */
+@Tag("failover")
 final class RunbookIT {
     private static final String STRETCH = "topologies/stretch.yaml";
     /** Finds the prompt in a runbook: the last line that it prints before it reads an answer. */

@@ -61,6 +61,7 @@ final class RunbookReplicasIT {
     }
 
     @Test
+    @Tag("long")
     void busyStreamsThatRemoveMessagesDoNotStopARunbook() throws Exception {
         var streams = new TreeMap<>(Map.of(
                 "BUCKET", "max_msgs_per_subject: 1", "SIZED", "max_bytes: 20000", "QUEUE", "retention: workqueue"));

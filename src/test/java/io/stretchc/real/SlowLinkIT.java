@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * missing.
  */
 @Tag("long")
+@Tag("heavy")
 final class SlowLinkIT {
     private static final Map<String, String> SECRETS = Map.of("SLOW_PASSWORD", "secret");
     private static final int SERVER_PORT = 16370;

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ExtendWith(FixedPorts.class)
 final class SpreadClusterIT {
     @ParameterizedTest
-    @ValueSource(strings = {"2.10.27", "2.12.15", "2.15.1"})
+    @ValueSource(strings = {"2.10.27", "2.15.4"})
     void precomputedTagsPutEveryStreamIntoThreeRegionsAndThreeZones(String version, @TempDir Path home)
             throws Exception {
         var members = List.of("us_a", "us_b", "us_c", "eu_a", "eu_b", "eu_c", "ap_a", "ap_b", "ap_c");

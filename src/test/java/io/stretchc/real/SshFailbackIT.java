@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A site on hosts with systemd is lost and rebuilt by the runbook alone, without an edit of {@code generation}. */
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 @SuppressWarnings("NullAway.Init") // each test deploys the cluster first
+@Tag("long")
 final class SshFailbackIT extends OnSystemdHosts {
     private static final List<String> PARIS = List.of("h1", "h2");
     private static final String SERVERS = "/opt/stretchc/STRETCH/servers/";
@@ -52,7 +53,6 @@ final class SshFailbackIT extends OnSystemdHosts {
                 .doesNotContain("revoked");
     }
 
-    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.12.15", "2.15.4"})
     void generationsAdvanceBeyondTheDeclaredReplacements(String version) throws Exception {

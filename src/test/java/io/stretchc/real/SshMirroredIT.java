@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Timeout;
 /** Mirrored clusters on hosts with systemd, with three servers in each site, TLS and busy applications. */
 @Tag("long")
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
+@Tag("mirrored")
 final class SshMirroredIT extends OnSystemdHosts {
     private static final System.Logger LOG = System.getLogger(SshMirroredIT.class.getName());
     private static final String VERSION = "2.15.4";

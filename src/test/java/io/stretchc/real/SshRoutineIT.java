@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A year of routine work on hosts, one plan for each job, while a client writes. */
 @Timeout(value = 25, unit = TimeUnit.MINUTES)
 @SuppressWarnings("NullAway.Init") // the test method sets the fields before the steps that use them
+@Tag("long")
 final class SshRoutineIT extends OnSystemdHosts {
     private static final String CERTIFICATE = "/etc/nats/tls/server.crt";
 
@@ -38,7 +39,6 @@ final class SshRoutineIT extends OnSystemdHosts {
 
     @ParameterizedTest
     @ValueSource(strings = {"2.12.15", "2.15.4"})
-    @Tag("long")
     void withTwoSitesAlsoAfterAFailover(String version) throws Exception {
         doRoutineWork(List.of("paris", "madrid"), 3, version);
 

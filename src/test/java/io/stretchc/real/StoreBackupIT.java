@@ -53,7 +53,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * them, and starts servers on the backup.
  */
 @DisabledOnOs(OS.WINDOWS)
-@Tag("long")
+@Tag("failover")
 final class StoreBackupIT {
     private static final String SURVIVOR = "n0";
     private static final List<String> OTHERS = List.of("n1", "n2");
@@ -82,6 +82,7 @@ final class StoreBackupIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.15.4"})
+    @Tag("slow")
     void backupSurvivesDeletionPurgeLimitsAndRemovalOfTheReplica(String version) throws Exception {
         startCluster(version);
         List<String> streams = List.of("DELETED", "PURGED", "OVERWRITTEN", "COMPRESSED", "REMOVED");
@@ -105,6 +106,7 @@ final class StoreBackupIT {
 
     @ParameterizedTest
     @CsvSource({"2.9.10,", "2.12.15,", "2.14.11,", "2.10.27,secret", "2.15.4,secret"})
+    @Tag("long")
     void backupSurvivesOnOtherVersionsAndWithEncryption(String version, @Nullable String key) throws Exception {
         encryption = key == null ? "" : "key: " + key;
         backupSurvivesDeletionPurgeLimitsAndRemovalOfTheReplica(version);
@@ -112,6 +114,7 @@ final class StoreBackupIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27"})
+    @Tag("long")
     void backupSurvivesAnEmptyLeader(String version) throws Exception {
         overwriteByEmptyLeader(version, 37);
 
@@ -121,6 +124,7 @@ final class StoreBackupIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27"})
+    @Tag("long")
     void emptyLeaderThatHasDiscardedMoreThanABlockIsReported(String version) throws Exception {
         overwriteByEmptyLeader(version, 78);
 
@@ -170,6 +174,7 @@ final class StoreBackupIT {
 
     @ParameterizedTest
     @CsvSource({"2.10.27,true", "2.12.15,false"})
+    @Tag("long")
     void blockThatTheServerRewritesInPlaceIsReported(String version, boolean erasesInPlace) throws Exception {
         startCluster(version);
         try (var client = connect(SURVIVOR)) {

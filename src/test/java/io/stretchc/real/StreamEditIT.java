@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(FixedPorts.class)
 @Tag("slow")
 final class StreamEditIT {
-    private static final String VERSION = "2.15.3";
+    private static final String VERSION = "2.15.4";
     private static final long SEED = Long.getLong("seed", 1);
     private static final int RANDOM_STREAMS = 12;
 

@@ -26,7 +26,7 @@ final class StreamUpdateIT {
     private static final String NO_RESPONSE = "\"error\": no answer";
 
     @ParameterizedTest
-    @ValueSource(strings = {"2.10.27", "2.12.15", "2.15.3"})
+    @ValueSource(strings = {"2.10.27", "2.12.15", "2.15.4"})
     void aServerAcceptsTheUpdatesListedForItsVersion(String version, @TempDir Path home) throws Exception {
         assertUpdatesMatchFacts(version, home);
     }

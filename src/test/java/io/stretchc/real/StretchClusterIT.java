@@ -20,7 +20,7 @@ final class StretchClusterIT {
     private static final List<String> SERVERS = List.of("emea_1", "emea_2", "emea_3", "us_1", "us_2", "us_3");
 
     @ParameterizedTest
-    @ValueSource(strings = {"2.9.10", "2.15.1"})
+    @ValueSource(strings = {"2.9.10", "2.15.4"})
     void theClusterFormsOneMetaGroupAndPlacesStreamsByTags(String version, @TempDir Path home) throws Exception {
         var admin = RealCluster.clientOptions("nats://127.0.0.1:4220", "nats://127.0.0.1:4221")
                 .userInfo("admin", "stretch")

@@ -16,6 +16,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Takes clusters with a topology each through the loss of one, and follows the way out of every refusal. */
 @ExtendWith(FixedPorts.class)
+@Tag("long")
+@Tag("heavy")
 final class SuperClusterIT {
     private static final int REFUSED = 4;
     private static final String EAST = "e1,e2,e3";
@@ -35,7 +37,6 @@ final class SuperClusterIT {
     private Path home = Path.of("");
 
     @Test
-    @Tag("slow")
     void writesMoveToTheMirrorOfALostClusterWhichThenRejoins() throws Exception {
         try (var clusters = new SuperCluster(home, "2.15.4", "east", "west")) {
             createStreams(clusters, ORDERS);
@@ -57,7 +58,6 @@ final class SuperClusterIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.12.15", "2.15.4"})
-    @Tag("long")
     void oneOfThreeClustersIsDownThenLostAndThenRejoins(String version) throws Exception {
         try (var clusters = new SuperCluster(home, version, "east", "west", "south")) {
             createStreams(clusters, ORDERS + ", " + KEPT);
@@ -79,7 +79,6 @@ final class SuperClusterIT {
     }
 
     @Test
-    @Tag("long")
     void quorumReturnsWithNewServersWhereAFailoverNeedsStandIns() throws Exception {
         try (var clusters = new SuperCluster(home, "2.12.15", "east", "west")) {
             createStreams(clusters, ORDERS);

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Failover, failback, drain and rebalance on servers from compiled files, with only the system account. */
-@Tag("long")
+@Tag("failover")
 final class SystemAccountIT {
     private static final List<String> STREAMS = List.of("free", "tagged", "local");
 
@@ -31,12 +31,14 @@ final class SystemAccountIT {
     private Path home = Path.of("");
 
     @Test
+    @Tag("slow")
     void aSiteIsLostAndRestored() throws Exception {
         loseAndRestoreSite("2.10.27");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"2.9.25", "2.11.17", "2.12.15", "2.15.4"})
+    @Tag("long")
     void aSiteIsLostAndRestoredOnOtherVersions(String version) throws Exception {
         loseAndRestoreSite(version);
     }
@@ -78,12 +80,14 @@ final class SystemAccountIT {
     }
 
     @Test
+    @Tag("long")
     void replicasAreRebalancedAndDrainedWhileAClientWrites() throws Exception {
         rebalanceAndDrain("2.15.4");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.12.15"})
+    @Tag("long")
     void replicasAreRebalancedAndDrainedOnOtherVersions(String version) throws Exception {
         rebalanceAndDrain(version);
     }
@@ -143,6 +147,7 @@ final class SystemAccountIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.15.4"})
+    @Tag("long")
     void withCredentialsLeadersFollowThePreferredSite(String version) throws Exception {
         try (var cluster = new SharedCluster(version, home)) {
             List<String> streams = List.of("s1", "s2", "s3", "s4");

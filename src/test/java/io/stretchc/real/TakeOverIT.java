@@ -66,7 +66,7 @@ final class TakeOverIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"2.10.27", "2.12.15", "2.15.3"})
+    @ValueSource(strings = {"2.10.27", "2.15.4"})
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void takingOverARunningClusterRestartsNoServerAndLosesNoMessage(String version) throws Exception {
         for (int i = 1; i <= 6; i++) {

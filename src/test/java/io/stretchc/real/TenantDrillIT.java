@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Drills in operator mode, with credentials for the system account and one tenant. */
 @Tag("long")
+@Tag("heavy")
 final class TenantDrillIT {
     private static final int FIRST_PORT = 26_300;
 

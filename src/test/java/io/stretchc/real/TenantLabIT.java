@@ -35,6 +35,7 @@ final class TenantLabIT {
     }
 
     @Test
+    @Tag("slow")
     void onlyTheApplicationsOfATenantHaveItsCredentials() throws Exception {
         String ledger = home.resolve("ledger.jsonl").toString();
         runOk("lab", "up", TOPOLOGY, "--tenants", "2", "--ports", FIRST_PORT);

@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The failover and failback of {@code topologies/three-site.yaml}, as the clients of declared streams and of a tenant
  * see them. {@code -Dserver.version} selects the version for the shutdown of one site.
  */
+@Tag("failover")
 final class ThreeSitesIT {
     private static final List<String> EAST = List.of("east_1", "east_2");
     private static final List<String> WEST = List.of("west_1", "west_2");
@@ -100,7 +101,7 @@ final class ThreeSitesIT {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aPlanLeavesNoStreamWithItsQuorumInOneSite() throws Exception {
         try (var cluster = SharedCluster.ofThreeSites("2.12.15", home);
                 TestClient app = cluster.connectAs("app");
@@ -169,14 +170,14 @@ final class ThreeSitesIT {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void theLastServerRunsAloneAfterARescue() throws Exception {
         loseTwoSites("2.15.4", cluster -> {});
     }
 
     /** On this version, a stream without a leader that is scaled to one replica needs a restart of its server. */
     @Test
-    @Tag("slow")
+    @Tag("long")
     void theLastServerRunsWithAnArbiterAndRestartsForItsLastReplicas() throws Exception {
         loseTwoSites("2.10.27", cluster -> {
             await().untilAsserted(() -> assertThat(cluster.stretchc("verify").toString())

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * until the meta leader considers them offline, 150 s to 240 s after the kill.
  */
 @DisabledOnOs(OS.WINDOWS)
+@Tag("failover")
 final class TwoDeadPeersIT {
     private static final int PORTS = 22_100;
     private static final int MESSAGES = 1000;

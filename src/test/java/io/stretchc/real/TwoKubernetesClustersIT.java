@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 @SuppressWarnings("NullAway.Init") // the test sets the fields before the steps that use them
 @Tag("root")
+@Tag("heavy")
 final class TwoKubernetesClustersIT {
     private static final String VERSION = "2.12.15";
     private static final List<String> SITES = KubernetesOperator.SITES;

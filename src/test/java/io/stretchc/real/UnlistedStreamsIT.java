@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * planned, and the peer removals recreate it empty on a survivor with its tags.
  */
 @Tag("long")
+@Tag("failover")
 final class UnlistedStreamsIT {
     private static final int PORTS = 17_800;
 

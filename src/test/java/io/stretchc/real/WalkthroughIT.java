@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Follows the two tutorials as they are written, on real servers. */
-@Tag("long")
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
+@Tag("slow")
 final class WalkthroughIT {
     private static final int FIRST_PORT = 17900;
 

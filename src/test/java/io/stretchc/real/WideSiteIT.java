@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * a run needs that repair depends on the timing of elections.
  */
 @Tag("long")
+@Tag("failover")
 final class WideSiteIT {
     private static final int PORTS = 27_000;
     private static final int STREAMS = 12;

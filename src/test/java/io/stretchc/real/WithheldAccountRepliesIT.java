@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Applies {@link ReplyWithholding} in operator mode, where further requests show the state of each account. */
-@Tag("slow")
+@Tag("long")
 final class WithheldAccountRepliesIT {
     private static final int FIRST_PORT = 25_021;
 

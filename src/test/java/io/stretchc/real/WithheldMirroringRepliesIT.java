@@ -39,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Applies {@link ReplyWithholding} to the comparison of two mirrored clusters. */
 @Tag("mirrored")
+@Tag("long")
 final class WithheldMirroringRepliesIT {
     private static final String VERSION = "2.15.4";
     private static final String PASSWORD = "withheld";

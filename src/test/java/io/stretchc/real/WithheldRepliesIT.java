@@ -58,15 +58,16 @@ final class WithheldRepliesIT {
     private final Set<Class<?>> refutedKinds = new HashSet<>();
 
     @Test
+    @Tag("slow")
     void noCheckPassesForLackOfAReply() throws Exception {
         try (var cluster = new Cluster("2.12.15")) {
             withholdWhileAllServersRun(cluster);
         }
     }
 
-    @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.15.4"})
+    @Tag("long")
     void noCheckPassesForLackOfAReplyWhileServersFail(String version) throws Exception {
         try (var cluster = new Cluster(version)) {
             withholdWhileAllServersRun(cluster);
@@ -164,8 +165,8 @@ final class WithheldRepliesIT {
                 : Stream.of(type);
     }
 
-    @Tag("slow")
     @Test
+    @Tag("long")
     void certificatesAreReadWhereServersDoNotReportThem() throws Exception {
         try (var cluster = new Cluster("2.10.27")) {
             assertThat(cluster.verify().evidence("IV403")).contains("`n2`").doesNotContain("`n1`");

@@ -71,7 +71,7 @@ class ForgedPlanTest {
 
     @ParameterizedTest
     @MethodSource("plans")
-    @Tag("slow")
+    @Tag("exhaustive")
     void aForgedPlanIsRenderedOrRejected(String plan) {
         Selection.SAMPLE.select(forgeries(plan), SAMPLE_INTERVAL).forEach(ForgedPlanTest::assertRenderedOrRejected);
     }
@@ -117,7 +117,7 @@ class ForgedPlanTest {
     /** The runbook is run to its end, ignoring failures. */
     @ParameterizedTest
     @MethodSource("plans")
-    @Tag("slow")
+    @Tag("exhaustive")
     void theShellRunbookDoesNotExecuteForgedText(String plan) throws Exception {
         Path bin = Files.createDirectories(home.resolve("bin"));
         executable(bin.resolve("nats"), FAKE_NATS_CLI);

@@ -53,7 +53,7 @@ class WeakenedConditionsTest {
             "take_census: silent of [answering, silent]");
 
     @Test
-    @Tag("slow")
+    @Tag("exhaustive")
     void everyPostconditionIsNeeded() {
         assertThat(findImpliedConditions(sampledScenarios())).isSubsetOf(IMPLIED);
     }

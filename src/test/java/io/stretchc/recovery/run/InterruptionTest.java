@@ -104,7 +104,7 @@ class InterruptionTest {
 
         @ParameterizedTest
         @MethodSource("selectedPlansOfEachTechnique")
-        @Tag("slow")
+        @Tag("exhaustive")
         void aPlanKilledAtAnyPointResumesToTheSameEnd(String scenario, String version) throws Exception {
             var uninterrupted = SimulatedRun.of(scenario, version);
             uninterrupted.runToEnd();
@@ -118,7 +118,7 @@ class InterruptionTest {
 
         @ParameterizedTest
         @MethodSource("selectedPlansOfEachTechnique")
-        @Tag("slow")
+        @Tag("exhaustive")
         void aPlanResumesFromTheObservedStateWhenItsJournalIsLost(String scenario, String version) throws Exception {
             var uninterrupted = SimulatedRun.of(scenario, version);
             uninterrupted.runToEnd();

@@ -90,7 +90,7 @@ class PlantedFaultsTest {
 
     /** Only a run that resumes after a crash of {@code apply} reads the journal. */
     @Test
-    @Tag("slow")
+    @Tag("exhaustive")
     void findsAJournalThatTakesACallForItsResult() {
         assertFinds(
                 Property.STOPS_ONLY_FOR_CAUSE,

@@ -34,7 +34,7 @@ class SeededSimulationTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("exhaustive")
     void theRunsOfFurtherSeedsReachTheirGoalsInsideTheirApprovals() {
         assertRunsPass(LongStream.range(QUICK_RUNS, ALL_RUNS));
     }

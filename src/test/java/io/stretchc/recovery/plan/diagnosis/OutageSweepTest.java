@@ -42,7 +42,7 @@ class OutageSweepTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("exhaustive")
     void moreOutagesEndWithAFailbackAndUseEveryTechnique() {
         assertThat(runSeeds(LongStream.range(SAMPLED_SEEDS, SLOW_SEEDS)))
                 .containsAll(

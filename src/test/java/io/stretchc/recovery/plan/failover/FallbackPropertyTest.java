@@ -55,7 +55,7 @@ class FallbackPropertyTest {
     private static final List<String> VERSIONS = List.of("2.9.10", "2.10.27", "2.11.17", "2.12.15", "2.15.1");
 
     @Test
-    @Tag("slow")
+    @Tag("exhaustive")
     void fallbackHarmsNoStreamAndUndoRestoresOriginalState() {
         check(0, SAMPLE);
     }
