@@ -9,6 +9,7 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.codec.Samples;
 import io.stretchc.recovery.plan.PlannedScenario;
 import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.ClusterAction;
 import io.stretchc.recovery.steps.ConsumerAction;
 import io.stretchc.recovery.steps.DeleteStream;
 import io.stretchc.recovery.steps.HostAction;
@@ -176,6 +177,7 @@ class ActionEffectsTest {
                 new ConsumerAction.ResetConsumer(stream, "worker", 7),
                 new MoveConsumerLeaders(stream, List.copyOf(world.reachableServers())),
                 new ParkStream(stream),
+                new ClusterAction.AwaitMetaSnapshot(List.copyOf(world.reachableServers())),
                 new DeleteStream(stream, List.of()));
     }
 
