@@ -1,27 +1,35 @@
 package io.stretchc.recovery.run;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.language.topology.Tag;
 import io.stretchc.recovery.journal.RepairKind;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Applies the {@link RescaleStreamRule} of finished steps at the verification. After a move, a stream's next leader can
  * count two of three replicas (2.10.27).
  */
 final class RestoreReplicaCountRule implements RepairRule {
-    /** Each repair takes two calls. */
-    private static final int MAX_CALLS = 6;
+    /** The verification does not time out during a repair, so all repairs together have this limit. */
+    private static final Duration TIME_LIMIT = Duration.ofMinutes(3);
+
+    /** The last repair begins early enough to scale its stream up again. */
+    private static final Duration LATEST_BEGIN = Duration.ofMinutes(1);
 
     private final ApplySession session;
 
     /** For each stream, the rule of the last step that awaited its replicas. */
     private final Map<StreamId, RescaleStreamRule> rules = new LinkedHashMap<>();
 
-    private int calls;
+    private @Nullable ElapsedTimer sinceFirstCall;
 
     RestoreReplicaCountRule(ApplySession session) {
         this.session = session;
@@ -42,17 +50,30 @@ final class RestoreReplicaCountRule implements RepairRule {
 
     @Override
     public Optional<Request> findRepair(ClusterSnapshot snapshot) {
-        return calls >= MAX_CALLS
-                ? Optional.empty()
-                : rules.values().stream()
-                        .flatMap(rule -> rule.findRepair(snapshot).stream())
-                        .findFirst();
+        return rules.values().stream()
+                .filter(rule -> !hasTaken(LATEST_BEGIN))
+                .flatMap(rule -> rule.findRepair(snapshot).filter(request -> hasEnoughServers(rule, snapshot)).stream())
+                .findFirst();
+    }
+
+    private static boolean hasEnoughServers(RescaleStreamRule rule, ClusterSnapshot snapshot) {
+        StreamState stream = rule.stream().in(snapshot).orElseThrow();
+        long matching = snapshot.ownClusterServers().stream()
+                .filter(server -> server.jetstream() == ServerState.JetStream.ENABLED)
+                .filter(server -> Tag.matches(server.tags(), stream.config().placementTags()))
+                .count();
+        return matching >= rule.step().action().awaitedReplicas();
+    }
+
+    private boolean hasTaken(Duration limit) {
+        return sinceFirstCall != null && sinceFirstCall.exceeds(limit);
     }
 
     /** Without a repair in the journal, a stream with fewer replicas was scaled down by its owner. */
     @Override
     public Optional<Request> findCompletion(ClusterSnapshot snapshot) {
         return rules.values().stream()
+                .filter(rule -> !hasTaken(TIME_LIMIT))
                 .filter(rule -> session.progress.hasRepair(rule.step().id(), RepairKind.RESCALE_STREAM))
                 .flatMap(rule -> rule.findCompletion(snapshot).stream())
                 .findFirst();
@@ -65,6 +86,8 @@ final class RestoreReplicaCountRule implements RepairRule {
 
     @Override
     public void beforeCall() {
-        calls++;
+        if (sinceFirstCall == null) {
+            sinceFirstCall = new ElapsedTimer(session.clock());
+        }
     }
 }
