@@ -246,7 +246,7 @@ public final class HomePlanner extends AbstractScenarioPlanner {
             findings.warn(
                     new PlacementWarning.TemporaryTagsKept(server, temporaryTags.getOrDefault(server, List.of())));
         }
-        String strategy = "The meta group and every stream that moves have a quorum, so no data is at risk.";
+        String strategy = "The meta group and every stream that moves have a quorum.";
         LeaderScope leaders = scope == Scope.EVERYTHING ? LeaderScope.ALL : LeaderScope.INVOLVED_STREAMS;
         return finishWithLeadersAndVerification(leaders, strategy, explainNothingToDo(unknownHomes));
     }

@@ -59,7 +59,7 @@ public final class RebalancePlanner extends AbstractScenarioPlanner {
         List<PlanWarning> remarks = describeLimits(settled, replicas);
         remarks.forEach(findings::warn);
         return finishIfNeeded(
-                "Each replica is copied to its new server before the old one is dropped, so no data is at risk.",
+                "Each replica is copied to its new server before the old one is dropped.",
                 appendWarnings("No replica or leader can move to improve the balance.", remarks));
     }
 
