@@ -46,6 +46,7 @@ final class ApplySession {
 
     final DependentStreams dependentStreams;
     final ApprovalGuard approvalGuard;
+    final ReplicaGuard replicaGuard;
     final AbandonedStreams abandonedStreams;
     final DeletedStreams deletedStreams;
     final ConsumerRepairs consumerRepairs;
@@ -86,6 +87,7 @@ final class ApplySession {
         this.abandonedStreams = new AbandonedStreams(this);
         var approval = ApprovalCheck.of(setup.plan(), setup.topology());
         this.dependentStreams = new DependentStreams(setup.plan(), approval);
+        this.replicaGuard = new ReplicaGuard(setup.plan());
         this.approvalGuard = new ApprovalGuard(this, approval);
         this.deletedStreams =
                 new DeletedStreams(setup.plan(), setup.cluster(), setup.clock(), permanentlyLostServers());

@@ -7,6 +7,7 @@ import io.stretchc.cluster.snapshot.ReplicaReadings;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.risk.GuardedActions;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ReplicaEffect;
@@ -20,12 +21,16 @@ import java.util.stream.Stream;
  * Keeps a step from discarding a replica, or from copying one, unless the replicas match or the plan lists their
  * difference. A stream without a leader never waits for it, so it does not delay the recovery of one.
  */
-record ReplicaGuard(Plan plan) {
+record ReplicaGuard(Plan plan, GuardedActions guarded) {
+    ReplicaGuard(Plan plan) {
+        this(plan, new GuardedActions(plan.steps()));
+    }
 
     /** Returns the streams whose comparison the step has yet to wait for. */
-    List<StreamId> findUndecided(Action action, ClusterSnapshot snapshot) {
-        return findAffected(action, snapshot)
-                .filter(stream -> lacksComparison(stream, snapshot) || mayLoseLastMessages(action, stream))
+    List<StreamId> findUndecided(Step step, ClusterSnapshot snapshot) {
+        return guarded.before(step).stream()
+                .flatMap(action -> findAffected(action, snapshot)
+                        .filter(stream -> lacksComparison(stream, snapshot) || mayLoseLastMessages(action, stream)))
                 .map(StreamId::of)
                 .toList();
     }
@@ -53,9 +58,10 @@ record ReplicaGuard(Plan plan) {
 
     /** Stops the run if the step could spread or complete a loss that the plan does not list. */
     void check(Step step, ClusterSnapshot snapshot) throws ApplyFailure {
-        Optional<ReplicaDamage> unapproved = findAffected(step.action(), snapshot)
-                .flatMap(stream -> ReplicaDamage.find(snapshot, stream).stream())
-                .filter(damage -> !isApproved(step.action(), damage))
+        Optional<ReplicaDamage> unapproved = guarded.before(step).stream()
+                .flatMap(action -> findAffected(action, snapshot)
+                        .flatMap(stream -> ReplicaDamage.find(snapshot, stream).stream())
+                        .filter(damage -> !isApproved(action, damage)))
                 .findFirst();
         if (unapproved.isPresent()) {
             StreamState stream = unapproved.get().stream();

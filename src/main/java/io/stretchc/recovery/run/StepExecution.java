@@ -54,7 +54,6 @@ final class StepExecution {
     private final CallTracker consumerCreationCalls;
     private final ReloadVerifier reloadVerifier;
     private final RestartCheck restartCheck;
-    private final ReplicaGuard replicaGuard;
     private final UnconfirmedChecks unconfirmedChecks;
     private final StepWatchdog watchdog;
     private final RepairRunner repairs;
@@ -76,7 +75,6 @@ final class StepExecution {
         this.consumerCreationCalls = CallTracker.forStep(session, step);
         this.reloadVerifier = new ReloadVerifier(session, step.action());
         this.restartCheck = new RestartCheck(step);
-        this.replicaGuard = new ReplicaGuard(session.plan());
         this.unconfirmedChecks = new UnconfirmedChecks(session.setup.endCheck());
         this.watchdog = new StepWatchdog(session, step, conditions, reloadVerifier, this::describeOtherObstacle);
         this.incompleteReplicas = new IncompleteReplicaRepair(session, step);
@@ -367,8 +365,8 @@ final class StepExecution {
         if (calls.hasCalled()) {
             return true;
         }
-        replicaGuard.check(step, snapshot);
-        return replicaGuard.findUndecided(step.action(), snapshot).isEmpty();
+        session.replicaGuard.check(step, snapshot);
+        return session.replicaGuard.findUndecided(step, snapshot).isEmpty();
     }
 
     /** Describes what holds up the step besides its conditions, as a clause. */
@@ -376,7 +374,7 @@ final class StepExecution {
         if (calls.hasCalled() || conditions.wasCalledByEarlierRun()) {
             return restartCheck.describeFirstError(snapshot);
         }
-        List<StreamId> undecided = replicaGuard.findUndecided(step.action(), snapshot);
+        List<StreamId> undecided = session.replicaGuard.findUndecided(step, snapshot);
         return undecided.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Messages.format("the replicas of %s are not known to match", undecided));

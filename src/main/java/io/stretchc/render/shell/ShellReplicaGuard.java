@@ -4,6 +4,7 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.template.PackagedText;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.risk.GuardedActions;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Peer;
 import io.stretchc.recovery.steps.ShellWord;
@@ -31,11 +32,13 @@ public final class ShellReplicaGuard {
             LossEntry.Impact.SINGLE_LOST);
 
     private final Plan plan;
+    private final GuardedActions guarded;
     private final boolean isFailover;
     private final Set<StreamId> streamsWithoutQuorum;
 
     public ShellReplicaGuard(Plan plan) {
         this.plan = plan;
+        guarded = new GuardedActions(plan.steps());
         isFailover = plan.steps().stream()
                 .anyMatch(step -> !step.action().lostSites().isEmpty());
         streamsWithoutQuorum = findListed(loss -> isFailover && WITHOUT_QUORUM.contains(loss.impact()))
@@ -44,7 +47,7 @@ public final class ShellReplicaGuard {
 
     /** Returns the functions, and the differences that the plan allows for; nothing if no step needs them. */
     public String renderDefinitions() {
-        if (plan.steps().stream().allMatch(step -> select(step.action()).isEmpty())) {
+        if (plan.steps().stream().allMatch(step -> select(step).isEmpty())) {
             return "";
         }
         Stream<StreamId> lossApproved = findListed(loss -> loss.impact().isAboutDamage() && loss.deleted() != null);
@@ -57,12 +60,16 @@ public final class ShellReplicaGuard {
 
     /** Returns the lines that precede the action of a step. */
     public List<String> renderCheck(Step step) {
-        return select(step.action()).stream()
+        return select(step).stream()
                 .flatMap(selection -> Stream.of(
                         "readings=",
                         ShellText.retryLine(
                                 step, "the replicas have the same messages", "replicas_match " + selection)))
                 .toList();
+    }
+
+    private List<String> select(Step step) {
+        return guarded.before(step).map(this::select).orElse(List.of());
     }
 
     /**

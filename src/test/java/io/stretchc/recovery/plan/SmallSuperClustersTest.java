@@ -17,6 +17,7 @@ import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.SmallSuperCluster.Placed;
 import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.recovery.plan.risk.GuardedActions;
 import io.stretchc.recovery.plan.risk.RetentionLosses;
 import io.stretchc.recovery.plan.warning.PlacementWarning;
 import io.stretchc.recovery.simulate.ActionEffects;
@@ -178,6 +179,22 @@ final class SmallSuperClustersTest {
                                 .map(ServerName::new)
                                 .toList())))
                 .isEqualTo(mustWait);
+    }
+
+    @Test
+    void theReplicasOfAnInterestStreamAreComparedBeforeItGetsLimitsRetention() {
+        List<Step> steps = moveInterestStream("2.15.4", "interest").plan().steps();
+        var guarded = new GuardedActions(steps);
+
+        List<Step> compared = steps.stream()
+                .filter(step -> guarded.before(step)
+                        .filter(action -> action.is(Trait.CHANGES_REPLICAS))
+                        .isPresent())
+                .toList();
+
+        assertThat(compared)
+                .singleElement()
+                .satisfies(step -> assertThat(step.action().settingChanges()).contains(StreamEdit.toLimitsRetention()));
     }
 
     @Test
