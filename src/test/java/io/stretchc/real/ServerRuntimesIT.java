@@ -163,6 +163,7 @@ final class ServerRuntimesIT {
 
     @Nested
     @Tag("root")
+    @Tag("long")
     final class Ssh extends ServerRuntimeContract {
         /** Takes the file that has the number of calls until a fault and its kind, and the real program. */
         private static final String FAILING_SSH = """
@@ -321,6 +322,7 @@ final class ServerRuntimesIT {
 
     @Nested
     @Tag("root")
+    @Tag("long")
     final class Kubernetes extends ServerRuntimeContract {
         private static final String NAMESPACE = "default";
 
