@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands of the README and the operating guides. A lab takes the place of the production cluster. */
-@Tag("long")
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 final class ManualGuidesIT {
     private static final int FIRST_PORT = 29100;
@@ -28,19 +27,20 @@ final class ManualGuidesIT {
     private Path home = Path.of("");
 
     @Test
+    @Tag("slow")
     void theReadmeBehavesAsDocumented() throws Exception {
         Files.writeString(
                 home.resolve("prod.yaml"), Walkthrough.firstYamlBlock(Files.readString(Path.of("README.md"))));
         try (var reader = open("README.md")) {
-            reader.runUntil("stretchc plan");
-            reader.prepare("stretchc lab up prod.yaml");
-            reader.runUntil("--lost");
-            reader.prepare(KILL_SITE);
+            reader.prepare("stretchc lab up prod.yaml\n" + KILL_SITE);
+            reader.runUntil("stretchc drill");
+            reader.prepare("stretchc lab down");
             reader.runRemaining();
         }
     }
 
     @Test
+    @Tag("long")
     void theRunbookRecoversFromALostSite() throws Exception {
         try (var reader = open("src/docs/runbook.md")) {
             reader.prepare(START_PRODUCTION + KILL_SITE);
@@ -49,6 +49,7 @@ final class ManualGuidesIT {
     }
 
     @Test
+    @Tag("long")
     void aSiteRejoinsAfterATemporaryFailover() throws Exception {
         try (var reader = open("src/docs/disaster-recovery.md")) {
             reader.prepare(START_PRODUCTION + KILL_SITE);
@@ -57,6 +58,7 @@ final class ManualGuidesIT {
     }
 
     @Test
+    @Tag("slow")
     void theMonitoringCommandsPassOnAHealthyCluster() throws Exception {
         try (var reader = open("src/docs/monitoring.md")) {
             // The first elections may put leaders outside their preferred site.
@@ -66,6 +68,7 @@ final class ManualGuidesIT {
     }
 
     @Test
+    @Tag("long")
     void aBackupIsRestoredToAnEmptyCluster() throws Exception {
         try (var reader = open("src/docs/backup.md")) {
             reader.prepare(START_PRODUCTION);
@@ -77,6 +80,7 @@ final class ManualGuidesIT {
 
     /** The page upgrades to 2.15.3, so the cluster starts on a version that needs no intermediate one. */
     @Test
+    @Tag("long")
     void aChangeIsReviewedAndAppliedBeforeADrainAndAnUpgrade() throws Exception {
         try (var reader = open("src/docs/changes.md")) {
             reader.prepare("""
@@ -95,6 +99,7 @@ final class ManualGuidesIT {
     }
 
     @Test
+    @Tag("long")
     void thePipelineCommandsDeployACommitAndRecordIt() throws Exception {
         try (var reader = open("src/docs/pipelines.md")) {
             reader.prepare(START_PRODUCTION + """
@@ -122,6 +127,7 @@ final class ManualGuidesIT {
     }
 
     @Test
+    @Tag("long")
     void labsAndDrillsBehaveAsDocumented() throws Exception {
         try (var reader = open("src/docs/labs.md")) {
             reader.runUntil("--netns");
@@ -131,6 +137,7 @@ final class ManualGuidesIT {
     }
 
     @Test
+    @Tag("mirrored")
     void mirroredClustersSwitchOverFailOverAndFailBack() throws Exception {
         assumeTrue(NatsCli.find().isPresent(), "the page needs the nats CLI");
         try (var reader = open("src/docs/mirrored-clusters.md")) {
