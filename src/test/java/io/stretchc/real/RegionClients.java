@@ -1,6 +1,7 @@
 package io.stretchc.real;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.awaitility.Awaitility.await;
 
 import io.nats.client.Connection;
 import io.nats.client.JetStreamApiException;
@@ -303,12 +304,14 @@ final class RegionClients {
         var ids = new ArrayList<String>();
         try {
             while (ids.size() < reader.getNumPending()) {
-                List<Message> batch =
-                        messages.fetch((int) Math.min(reader.getNumPending() - ids.size(), 2000), READ_TIMEOUT);
-                if (batch.isEmpty()) {
-                    throw new IOException("only " + ids.size() + " messages of " + stream + " arrived");
-                }
-                batch.forEach(message -> ids.add(idOf(message)));
+                int wanted = (int) Math.min(reader.getNumPending() - ids.size(), 2000);
+                // A new consumer's subscription can cross the gateway after the reply to its creation. Until then, a
+                // fetch has no responders, and ends at once.
+                await().alias("message " + (ids.size() + 1) + " of " + stream)
+                        .atMost(READ_TIMEOUT)
+                        .pollInSameThread()
+                        .until(() -> messages.fetch(wanted, READ_TIMEOUT), batch -> !batch.isEmpty())
+                        .forEach(message -> ids.add(idOf(message)));
             }
         } finally {
             messages.unsubscribe();
