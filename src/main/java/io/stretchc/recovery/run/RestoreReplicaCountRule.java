@@ -3,14 +3,17 @@ package io.stretchc.recovery.run;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.recovery.journal.RepairKind;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,13 +59,21 @@ final class RestoreReplicaCountRule implements RepairRule {
                 .findFirst();
     }
 
-    private static boolean hasEnoughServers(RescaleStreamRule rule, ClusterSnapshot snapshot) {
+    private boolean hasEnoughServers(RescaleStreamRule rule, ClusterSnapshot snapshot) {
         StreamState stream = rule.stream().in(snapshot).orElseThrow();
-        long matching = snapshot.ownClusterServers().stream()
+        var tags = new TreeMap<ServerName, List<String>>();
+        snapshot.ownClusterServers().stream()
                 .filter(server -> server.jetstream() == ServerState.JetStream.ENABLED)
-                .filter(server -> Tag.matches(server.tags(), stream.config().placementTags()))
-                .count();
-        return matching >= rule.step().action().awaitedReplicas();
+                .filter(server -> snapshot.isInClusterOf(stream, server))
+                .forEach(server -> tags.put(server.name(), server.tags()));
+        List<ServerName> candidates = Tag.findCandidates(
+                tags.keySet(),
+                tags.keySet().stream().filter(stream::hasMember).toList(),
+                stream.config().placementTags(),
+                session.setup.topology().backbone().uniqueTag().prefix(),
+                server -> tags.getOrDefault(server, List.of()));
+        return stream.members().size() + candidates.size()
+                >= rule.step().action().awaitedReplicas();
     }
 
     private boolean hasTaken(Duration limit) {
