@@ -233,7 +233,7 @@ public final class SuccessorPlanner {
                 approved.messageEffects(),
                 rest.pointOfNoReturn(),
                 rest.warnings(),
-                withHostSteps(rest, current, pending),
+                withPendingPersistence(withHostSteps(rest, current, pending), pending),
                 withEarlierTasks(rest, current),
                 approved.limits());
     }
@@ -307,6 +307,21 @@ public final class SuccessorPlanner {
         steps.addAll(
                 (int) steps.stream().takeWhile(SuccessorPlanner::isInitialCheck).count(),
                 hostSteps.getOrDefault(true, List.of()));
+        return List.copyOf(steps);
+    }
+
+    /** No snapshot shows that a stream has just moved, so the wait for the persistence of all moves stays, and comes last. */
+    private static List<Step> withPendingPersistence(List<Step> planned, List<Step> pending) {
+        List<Step> waits = pending.stream()
+                .filter(step -> step.action().is(Trait.AWAITS_PERSISTENCE))
+                .toList();
+        if (waits.isEmpty()) {
+            return planned;
+        }
+        var steps = new ArrayList<>(planned);
+        steps.removeIf(step -> step.action().is(Trait.AWAITS_PERSISTENCE));
+        steps.addAll(
+                (int) steps.stream().takeWhile(step -> !isVerification(step)).count(), waits);
         return List.copyOf(steps);
     }
 

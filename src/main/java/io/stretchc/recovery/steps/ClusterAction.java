@@ -2,6 +2,7 @@ package io.stretchc.recovery.steps;
 
 import static io.stretchc.recovery.steps.Trait.ADDS_VOTES;
 import static io.stretchc.recovery.steps.Trait.AWAITS_EXPIRY;
+import static io.stretchc.recovery.steps.Trait.AWAITS_PERSISTENCE;
 import static io.stretchc.recovery.steps.Trait.CHANGES_MEMBERS;
 import static io.stretchc.recovery.steps.Trait.CHECKS_REACHABILITY;
 import static io.stretchc.recovery.steps.Trait.CONFIRMS_META_LEADER;
@@ -186,7 +187,7 @@ public sealed interface ClusterAction extends Action {
 
         @Override
         public Set<Trait> traits() {
-            return EnumSet.of(WAITS);
+            return EnumSet.of(WAITS, AWAITS_PERSISTENCE);
         }
 
         @Override

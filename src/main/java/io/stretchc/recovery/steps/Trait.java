@@ -30,6 +30,8 @@ public enum Trait {
     EXPIRES,
     /** The action waits until the effect of an action with {@link #EXPIRES} has expired. */
     AWAITS_EXPIRY,
+    /** Waits until a crash can no longer undo the earlier steps. */
+    AWAITS_PERSISTENCE,
     /** The action ends only when the meta group has a leader. */
     CONFIRMS_META_LEADER,
     /** The action may cause elections that move stream leaders. */

@@ -15,11 +15,14 @@ import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.recovery.journal.Entry;
+import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.SmallSuperCluster.Placed;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.risk.GuardedActions;
 import io.stretchc.recovery.plan.risk.RetentionLosses;
 import io.stretchc.recovery.plan.warning.PlacementWarning;
+import io.stretchc.recovery.run.SuccessorPlanner;
 import io.stretchc.recovery.simulate.ActionEffects;
 import io.stretchc.recovery.simulate.SnapshotProjection;
 import io.stretchc.recovery.simulate.World;
@@ -34,6 +37,7 @@ import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.Trait;
 import io.stretchc.release.Quorum;
 import io.stretchc.release.Technique;
+import java.time.Instant;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -179,6 +183,27 @@ final class SmallSuperClustersTest {
                                 .map(ServerName::new)
                                 .toList())))
                 .isEqualTo(mustWait);
+    }
+
+    @Test
+    void aSuccessorThatIsPlannedAfterAMoveStillAwaitsItsPersistence() {
+        SmallSuperCluster shape = SmallSuperCluster.of("2.14.11", 3, 3, 3);
+        var three = new Placed("three-a", "A", shape.clusterServers("a"));
+        ResolvedTopology moved = shape.topology(shape.sites(), List.of(three.declaration("C")));
+        Plan plan = LostSite.planned(SmallSuperCluster.plan(moved, shape.observe(List.of()), CHANGE));
+        Step wait = plan.steps().get(plan.steps().size() - 2);
+        Progress progress = Progress.of(plan.steps().subList(0, plan.steps().indexOf(wait)).stream()
+                .<Entry>map(step -> new Entry.Done(Instant.EPOCH, step.id(), 1, Entry.How.SEEN))
+                .toList());
+        // For this topology, the stream is where it belongs, as it is after its move.
+        ResolvedTopology inPlace = shape.topology(shape.sites(), List.of(three.declaration("A")));
+
+        var successor = (SuccessorPlanner.Result.Found) new SuccessorPlanner(plan, inPlace)
+                .plan(plan, progress, SmallSuperCluster.input(inPlace, shape.observe(List.of())));
+
+        assertThat(wait.action()).isInstanceOf(ClusterAction.AwaitMetaSnapshot.class);
+        assertThat(successor.plan().steps())
+                .endsWith(wait, plan.steps().get(plan.steps().size() - 1));
     }
 
     @Test
