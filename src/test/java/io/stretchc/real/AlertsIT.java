@@ -214,7 +214,7 @@ final class AlertsIT {
     }
 
     private void startLab() {
-        runOk("lab", "up", STRETCH, "--netns", "--server-version", "2.15.1");
+        runOk("lab", "up", STRETCH, "--netns", "--server-version", "2.15.4");
     }
 
     /**

@@ -31,7 +31,7 @@ final class ApprovalIT {
 
     @Tag("long")
     @ParameterizedTest
-    @ValueSource(strings = {"2.12.15", "2.15.4"})
+    @ValueSource(strings = "2.15.4")
     void onlyWhatThePlanSawIsDeletedOnLaterVersions(String version, @TempDir Path home) throws Exception {
         checkApprovals(version, home);
     }

@@ -63,7 +63,7 @@ final class BackupConsumersIT {
 
     @Test
     void aConsumerWithoutALeaderIsNamedAndDoesNotBlockTheBackup() throws Exception {
-        try (RealCluster cluster = boot("2.15.3");
+        try (RealCluster cluster = boot("2.15.4");
                 TestClient client = connect()) {
             JetStreamManagement streams = createStreamWithConsumers(client);
             var leaders = new TreeMap<String, String>();

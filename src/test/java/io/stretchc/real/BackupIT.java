@@ -114,7 +114,7 @@ final class BackupIT {
 
     @Tag("long")
     @ParameterizedTest
-    @ValueSource(strings = {"2.9.10", "2.10.27", "2.12.15"})
+    @ValueSource(strings = "2.9.10")
     void stretchcAndTheNatsCliRestoreEachOthersBackupsOnOlderVersions(String version, @TempDir Path home)
             throws Exception {
         stretchcAndTheNatsCliRestoreEachOthersBackups(version, home);

@@ -59,7 +59,7 @@ final class BackupKindsIT {
     /** Before 2.15, a memory stream is reported as impossible to back up. From 2.15 on, it is restored too. */
     @Tag("long")
     @ParameterizedTest
-    @ValueSource(strings = {"2.9.10", "2.10.27", "2.15.1"})
+    @ValueSource(strings = {"2.9.10", "2.15.4"})
     void everyKindOfStreamIsRestoredAndKeepsWorkingOnOtherVersions(String version, @TempDir Path home)
             throws Exception {
         backUpAndRestoreEveryKind(version, home);

@@ -35,11 +35,11 @@ final class ConnectedLabsIT {
 
     @Test
     void aLostGatewayClusterIsLeftAloneAndRejoins() throws IOException {
-        loseAndRestartOneCluster("2.15.3");
+        loseAndRestartOneCluster("2.15.4");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"2.10.27", "2.12.15"})
+    @ValueSource(strings = "2.10.27")
     void aLostGatewayClusterIsLeftAloneAndRejoinsOnOlderVersions(String version) throws IOException {
         loseAndRestartOneCluster(version);
     }

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Declared consumers and deletions, on servers started from compiled files. */
 @ParameterizedClass
-@ValueSource(strings = {"2.10.27", "2.15.3"})
+@ValueSource(strings = {"2.10.27", "2.15.4"})
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init") // JUnit sets the fields
 @ExtendWith(FixedPorts.class)

@@ -29,7 +29,7 @@ final class CopyingStreamIT {
             """;
 
     @ParameterizedTest
-    @ValueSource(strings = {"2.14.10"})
+    @ValueSource(strings = "2.14.11")
     void mirrorsAndSourcesKeepCopyingAfterScalingUpUnderLoad(String version, @TempDir Path home) throws Exception {
         var keepWriting = new AtomicBoolean(true);
         try (var lab = SiteLossLab.up(home, PORTS, version, t -> t.replace(ORIGIN, ORIGIN + COPYING_STREAMS));

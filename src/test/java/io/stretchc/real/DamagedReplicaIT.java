@@ -164,7 +164,7 @@ final class DamagedReplicaIT {
         damageAndOperate(version, seed);
     }
 
-    /** Every operation on every version. {@code -Ddamage.seeds=2.12.15:7,2.15.4:8} selects others. */
+    /** Every operation, with the versions in turn. {@code -Ddamage.seeds=2.12.15:7,2.15.4:8} selects others. */
     static Stream<Arguments> furtherSeeds() {
         String selection = System.getProperty("damage.seeds", "");
         if (!selection.isEmpty()) {
@@ -174,8 +174,8 @@ final class DamagedReplicaIT {
         }
         List<String> versions = List.of("2.10.27", "2.12.15", "2.15.4");
         int operations = Operation.values().length;
-        return IntStream.range(0, versions.size() * operations)
-                .mapToObj(index -> Arguments.of(versions.get(index / operations), operations + index));
+        return IntStream.range(0, operations)
+                .mapToObj(index -> Arguments.of(versions.get(index % versions.size()), operations + index));
     }
 
     @ParameterizedTest

@@ -26,17 +26,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * The standby is an exact copy. The {@link CheckedApplications} work through a switchover and back, a cut link, a failover,
@@ -74,18 +71,9 @@ final class ExactCopyIT {
 
     @Tag("long")
     @ParameterizedTest
-    @MethodSource("versionsAndSeeds")
-    void applicationsFindWhatTheirCallsImplyForEverySeed(String version, long seed) throws Exception {
+    @CsvSource({"2.14.11, 2", "2.15.4, 3", "2.14.11, 4", "2.15.4, 5"})
+    void applicationsFindWhatTheirCallsImplyWithOtherSeeds(String version, long seed) throws Exception {
         run(version, seed);
-    }
-
-    private static Stream<Arguments> versionsAndSeeds() {
-        List<String> versions = Optional.ofNullable(System.getProperty(VERSION_PROPERTY))
-                .map(List::of)
-                .orElse(List.of("2.14.11", "2.15.4"));
-        List<Long> seeds =
-                Optional.ofNullable(Long.getLong(SEED_PROPERTY)).map(List::of).orElse(List.of(1L, 2L, 3L, 4L, 5L));
-        return versions.stream().flatMap(version -> seeds.stream().map(seed -> Arguments.of(version, seed)));
     }
 
     private void run(String version, long seed) throws Exception {

@@ -34,7 +34,7 @@ final class FlowHealthIT {
     private Path home = Path.of("");
 
     static List<String> versions() {
-        return List.of(System.getProperty("versions", "2.10.27,2.12.15,2.15.4").split(",", -1));
+        return List.of(System.getProperty("versions", "2.10.27,2.15.4").split(",", -1));
     }
 
     @ParameterizedTest

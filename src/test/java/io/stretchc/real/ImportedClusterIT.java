@@ -59,7 +59,7 @@ final class ImportedClusterIT {
             """;
 
     @ParameterizedTest
-    @ValueSource(strings = {"2.10.27", "2.15.3"})
+    @ValueSource(strings = {"2.10.27", "2.15.4"})
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void noMessageIsLostInTheSwitchToCompiledFilesOrALaterSiteLoss(String version, @TempDir Path home)
             throws Exception {

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 final class KeysOnServersIT {
     private static final List<String> VERSIONS =
-            List.of("2.9.25", "2.10.27", "2.11.17", "2.12.15", "2.14.10", "2.15.3");
+            List.of("2.9.25", "2.10.27", "2.11.17", "2.12.15", "2.14.11", "2.15.4");
 
     private static final Map<String, String> MONITORING = Map.of(
             "a_1", "http://127.0.0.2:21203/nats/",

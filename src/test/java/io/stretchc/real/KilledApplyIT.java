@@ -34,7 +34,7 @@ final class KilledApplyIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"2.12.15, 'emea_1,emea_2,emea_3,us_1,us_2,us_3'", "2.15.1, 'emea_1,emea_2,emea_3'"})
+    @CsvSource({"2.12.15, 'emea_1,emea_2,emea_3,us_1,us_2,us_3'", "2.15.4, 'emea_1,emea_2,emea_3'"})
     @Tag("long")
     void aRecoveryFinishesAlthoughApplyIsKilledAtEveryStepOnNewerVersions(
             String version, String members, @TempDir Path home) throws Exception {

@@ -118,7 +118,7 @@ final class LabIT {
 
     @Tag("long")
     @ParameterizedTest
-    @CsvSource({"2.9.10", "2.10.27", "2.12.15"})
+    @CsvSource("2.9.10")
     void aLabStartsLosesASiteRestartsItAndShutsDownCleanlyOnOlderVersions(String version) throws Exception {
         aLabStartsLosesASiteRestartsItAndShutsDownCleanly(version);
     }

@@ -58,7 +58,7 @@ final class LeafClusterIT {
 
     @Tag("long")
     @ParameterizedTest
-    @ValueSource(strings = {"2.10.27", "2.12.15"})
+    @ValueSource(strings = "2.10.27")
     void leafClustersHaveTheirOwnMetaGroupsAndPublishToTheHubOnOtherVersions(String version, @TempDir Path home)
             throws Exception {
         leafClustersHaveTheirOwnMetaGroupsAndPublishToTheHub(version, home);

@@ -33,7 +33,7 @@ final class LostStreamIT {
 
     @Tag("long")
     @ParameterizedTest
-    @CsvSource({"2.10.27, 0", "2.12.15, 150", "2.15.1, 150"})
+    @CsvSource({"2.10.27, 0", "2.12.15, 150", "2.15.4, 150"})
     void aLostStreamIsRestoredFromItsBackupAlthoughApplyIsKilled(String version, int millis, @TempDir Path home)
             throws Exception {
         try (var lab = BackupLab.up(home, version, PORTS, STREAM);

@@ -31,18 +31,18 @@ final class MaintenanceDrillIT {
     @ParameterizedTest
     @CsvSource({
         "fallback, 2.10.27, 2",
-        "replace, 2.15.1, 1",
+        "replace, 2.15.4, 1",
         "readmit, 2.10.27, 1",
         "purge, 2.12.15, 1",
         "upgrade, 2.12.15, 1",
         "evacuate, 2.10.27, 2",
-        "evacuate, 2.15.1, 2",
+        "evacuate, 2.15.4, 2",
         "shrink, 2.12.15, 2",
         "retag, 2.12.15, 1",
         "move-site, 2.10.27, 1",
         "third-site, 2.12.15, 1",
         "rename, 2.12.15, 1",
-        "scaled-down, 2.15.1, 1",
+        "scaled-down, 2.15.4, 1",
         "rollback, 2.12.15, 1",
         "rotate-ca, 2.12.15, 3"
     })

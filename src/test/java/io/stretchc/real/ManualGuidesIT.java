@@ -78,7 +78,7 @@ final class ManualGuidesIT {
         }
     }
 
-    /** The page upgrades to 2.15.3, so the cluster starts on a version that needs no intermediate one. */
+    /** The page upgrades to 2.15.4, so the cluster starts on a version that needs no intermediate one. */
     @Test
     @Tag("long")
     void aChangeIsReviewedAndAppliedBeforeADrainAndAnUpgrade() throws Exception {
@@ -86,7 +86,7 @@ final class ManualGuidesIT {
             reader.prepare("""
                     commit() { git add prod.yaml; git -c user.name=test -c user.email=test@example.net commit -qm "$1"; }
                     git init -q -b main
-                    sed 's/^  server_version: .*/  server_version: 2.15.1/' topologies/stretch.yaml > prod.yaml
+                    sed 's/^  server_version: .*/  server_version: 2.15.3/' topologies/stretch.yaml > prod.yaml
                     commit 'Declare the cluster'
                     git checkout -q -b change
                     git show main:prod.yaml | sed 's/placement: ha1 }/placement: ha1, max_bytes: 100MB }/' > prod.yaml

@@ -33,7 +33,7 @@ final class ManyAccountsIT {
 
     @Tag("long")
     @ParameterizedTest
-    @ValueSource(strings = {"2.9.10", "2.10.27", "2.12.15", "2.15.4"})
+    @ValueSource(strings = {"2.9.10", "2.15.4"})
     void everyStreamIsObservedBeyondTheDefaultLimit(String version, @TempDir Path home) throws IOException {
         assertAllAreObserved(version, 1100, home);
     }

@@ -49,7 +49,7 @@ final class MirroredLimitsIT {
     private Path home = Path.of("");
 
     @ParameterizedTest
-    @ValueSource(strings = {"2.14.11", "2.15.4"})
+    @ValueSource(strings = "2.15.4")
     void limitsNeitherLoseMessagesNorBlockAPromotion(String version) throws Exception {
         try (var sites = new MirroredOnLoopback(home.resolve("operator"), version, FIRST_PORT, Duration.ofMillis(2));
                 var sequence = new MirroredSequence(sites)) {

@@ -44,7 +44,7 @@ final class NamelessPeerIT {
 
     @Tag("long")
     @ParameterizedTest
-    @ValueSource(strings = {"2.12.15", "2.15.1"})
+    @ValueSource(strings = {"2.12.15", "2.15.4"})
     void aNamelessPeerIsFirstRemovedFromItsStreamById(String version, @TempDir Path home) throws Exception {
         assertThat(purgeNamelessPeer(version, home)).contains("remap-acc1-foo", "remove-peer-" + PEER_ID);
     }

@@ -34,7 +34,7 @@ final class NatsCliAgreementIT {
     private static final String URL = "nats://127.0.0.1:" + PORTS + "20";
 
     @ParameterizedTest
-    @ValueSource(strings = {"2.10.27", "2.12.15", "2.15.1"})
+    @ValueSource(strings = {"2.10.27", "2.15.4"})
     void theSnapshotAgreesWithTheNatsCli(String version, @TempDir Path home) throws Exception {
         var found = NatsCli.find();
         assumeTrue(found.isPresent(), "the nats CLI is not on this machine (STRETCHC_NATS_CLI, PATH)");

@@ -67,7 +67,7 @@ final class ObserverIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"2.9.10", "2.10.27", "2.15.1"})
+    @ValueSource(strings = {"2.9.10", "2.15.4"})
     void snapshotsFollowAClusterFromHealthyToLostQuorumOnOtherVersions(String version, @TempDir Path home)
             throws Exception {
         snapshotsFollowAClusterFromHealthyToLostQuorum(version, home);

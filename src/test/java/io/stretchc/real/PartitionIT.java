@@ -50,7 +50,7 @@ final class PartitionIT {
     @Test
     @Tag("long")
     void aPartitionIsObservedFromBothSidesAndLosesNoMessage() throws Exception {
-        partitionAndHeal("2.15.1");
+        partitionAndHeal("2.15.4");
     }
 
     @Test

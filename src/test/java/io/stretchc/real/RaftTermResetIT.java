@@ -31,7 +31,7 @@ final class RaftTermResetIT {
 
     @Test
     void aStreamAndItsConsumerRegainTheirReplicasAfterATermReset(@TempDir Path home) throws Exception {
-        try (SiteLossLab lab = SiteLossLab.up(home, PORTS, "2.15.3")) {
+        try (SiteLossLab lab = SiteLossLab.up(home, PORTS, "2.15.4")) {
             LabEnv acc1 =
                     LabEnv.parse(lab.runOk("lab", "env", "--account", "acc1").out());
             try (var client = TestClient.connect(acc1.options())) {

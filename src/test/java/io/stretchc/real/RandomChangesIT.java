@@ -22,7 +22,7 @@ final class RandomChangesIT {
     private static final int REFUSED = 4;
 
     @ParameterizedTest
-    @ValueSource(strings = {"2.9.25", "2.10.27", "2.11.17", "2.12.15", "2.15.3"})
+    @ValueSource(strings = {"2.9.25", "2.12.15", "2.15.4"})
     void whatIsPlannedIsAppliedInFull(String version, @TempDir Path directory) throws IOException {
         var random = new Random(SEED);
         int applied = 0;

@@ -20,7 +20,7 @@ final class RemovedPeerRejoinsIT {
 
     @Test
     void theNextApplyRemovesAPeerThatRejoinedAfterItsRemoval(@TempDir Path home) throws Exception {
-        try (var lab = SiteLossLab.up(home, PORTS, "2.15.1")) {
+        try (var lab = SiteLossLab.up(home, PORTS, "2.15.4")) {
             lab.loseSiteAndPlan();
             assertThat(lab.apply("--pause-after", "remove-us_3").code()).isEqualTo(5);
             assertThat(lab.run("lab", "start", "us_1").err()).contains("`us_1`", "`stretchc status`");

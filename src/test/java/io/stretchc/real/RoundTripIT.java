@@ -30,13 +30,13 @@ final class RoundTripIT {
     private static final long SEED = Long.getLong("seed", 1);
 
     @ParameterizedTest
-    @ValueSource(strings = {"2.10.27", "2.15.3"})
+    @ValueSource(strings = {"2.10.27", "2.15.4"})
     void everySettingSurvivesImportAndApply(String version, @TempDir Path directory) throws IOException {
         assertRoundTrip(version, directory);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"2.11.17", "2.12.15", "2.14.10"})
+    @ValueSource(strings = {"2.11.17", "2.12.15", "2.14.11"})
     void everySettingSurvivesImportAndApplyOnOtherVersions(String version, @TempDir Path directory) throws IOException {
         assertRoundTrip(version, directory);
     }

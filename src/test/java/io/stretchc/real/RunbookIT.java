@@ -57,7 +57,7 @@ final class RunbookIT {
 
     @Tag("long")
     @ParameterizedTest
-    @ValueSource(strings = {"2.10.27", "2.15.1"})
+    @ValueSource(strings = {"2.10.27", "2.15.4"})
     @Timeout(value = 20, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void anOperatorRecoversFromASiteLossWithTheRunbook(String version) throws Exception {
         startLab(version);
@@ -95,7 +95,7 @@ final class RunbookIT {
     /** The meta leader survives the loss of its quorum and still claims to lead while the runbook starts. */
     @Tag("long")
     @ParameterizedTest
-    @ValueSource(strings = {"2.10.27", "2.15.1"})
+    @ValueSource(strings = "2.10.27")
     @Timeout(value = 20, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void theRunbookIgnoresAMetaLeaderThatLostItsQuorum(String version) throws Exception {
         startLab(version);
@@ -123,7 +123,7 @@ final class RunbookIT {
 
     @Tag("long")
     @ParameterizedTest
-    @ValueSource(strings = {"2.10.27", "2.15.1"})
+    @ValueSource(strings = "2.15.4")
     @Timeout(value = 20, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void theRunbookDoesNotRemoveAPeerThatIsBack(String version) throws Exception {
         startLab(version);

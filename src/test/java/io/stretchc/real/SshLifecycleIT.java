@@ -56,7 +56,7 @@ final class SshLifecycleIT extends OnSystemdHosts {
     @Test
     @Tag("long")
     void clusterSurvivesChangesAndOutagesWithARescue() throws Exception {
-        runLifecycle("2.15.1", "2.15.4", Technique.RESCUE, "--rebuild", "paris", "--same-names");
+        runLifecycle("2.15.3", "2.15.4", Technique.RESCUE, "--rebuild", "paris", "--same-names");
     }
 
     private void runLifecycle(String firstVersion, String version, Technique technique, String... restoreOptions)

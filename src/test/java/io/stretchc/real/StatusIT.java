@@ -26,7 +26,7 @@ final class StatusIT {
     private static final int PORTS = 170;
 
     @ParameterizedTest
-    @ValueSource(strings = "2.15.1")
+    @ValueSource(strings = "2.15.4")
     void statusFollowsAClusterThroughASiteLossAndARescue(String version, @TempDir Path home) throws Exception {
         try (var observed = ObservedCluster.boot(version, home, PORTS);
                 var view = SystemView.connect(ObservedCluster.clientOptions(PORTS)
@@ -115,7 +115,7 @@ final class StatusIT {
     private static void assertStateAfterForcedQuorum(String version, ObservedCluster observed, SystemView view)
             throws Exception {
         String topology = observed.topology().toString();
-        boolean rescue = version.equals("2.15.1");
+        boolean rescue = version.equals("2.15.4");
         if (!rescue) {
             observed.cluster().start("arbiters/emea_4.conf");
         }

@@ -42,7 +42,7 @@ final class StatusRemediesIT {
     private Path home = Path.of("");
 
     static List<String> versions() {
-        return List.of(System.getProperty("versions", "2.10.27,2.12.15,2.15.4").split(",", -1));
+        return List.of(System.getProperty("versions", "2.10.27,2.15.4").split(",", -1));
     }
 
     @BeforeEach

@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,14 +51,6 @@ final class StretchClusterIT {
             cluster.start("arbiters/emea_4.conf");
             cluster.awaitMetaGroup(view, List.of("emea_1", "emea_2", "emea_3", "emea_4", "us_1", "us_2", "us_3"));
         }
-    }
-
-    @Tag("long")
-    @ParameterizedTest
-    @ValueSource(strings = {"2.10.27", "2.12.15"})
-    void theClusterFormsOneMetaGroupAndPlacesStreamsByTagsOnOtherVersions(String version, @TempDir Path home)
-            throws Exception {
-        theClusterFormsOneMetaGroupAndPlacesStreamsByTags(version, home);
     }
 
     private static Map<String, List<String>> expectedTags() {

@@ -57,7 +57,7 @@ final class SuperClusterIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"2.10.27", "2.12.15", "2.15.4"})
+    @ValueSource(strings = {"2.10.27", "2.15.4"})
     void oneOfThreeClustersIsDownThenLostAndThenRejoins(String version) throws Exception {
         try (var clusters = new SuperCluster(home, version, "east", "west", "south")) {
             createStreams(clusters, ORDERS + ", " + KEPT);

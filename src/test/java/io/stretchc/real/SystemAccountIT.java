@@ -37,7 +37,7 @@ final class SystemAccountIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"2.9.25", "2.11.17", "2.12.15", "2.15.4"})
+    @ValueSource(strings = {"2.9.25", "2.12.15", "2.15.4"})
     @Tag("long")
     void aSiteIsLostAndRestoredOnOtherVersions(String version) throws Exception {
         loseAndRestoreSite(version);

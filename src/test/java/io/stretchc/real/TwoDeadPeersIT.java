@@ -35,7 +35,7 @@ final class TwoDeadPeersIT {
 
     @Tag("long")
     @ParameterizedTest
-    @ValueSource(strings = {"2.10.27", "2.15.1"})
+    @ValueSource(strings = {"2.10.27", "2.15.4"})
     void twoDeadPeersOfAStreamAreReplacedOneAfterTheOther(String version, @TempDir Path home) throws Exception {
         String fullTopology = writeTopology(home.resolve("whole.yaml"), Set.of());
         try (var lab = BackupLab.up(home, fullTopology, LAB, version, PORTS);

@@ -27,7 +27,7 @@ final class UnlistedStreamsIT {
     private static final int PORTS = 17_800;
 
     @ParameterizedTest
-    @ValueSource(strings = {"2.10.27", "2.15.1"})
+    @ValueSource(strings = {"2.10.27", "2.15.4"})
     void aFailoverNamesAStreamThatItCouldNotListAndSavesItsConfiguration(String version, @TempDir Path home)
             throws Exception {
         try (SiteLossLab lab = SiteLossLab.up(home, PORTS, version)) {
@@ -67,7 +67,7 @@ final class UnlistedStreamsIT {
 
     /** The stream's metadata records its former placement. */
     @ParameterizedTest
-    @ValueSource(strings = {"2.12.15", "2.15.1"})
+    @ValueSource(strings = {"2.12.15", "2.15.4"})
     void anUndeclaredStreamReturnsToItsPlacementAfterAnEvacuation(String version, @TempDir Path home) throws Exception {
         try (SiteLossLab lab = SiteLossLab.up(home, PORTS, version)) {
             LabEnv acc1 =
