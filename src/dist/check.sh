@@ -1,12 +1,13 @@
 #!/bin/sh
-# Installs the packages of target/dist in clean roots without Java, and uses it there. Needs root.
-# After `stretchc lab fetch VERSION`, with the version of topologies/stretch.yaml, it also runs a drill.
+# Runs the drill of the README with each package of target/dist, outside the clone. Those that include Java are installed in
+# clean roots without it. Needs root.
 set -eu
 cd "$(dirname "$0")/../.."
 dist=$PWD/target/dist
 topology=$PWD/topologies/stretch.yaml
 release=nats-server/$(sed -n 's/^ *server_version: *//p' "$topology")
 cache=${XDG_CACHE_HOME:-$HOME/.cache}/stretchc
+drill='drill stretch.yaml --scenario recover --ports 30000'
 work=$(mktemp -d)
 trap 'umount "$work"/*/proc 2>/dev/null || true; rm -rf "$work"' EXIT
 
@@ -35,11 +36,9 @@ try() {
   begin=$(date +%s%N)
   inside "$2" compile stretch.yaml
   echo "$1: first compile in $((($(date +%s%N) - begin) / 1000000)) ms"
-  if [ "$1" = deb ] && [ -d "$cache/$release" ]; then
-    mkdir -p "$root/root/.cache/stretchc/nats-server"
-    cp -r "$cache/$release" "$root/root/.cache/stretchc/nats-server"
-    inside "$2" drill stretch.yaml --scenario recover --ports 30000
-  fi
+  mkdir -p "$root/root/.cache/stretchc/nats-server"
+  cp -r "$cache/$release" "$root/root/.cache/stretchc/nats-server"
+  inside "$2" "$drill"
   umount "$root/proc"
 }
 
@@ -48,6 +47,13 @@ clean() {
   mkdir "$work/$1"
   tar -xzf "$(blob "$base")" -C "$work/$1"
 }
+
+# This drill also fetches the nats-server for the others.
+mkdir "$work/portable"
+tar -xzf "$dist/$(basename "$dist"/*.cdx.json .cdx.json).tar.gz" -C "$work/portable"
+cp "$topology" "$work/portable"
+echo "portable: $("$work"/portable/stretchc-*/stretchc --version)"
+(cd "$work/portable" && sh -c "./stretchc-*/stretchc $drill")
 
 clean image
 tar -xzf "$(blob "$program")" -C "$work/image"
