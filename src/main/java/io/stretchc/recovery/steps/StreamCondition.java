@@ -246,14 +246,8 @@ public sealed interface StreamCondition extends Condition
             return state.live().leader() != null
                     && state.members().size() == replicas
                     && state.members().stream().allMatch(member -> isCaughtUp(snapshot, state, member, lastSequence))
-                    && areConsumersReplicated(snapshot, state);
-        }
-
-        private boolean areConsumersReplicated(ClusterSnapshot snapshot, StreamState state) {
-            return state.consumers().stream()
-                    .noneMatch(consumer -> consumer.isCatchingUp(member -> isReachable(snapshot, member))
-                            || consumer.isLeaderless(member -> isReachable(snapshot, member))
-                            || consumer.isUnderReplicated(replicas));
+                    && areConsumersCurrent(snapshot, state)
+                    && state.consumers().stream().noneMatch(consumer -> consumer.isUnderReplicated(replicas));
         }
 
         @Override
@@ -324,7 +318,8 @@ public sealed interface StreamCondition extends Condition
 
     /**
      * No reachable peer of the stream lacks messages up to the sequence, or too few are reachable to elect a leader.
-     * One more empty peer then cannot give empty peers a quorum of their own.
+     * One more empty peer then cannot give empty peers a quorum of their own. The same holds for its durable consumers,
+     * whose elections can take seconds longer.
      */
     @JsonTypeName("new_peers_filled")
     record NewPeersFilled(
@@ -335,13 +330,14 @@ public sealed interface StreamCondition extends Condition
                     .filter(member -> mayRunJetStream(snapshot, member))
                     .count();
             return !Quorum.isReached(reachable, state.config().replicas())
-                    || new StreamCurrent(stream, 1, lastSequence).isSatisfiedBy(snapshot, state);
+                    || (new StreamCurrent(stream, 1, lastSequence).isSatisfiedBy(snapshot, state)
+                            && areConsumersCurrent(snapshot, state));
         }
 
         @Override
         public String describe() {
             return Messages.format(
-                    "the reachable replicas of stream `%s` are current%s, or have no quorum yet",
+                    "the reachable replicas of stream `%s` are current%s, as are its durable consumers, or have no quorum yet",
                     stream.path(), describeSequence(lastSequence));
         }
 
@@ -555,6 +551,13 @@ public sealed interface StreamCondition extends Condition
         public Object equivalenceKey(LongUnaryOperator rank) {
             return List.of(StreamWithoutPeer.class, peerId);
         }
+    }
+
+    /** Returns whether each durable consumer that has a quorum also has a leader, and no reachable replica that lags. */
+    private static boolean areConsumersCurrent(ClusterSnapshot snapshot, StreamState state) {
+        return state.consumers().stream()
+                .noneMatch(consumer -> consumer.isCatchingUp(member -> isReachable(snapshot, member))
+                        || consumer.isLeaderless(member -> isReachable(snapshot, member)));
     }
 
     private static boolean isReachable(ClusterSnapshot snapshot, Member member) {
