@@ -3,9 +3,11 @@ package io.stretchc.real;
 import static io.stretchc.real.KubernetesOperator.namespaceOf;
 import static io.stretchc.real.MirroredSequence.EAST;
 import static io.stretchc.real.MirroredSequence.WEST;
+import static io.stretchc.real.OnSystemdHosts.assertExit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.stretchc.application.session.ExitCode;
 import io.stretchc.real.KubernetesCluster.Network;
 import io.stretchc.recovery.mirroring.MirroredPlan;
 import io.stretchc.recovery.mirroring.MirroredPlan.Operation;
@@ -77,6 +79,8 @@ final class KubernetesMirroredIT extends OnKubernetes implements MirroredSequenc
             assertThat(settingOf(EAST, "east-0", "version")).isEqualTo("2.15.4");
             assertThat(settingOf(WEST, "west-0", "version")).isEqualTo("2.15.4");
 
+            refuseASwitchoverThatNackWouldUndo(sequence);
+
             cutLink();
             sequence.plan(Operation.FAILOVER, "--lost", EAST);
             operator.apply("--attest-lost", EAST, "--reason", "the test has cut it off");
@@ -89,6 +93,18 @@ final class KubernetesMirroredIT extends OnKubernetes implements MirroredSequenc
             await().until(() -> runsServer(EAST, "east-0"));
         }
         assertNothingHasThePassword();
+    }
+
+    private void refuseASwitchoverThatNackWouldUndo(MirroredSequence sequence) throws IOException {
+        var nack = new DeclaredNack(cluster);
+        operator.edit("primary: east", "primary: west");
+        sequence.plan(Operation.SWITCHOVER);
+
+        nack.pauseAsRefusalSays(operator);
+
+        assertExit(ExitCode.OK, operator.tryApply("--dry-run"));
+        nack.remove();
+        operator.edit("primary: west", "primary: east");
     }
 
     private void install(String version) throws IOException, InterruptedException {

@@ -24,38 +24,6 @@ import org.junit.jupiter.api.Test;
 /** The plans and refusals of the Kubernetes driver that {@link KubernetesLifecycleIT} does not cover. */
 @Tag("long")
 final class KubernetesOperationsIT extends OnKubernetes {
-    private static final String NACK = """
-            apiVersion: jetstream.nats.io/v1beta2
-            kind: Stream
-            metadata: { name: orders }
-            spec: { name: ORDERS }
-            ---
-            apiVersion: apps/v1
-            kind: Deployment
-            metadata: { name: nack }
-            spec:
-              selector: { matchLabels: { app: nack } }
-              template:
-                metadata: { labels: { app: nack } }
-                spec:
-                  nodeSelector: { scheduled: never }
-                  containers: [{ name: jsc, image: natsio/jetstream-controller }]
-            """;
-    private static final String NACK_DEFINITION = """
-            apiVersion: apiextensions.k8s.io/v1
-            kind: CustomResourceDefinition
-            metadata: { name: streams.jetstream.nats.io }
-            spec:
-              group: jetstream.nats.io
-              scope: Namespaced
-              names: { kind: Stream, plural: streams }
-              versions:
-                - name: v1beta2
-                  served: true
-                  storage: true
-                  schema: { openAPIV3Schema: { type: object, x-kubernetes-preserve-unknown-fields: true } }
-            """;
-
     @Test
     void clusterIsChangedUpgradedAndDrained() throws Exception {
         boot("2.12.8");
@@ -95,20 +63,13 @@ final class KubernetesOperationsIT extends OnKubernetes {
     }
 
     private void refuseAStreamChangeThatNackWouldUndo() throws IOException {
-        cluster.apply("default", NACK_DEFINITION);
-        cluster.kubectl("wait", "--for=condition=Established", "crd/streams.jetstream.nats.io");
-        cluster.apply("default", NACK);
+        var nack = new DeclaredNack(cluster);
         operator.edit("replicas: 3, placement: ha1", "replicas: 3, placement: ha1, max_age: 24h");
         operator.plan();
 
-        CommandRun refused = operator.tryApply();
-
-        assertExit(ExitCode.REFUSED, refused);
-        String pause = "kubectl --context=east --namespace=default scale deployment nack --replicas=0";
-        assertThat(refused.err().replaceAll("\\s+", " ")).contains("`ORDERS`", pause);
-        assertThat(operator.runProgram(List.of("sh", "-c", pause)).code()).isZero();
+        nack.pauseAsRefusalSays(operator);
         operator.apply();
-        cluster.kubectl("delete", "deployment", "nack", "--cascade=foreground");
+        nack.remove();
     }
 
     private void refuseARestartOfAReleaseThatRollsByItself() throws IOException {

@@ -131,6 +131,9 @@ final class MirroredApply implements ApplyTarget {
         }
         console.showActivity("Querying the clusters");
         MirroredState state = checkState();
+        if (!isResumed) { // A later run may have to open parked streams.
+            new DemotionPreflight(console, file.topology(), connections).check(plan);
+        }
         if (plan.stages().stream().noneMatch(stage -> stage.kind() == Stage.Kind.CHANGE_SITE)) { // It may change users.
             for (SiteName site : state.sites().keySet()) {
                 credentialsIn(site).requireAccepted(account -> false);

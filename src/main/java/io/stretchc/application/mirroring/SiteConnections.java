@@ -16,6 +16,7 @@ import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.AccountName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.nats.ClusterLock;
+import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.mirroring.MirroredState;
 import io.stretchc.recovery.mirroring.SiteState;
@@ -97,6 +98,14 @@ public final class SiteConnections implements AutoCloseable {
                         console.withSiteView(SiteView.ofServers(site)),
                         topologyOf(site),
                         lockHolder));
+    }
+
+    /** Returns whether a lab runs a site, in place of the driver that the topology declares. */
+    boolean isLab(SiteName site) throws CredentialsException {
+        return connection
+                .forSite(site)
+                .findLocalCluster(console.withSiteView(SiteView.ofServers(site)), topologyOf(site))
+                .isPresent();
     }
 
     LiveAccounts accounts(SiteName site) throws QueryFault {

@@ -8,6 +8,7 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Trait;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -16,10 +17,21 @@ import java.util.stream.Collectors;
  * Checks whether a NACK controller would undo a plan. It restores the placement and the replicas of a stream from its
  * resource, and creates a missing stream empty. A resource does not name a NATS account, so streams match by name.
  */
-record NackCheck(Kubectl kubectl) {
+public final class NackCheck {
     private static final String API_GROUP = "jetstream.nats.io";
     private static final List<String> RESOURCES = List.of("streams", "keyvalues", "objectstores");
     private static final String CONTROLLER = "jetstream-controller";
+
+    private final Kubectl kubectl;
+
+    NackCheck(Kubectl kubectl) {
+        this.kubectl = kubectl;
+    }
+
+    /** Creates a check that runs the {@code kubectl} of an environment. */
+    public NackCheck(KubernetesSettings.Target target, Map<String, String> environment) {
+        this(new Kubectl(KubectlProcess.in(environment), target));
+    }
 
     /** Returns whether an action deletes its stream or sends its configuration. Moving a replica does neither. */
     static boolean conflictsWithResource(Action action) {
@@ -31,7 +43,7 @@ record NackCheck(Kubectl kubectl) {
     }
 
     /** Returns the conflict and its remedy; empty if there is none. */
-    Optional<String> findConflict(List<Action> actions) throws HostException {
+    public Optional<String> findConflict(List<Action> actions) throws HostException {
         List<String> installed = kubectl.listResourceKinds().stream()
                 .filter(name -> RESOURCES.stream().anyMatch(kind -> name.equals(kind + "." + API_GROUP)))
                 .toList();

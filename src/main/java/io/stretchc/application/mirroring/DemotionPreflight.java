@@ -1,0 +1,54 @@
+package io.stretchc.application.mirroring;
+
+import io.stretchc.application.session.Console;
+import io.stretchc.compiler.mirroring.MirroredTopology;
+import io.stretchc.driver.HostException;
+import io.stretchc.driver.kubernetes.NackCheck;
+import io.stretchc.language.topology.Lifecycle;
+import io.stretchc.language.topology.SiteName;
+import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.nats.CredentialsException;
+import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.mirroring.MirroredPlan;
+import io.stretchc.recovery.mirroring.Stage;
+import io.stretchc.recovery.run.ApplyFailure;
+import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.DeleteStream;
+import io.stretchc.recovery.steps.StreamId;
+import java.util.List;
+import java.util.Optional;
+
+/** Checks that no NACK controller would undo a plan that replaces the streams of a site with mirrors. */
+record DemotionPreflight(Console console, MirroredTopology topology, SiteConnections connections) {
+    void check(MirroredPlan plan) throws ApplyFailure {
+        if (topology.source().lifecycle().kind() != Lifecycle.Kind.KUBERNETES) {
+            return;
+        }
+        for (Stage stage : plan.stages()) {
+            Optional<String> conflict =
+                    stage.kind() == Stage.Kind.DEMOTE ? findConflict(stage.site()) : Optional.empty();
+            if (conflict.isPresent()) {
+                throw ApplyFailure.refused(ApplyFailure.Reason.HOST_NOT_READY, """
+                        site `%s` is not ready for this plan
+
+                        This run made no changes. %s""", stage.site(), conflict.get());
+            }
+        }
+    }
+
+    /** A switchover needs nothing else from the Kubernetes API, so it continues without an answer. */
+    private Optional<String> findConflict(SiteName site) {
+        List<Action> deletions = topology.source().streams().stream()
+                .filter(StreamSpec::isMirrored)
+                .<Action>map(stream -> new DeleteStream(StreamId.of(stream), List.of()))
+                .toList();
+        var check = new NackCheck(topology.source().lifecycle().kubernetes().targetOf(site), console.environment());
+        try {
+            return connections.isLab(site) ? Optional.empty() : check.findConflict(deletions);
+        } catch (HostException | CredentialsException e) {
+            console.say(Messages.format("""
+                    Warning: site `%s` could not be checked for a NACK controller, which would undo this plan. %s""", site, e.getMessage()));
+            return Optional.empty();
+        }
+    }
+}
