@@ -50,8 +50,6 @@ jobs:
       - uses: actions/setup-go@v5
         with: { go-version: stable, cache: false }
       - uses: mamba-org/setup-micromamba@v2
-      - if: matrix.part == 'changes'
-        run: sudo apt-get update -qq && sudo apt-get install -y -qq --no-install-recommends prometheus prometheus-nats-exporter
       - name: Run the part, as root because of its hosts and namespaces
         run: sudo --preserve-env=JAVA_HOME,NATS_HELM_CHART env "PATH=$PATH" .ci/part "$PART"
       - name: Record the result
