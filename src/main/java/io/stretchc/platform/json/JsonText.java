@@ -1,6 +1,8 @@
 package io.stretchc.platform.json;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -9,7 +11,12 @@ import java.util.List;
 
 /** Converts between JSON text and Jackson's trees. */
 public final class JsonText {
-    private static final ObjectMapper MAPPER = new ObjectMapper();
+    /** nats-server returns a stored message as one string in Base64, which can exceed Jackson's 20 million characters. */
+    private static final ObjectMapper MAPPER = new ObjectMapper(JsonFactory.builder()
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxStringLength(Integer.MAX_VALUE)
+                    .build())
+            .build());
 
     private JsonText() {}
 
