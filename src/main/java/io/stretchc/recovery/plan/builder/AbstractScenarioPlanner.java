@@ -180,7 +180,19 @@ public abstract class AbstractScenarioPlanner {
 
     /** Says which streams stay as a failover left them, so that the verification does not expect more of them. */
     protected final void leaveUnrecoveredStreamsToOwners() {
-        context.streams(stream -> stream.isLeftUnrecovered(context))
+        leaveToOwners(stream -> stream.isLeftUnrecovered(context));
+    }
+
+    /** An undeclared stream that no server has, although all of them respond, must not block the work on others. */
+    protected final void leaveLostStreamsToOwners() {
+        if (context.unreachableOutsideSite().isEmpty()) {
+            leaveToOwners(stream ->
+                    stream.hasNoSurvivor() && context.declarationOf(stream).isEmpty());
+        }
+    }
+
+    private void leaveToOwners(Predicate<StreamAssessment> isLeft) {
+        context.streams(isLeft)
                 .forEach(stream -> findings.leaveToOwner(
                         stream.id(),
                         stream.hasQuorum() ? OwnerTask.State.UNDER_REPLICATED : OwnerTask.State.UNAVAILABLE,

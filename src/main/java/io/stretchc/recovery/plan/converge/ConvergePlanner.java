@@ -700,7 +700,9 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
     }
 
     private void addWarnings() {
-        if (!change.lostServers().isEmpty()) {
+        if (change.lostServers().isEmpty()) {
+            leaveLostStreamsToOwners();
+        } else {
             leaveUnrecoveredStreamsToOwners();
         }
         if (!leavingMembers.isEmpty() && !joiningMembers.isEmpty()) {
