@@ -85,7 +85,11 @@ final class StatusIT {
             assertThat(report.run().code()).isEqualTo(3);
             assertThat(report.evidence("IV106")).contains("`us_1`", "`us_2`", "`us_3`");
             assertThat(report.evidence("IV204")).contains("`emea_1`");
-            assertThat(report.holding()).contains("IV302");
+            assertThat(report.broken()).doesNotContain("IV302");
+            // While their last heartbeat is recent, the killed servers may still run, so the result is unknown.
+            await().untilAsserted(() -> assertThat(
+                            verify(declared, "--since", before.toString()).holding())
+                    .contains("IV302"));
 
             assertStateAfterForcedQuorum(version, observed, view);
         }

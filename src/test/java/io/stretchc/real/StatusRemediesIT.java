@@ -67,6 +67,7 @@ final class StatusRemediesIT {
                     .map(JsonNode::asText)
                     .satisfiesExactly(
                             warning -> assertThat(warning).contains("expires within 30 days", "BILLING"),
+                            warning -> assertThat(warning).contains("Tier R3 of account `SHOP`", "`max_streams` is 1"),
                             warning -> assertThat(warning).contains("2 accounts (BILLING, SHOP)"));
             CommandRun observed = cluster.stretchc("observe");
             ClusterSnapshot snapshot = observed.snapshot();
@@ -155,7 +156,7 @@ final class StatusRemediesIT {
 
             JsonNode status = awaitTrouble(cluster, "copies_differ");
             assertThat(cluster.stretchc("status", "--exit-code").code()).isEqualTo(3);
-            assertThat(status.path("streams").findValuesAsText("text"))
+            assertThat(status.path("troubles").findValuesAsText("text"))
                     .anySatisfy(text -> assertThat(text).startsWith("`n3` lacks messages"));
         }
     }
@@ -179,7 +180,7 @@ final class StatusRemediesIT {
                     "{\"server\":\"" + follower + "\"}");
             await().until(() -> !observeOnlyStream(cluster).hasMember(new ServerName(follower)));
 
-            assertThat(awaitTrouble(cluster, "copies_differ").path("streams").findValuesAsText("text"))
+            assertThat(awaitTrouble(cluster, "copies_differ").path("troubles").findValuesAsText("text"))
                     .anySatisfy(text -> assertThat(text).contains("lacks messages", "has no messages"));
         }
     }
