@@ -8,6 +8,7 @@ import io.stretchc.compiler.compile.StreamEdit;
 import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.language.topology.ConsumerSpec;
 import io.stretchc.recovery.manual.CliCommands;
+import io.stretchc.recovery.plan.context.ManualUpdate;
 import io.stretchc.recovery.steps.ConsumerAction;
 import io.stretchc.recovery.steps.ConsumerAction.CreateConsumer;
 import io.stretchc.recovery.steps.ConsumerAction.DeleteConsumer;

@@ -1,10 +1,9 @@
 package io.stretchc.recovery.plan.builder;
 
-import io.stretchc.compiler.compile.OriginalPlacement;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.manual.CliCommands;
 import io.stretchc.recovery.plan.OwnerTask;
-import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.recovery.plan.context.OwnerEdits;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import java.util.List;
@@ -12,11 +11,11 @@ import java.util.List;
 /** Formats the commands with which the owner of an account changes one of its streams after a plan. */
 public record OwnerCommands(PlanningContext context, StreamAssessment stream) {
     public String scale(int replicas) {
-        return edit(List.of("--replicas=" + replicas), stream.tags(), replicas);
+        return new OwnerEdits(context, stream).scale(replicas);
     }
 
     public String move(List<String> tags) {
-        return edit(tags.isEmpty() ? List.of("--tag=") : CliCommands.tagOptions(tags), tags, stream.replicas());
+        return new OwnerEdits(context, stream).move(tags);
     }
 
     /** Leaves it to the owner to replace peers that are not members of the meta group. */
@@ -71,13 +70,5 @@ public record OwnerCommands(PlanningContext context, StreamAssessment stream) {
 
     public String stepDown() {
         return CliCommands.forOwner("cluster step-down -f", List.of(), stream.name());
-    }
-
-    private String edit(List<String> options, List<String> newTags, int newReplicas) {
-        String config = stream.state().config().json();
-        ManualUpdate update = OriginalPlacement.isRecorded(context.hasDeclaredPlacement(stream), context.version())
-                ? ManualUpdate.recordingHome(config, newTags, newReplicas)
-                : ManualUpdate.preserving(config);
-        return CliCommands.forOwner("edit -f", Lists.concat(options, update.options()), stream.name());
     }
 }

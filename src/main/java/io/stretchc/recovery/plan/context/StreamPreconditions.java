@@ -5,7 +5,9 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.release.ServerFact;
 import java.util.List;
+import java.util.Optional;
 import java.util.StringJoiner;
 
 /**
@@ -159,11 +161,32 @@ final class StreamPreconditions {
         if (!underReplicated.isEmpty()) {
             problem.add(describeUnderReplicated(underReplicated));
         }
+        Optional<StreamAssessment> leftToOwner =
+                underReplicated.stream().filter(this::needsOwnerToAddPeers).findFirst();
+        if (leftToOwner.isPresent()) {
+            StreamAssessment stream = leftToOwner.get();
+            var owner = new OwnerEdits(context, stream);
+            return List.of(new Refusal(
+                    Reason.STREAM_NOT_SETTLED,
+                    problem + " " + Messages.format("""
+                            nats-server does not add the missing peers of `%s`, and its account has no credentials.""", stream.id()),
+                    "Have its owner run `" + owner.scale(stream.peers().size())
+                            + "` and, if enough servers match its placement, `" + owner.scale(stream.replicas())
+                            + "`. Then run this command again."));
+        }
         return List.of(Refusal.of(Reason.STREAM_NOT_SETTLED, """
                 %s
 
                 Wait until `stretchc status --watch TOPOLOGY` shows all replicas as current, then run this
                 command again.""", problem));
+    }
+
+    private boolean needsOwnerToAddPeers(StreamAssessment stream) {
+        return stream.leader() != null
+                && stream.holders().size() == stream.peers().size()
+                && stream.lacksPeerSinceRemoval(context)
+                && !context.hasCredentialsFor(stream.id())
+                && !ServerFact.MISSING_REPLICAS_REFILLED.isTrueFor(context.version());
     }
 
     /** Returns a sentence that lists streams with their reachable and configured replicas. */

@@ -287,6 +287,7 @@ final class OutageOperator {
                 input().withFailureScope(plan.scenario().site()).topology();
 
         assertStartsNoStandbyInLostSite(plan);
+        List<StreamId> returningUnseen = findLostStreamsThatReturnUnseen(plan);
         cluster.apply(plan, scoped);
         if (plan.scenario() instanceof Scenario.Replace replace) {
             lost.remove(replace.server().text());
@@ -295,7 +296,8 @@ final class OutageOperator {
         assertThat(new PlannedEnd(scoped, plan)
                         .broken(observe(), null, plan.scenario().lost()))
                 .as("the verification of `apply`")
-                .isEmpty();
+                .allMatch(violation -> violation.startsWith(Invariant.IV202.name())
+                        && returningUnseen.stream().anyMatch(id -> violation.contains(id.path())));
         if (plan.warnings().stream().anyMatch(warning -> warning.contains("`nats stream rm -f STREAM`"))) {
             plan.losses().stream()
                     .filter(loss -> loss.impact().hasNoSurvivor())
@@ -306,6 +308,20 @@ final class OutageOperator {
                 task.commands().forEach(command -> runAsOwner(new StreamId(account.id(), task.stream()), command));
             }
         }
+    }
+
+    /**
+     * A lost stream that the plan cannot list comes back empty if servers return under the names of its peers. The
+     * verification then rightly reports the replicas that it lacks.
+     */
+    private List<StreamId> findLostStreamsThatReturnUnseen(Plan plan) {
+        if (!(plan.scenario() instanceof Scenario.Restore restore && restore.sameNames())) {
+            return List.of();
+        }
+        ClusterSnapshot seen = observe();
+        return cluster.world().streams().keySet().stream()
+                .filter(id -> !surviving.contains(id) && id.in(seen).isEmpty())
+                .toList();
     }
 
     private void assertStartsNoStandbyInLostSite(Plan plan) {

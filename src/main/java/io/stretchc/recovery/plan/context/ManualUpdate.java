@@ -1,10 +1,9 @@
-package io.stretchc.recovery.plan.builder;
+package io.stretchc.recovery.plan.context;
 
 import io.stretchc.cluster.snapshot.ParsedStreamConfig;
 import io.stretchc.compiler.compile.OriginalPlacement;
 import io.stretchc.compiler.compile.StreamSettingChange;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.recovery.plan.context.Lists;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -15,9 +14,9 @@ import java.util.stream.Collectors;
  * @param options additional options of the command
  * @param remark text to append to the step's instructions; empty if there is none
  */
-record ManualUpdate(List<String> options, String remark) {
+public record ManualUpdate(List<String> options, String remark) {
     /** Preserves the other settings. The CLI turns {@code no_ack} off unless it gets {@code --no-ack} (0.5.1). */
-    static ManualUpdate preserving(String configJson) {
+    public static ManualUpdate preserving(String configJson) {
         List<String> options = ParsedStreamConfig.parse(configJson).isNoAck() ? List.of("--no-ack") : List.of();
         return new ManualUpdate(options, "");
     }
@@ -26,7 +25,7 @@ record ManualUpdate(List<String> options, String remark) {
      * Preserves the other settings, and records the stream's home in its metadata as {@code apply} does (see {@link
      * OriginalPlacement}). Since {@code --metadata} replaces all keys, a stream with keys of its own gets a remark instead.
      */
-    static ManualUpdate recordingHome(String configJson, List<String> newTags, int newReplicas) {
+    public static ManualUpdate recordingHome(String configJson, List<String> newTags, int newReplicas) {
         ManualUpdate preserving = preserving(configJson);
         Map<String, String> metadata = OriginalPlacement.metadataAfterChange(configJson, newTags, newReplicas);
         List<String> homeEntries = metadata.entrySet().stream()
@@ -48,7 +47,7 @@ record ManualUpdate(List<String> options, String remark) {
     }
 
     /** Returns the instructions for changes that the CLI has no options for. */
-    static String describeInteractiveEdit(String command, List<StreamSettingChange> changes) {
+    public static String describeInteractiveEdit(String command, List<StreamSettingChange> changes) {
         return changes.stream()
                 .map(ManualUpdate::describeEdit)
                 .collect(
