@@ -47,6 +47,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("long")
 @ExtendWith(FixedPorts.class)
+@Tag("settings")
 final class AccountReloadIT {
     private final SortedMap<String, String> results = new TreeMap<>();
 

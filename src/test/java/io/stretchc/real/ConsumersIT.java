@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @SuppressWarnings("NullAway.Init") // JUnit sets the fields
 @ExtendWith(FixedPorts.class)
 @Tag("long")
+@Tag("settings")
 final class ConsumersIT {
     @Parameter
     private String version;

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * versions} and {@code servers} select other versions of nats-server, and the size of the cluster.
  */
 @Tag("long")
+@Tag("settings")
 final class FlowHealthIT {
     private static final int SERVERS = Integer.getInteger("servers", 3);
 

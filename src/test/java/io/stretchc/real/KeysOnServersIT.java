@@ -41,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
  * servers. The result is a page of the manual, which {@code -Dgolden=write} rewrites.
  */
 @Tag("long")
+@Tag("settings")
 final class KeysOnServersIT {
     private static final List<String> VERSIONS =
             List.of("2.9.25", "2.10.27", "2.11.17", "2.12.15", "2.14.11", "2.15.4");

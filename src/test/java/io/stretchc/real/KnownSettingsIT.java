@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@link KnownSettings} lists a setting for a version exactly if that nats-server knows it. */
 @Tag("long")
+@Tag("settings")
 final class KnownSettingsIT {
     /** A configuration for each block, with a place for one setting. */
     static final Map<String, String> BLOCKS = Map.ofEntries(

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(FixedPorts.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init") // startCluster sets the fields
+@Tag("settings")
 final class MessageEffectsIT {
     private StreamCluster cluster;
     private FlowClient client;

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A change of a stream or consumer is refused before anything changes, or it is applied and leaves no drift. */
 @Tag("long")
 @ExtendWith(FixedPorts.class)
+@Tag("settings")
 final class RandomChangesIT {
     private static final long SEED = Long.getLong("seed", 1);
     private static final int STREAMS = 15;

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Random changes of sources, mirrors and consumers skip, strand and repeat only messages that their plans announce. */
 @ExtendWith(FixedPorts.class)
 @Tag("long")
+@Tag("settings")
 final class RandomFlowChangesIT {
     private static final long SEED = Long.getLong("seed", 1);
     private static final int FLOWS_OF_EACH_KIND = 10;

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * On servers started from the compiled files of a random topology, a successful {@code apply} leaves nothing to plan.
  */
 @Tag("slow")
+@Tag("settings")
 final class RandomTopologiesIT {
     private static final int FIRST_PORT = 28_800;
     private static final int EXIT_CHANGES_PENDING = 3;

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code diff} relies; {@code -Dgolden=write} rewrites it. {@link AccountReloadIT} measures the settings of accounts.
  */
 @Tag("long")
+@Tag("settings")
 final class ReloadTableIT {
     private static final Map<String, String> ENVIRONMENT =
             Map.of("ADMIN_PASSWORD", "admin-secret", "APP_PASSWORD", "app-secret");

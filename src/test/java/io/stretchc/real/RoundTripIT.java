@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What {@code import} reads from one cluster, {@code apply} creates in an empty one with the same configurations. */
 @ExtendWith(FixedPorts.class)
 @Tag("long")
+@Tag("settings")
 final class RoundTripIT {
     private static final long SEED = Long.getLong("seed", 1);
 

@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** {@code status} and {@code plan} use what the servers say about their health, their limits and their consumers. */
 @DisabledOnOs(OS.WINDOWS)
 @Tag("long")
+@Tag("settings")
 final class ServerReportsIT {
 
     private static final int FIRST_PORT = 20_930;

@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The keys for certificates, connection limits and route authorization have their effect on real servers. */
 @Tag("long")
+@Tag("settings")
 final class ServerSettingsIT {
     private static final int FIRST_CLIENT_PORT = 21460;
     private static final int FIRST_ROUTE_PORT = 21470;

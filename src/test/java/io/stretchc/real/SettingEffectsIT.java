@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("long")
 @ExtendWith(FixedPorts.class)
 @SuppressWarnings("NullAway.Init") // the test sets the fields before the steps that use them
+@Tag("settings")
 final class SettingEffectsIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

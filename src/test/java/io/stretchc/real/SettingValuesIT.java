@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The table of settings accepts a type of value exactly if {@code nats-server -t} does. */
 @Tag("long")
+@Tag("settings")
 final class SettingValuesIT {
     private static final Map<String, Setting> VALUES = Map.of(
             "true", new Setting.Literal("true"),

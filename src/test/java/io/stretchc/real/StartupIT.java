@@ -41,6 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * most checks before 2.15, and fails on warnings.
  */
 @Tag("long")
+@Tag("settings")
 final class StartupIT {
     private static final Path PROBES = Path.of("src/test/resources/io/stretchc/real/startup-probes.txt");
     private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{(\\w+)}");

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Runs {@code status}, {@code verify} and {@code ok-to-stop} on a real cluster, before and after the loss of a site.
  */
 @Tag("long")
+@Tag("settings")
 final class StatusIT {
     private static final int PORTS = 170;
 

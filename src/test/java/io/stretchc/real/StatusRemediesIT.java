@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * prints. The system property {@code versions} selects other versions of nats-server.
  */
 @Tag("long")
+@Tag("settings")
 final class StatusRemediesIT {
     private static final String PUSH = "CLAIMS.UPDATE";
 

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A server accepts exactly those stream updates that {@link ServerFact} lists for its version. */
+@Tag("settings")
 final class StreamUpdateIT {
     private static final String SETTINGS_UP_TO_RETENTION =
             "\"subjects\":[\"a\"],\"storage\":\"file\",\"num_replicas\":1,\"retention\":";

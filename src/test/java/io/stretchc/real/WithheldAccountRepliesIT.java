@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Applies {@link ReplyWithholding} in operator mode, where further requests show the state of each account. */
 @Tag("long")
+@Tag("settings")
 final class WithheldAccountRepliesIT {
     private static final int FIRST_PORT = 25_021;
 

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Applies {@link ReplyWithholding} to a cluster with a leaf node, and with a gateway to a peer of its meta group. */
 @Tag("long")
+@Tag("settings")
 final class WithheldLinkRepliesIT {
     private static final String VERSION = "2.15.4";
     private static final String PASSWORD = "withheld";

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Applies {@link ReplyWithholding} to one cluster, in states that refute each kind of condition. */
+@Tag("settings")
 final class WithheldRepliesIT {
     private static final List<String> SERVERS = List.of("n1", "n2", "n3");
     private static final String PASSWORD = "withheld";
