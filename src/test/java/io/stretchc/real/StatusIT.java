@@ -87,10 +87,8 @@ final class StatusIT {
             assertThat(report.evidence("IV106")).contains("`us_1`", "`us_2`", "`us_3`");
             assertThat(report.evidence("IV204")).contains("`emea_1`");
             assertThat(report.broken()).doesNotContain("IV302");
-            // While their last heartbeat is recent, the killed servers may still run, so the result is unknown.
-            await().untilAsserted(() -> assertThat(
-                            verify(declared, "--since", before.toString()).holding())
-                    .contains("IV302"));
+            // Without a meta leader, no account can be listed, so the result is unknown.
+            assertThat(report.holding()).doesNotContain("IV302");
 
             assertStateAfterForcedQuorum(version, observed, view);
         }
