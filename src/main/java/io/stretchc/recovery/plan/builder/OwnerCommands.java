@@ -8,16 +8,8 @@ import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import java.util.List;
 
-/** Formats the commands with which the owner of an account changes one of its streams after a plan. */
+/** Records the repairs of a stream that a plan leaves to the owner of its account. */
 public record OwnerCommands(PlanningContext context, StreamAssessment stream) {
-    public String scale(int replicas) {
-        return new OwnerEdits(context, stream).scale(replicas);
-    }
-
-    public String move(List<String> tags) {
-        return new OwnerEdits(context, stream).move(tags);
-    }
-
     /** Leaves it to the owner to replace peers that are not members of the meta group. */
     public void leaveStalePeers(PlanFindings findings, List<ServerName> stalePeers) {
         List<String> commands = stalePeers.stream()
@@ -57,6 +49,10 @@ public record OwnerCommands(PlanningContext context, StreamAssessment stream) {
                 possibleReplicas > holders
                         ? List.of(scale(holders), scale(possibleReplicas))
                         : List.of(scale(holders)));
+    }
+
+    private String scale(int replicas) {
+        return new OwnerEdits(context, stream).scale(replicas);
     }
 
     /** Records that no command can give the stream its replicas yet. */

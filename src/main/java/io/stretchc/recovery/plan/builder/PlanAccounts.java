@@ -5,6 +5,7 @@ import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.OwnerTask;
 import io.stretchc.recovery.plan.PlanAccount;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.context.OwnerEdits;
 import io.stretchc.recovery.plan.context.PlacementSearch;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
@@ -29,7 +30,7 @@ record PlanAccounts(PlanningContext context, PlanFindings findings) {
     }
 
     private void leaveIfMisplaced(StreamAssessment stream, PlacementSearch placements) {
-        var owner = new OwnerCommands(context, stream);
+        var owner = new OwnerEdits(context, stream);
         var commands = new ArrayList<String>();
         List<String> tags = placements.findHomeTags(stream).orElse(stream.tags());
         int replicas = placements.preferredReplicas(stream);

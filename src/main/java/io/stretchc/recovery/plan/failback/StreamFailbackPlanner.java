@@ -18,6 +18,7 @@ import io.stretchc.recovery.plan.builder.SiteSpreader;
 import io.stretchc.recovery.plan.builder.StalledCopies;
 import io.stretchc.recovery.plan.builder.StreamMoves.Goal;
 import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.recovery.plan.context.OwnerEdits;
 import io.stretchc.recovery.plan.context.PlacementSearch;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.ReturningServers;
@@ -207,7 +208,7 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
                 stream.id(),
                 OwnerTask.State.MISPLACED,
                 "The account does not allow its former number of replicas: " + clause + ". Raise its limits first.",
-                List.of(new OwnerCommands(context, stream).scale(replicas))));
+                List.of(new OwnerEdits(context, stream).scale(replicas))));
         return excess.isEmpty();
     }
 
@@ -222,7 +223,7 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
         if (!hasStalePeer && !lacksPeer) {
             return false;
         }
-        refuseIfStandbyIsNeeded(stream, owner);
+        refuseIfStandbyIsNeeded(stream);
         boolean fits = placements.forStream(stream).canHold(stream.tags(), stream.replicas());
         boolean acceptsWrites = stream.leader() != null || stream.hasQuorum();
         if (!fits && acceptsWrites) {
@@ -253,7 +254,7 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
     }
 
     /** A stream with stale or missing peers cannot move its replica off a standby before that is removed. */
-    private void refuseIfStandbyIsNeeded(StreamAssessment stream, OwnerCommands owner) {
+    private void refuseIfStandbyIsNeeded(StreamAssessment stream) {
         List<ServerName> staying = Lists.without(stream.holders(), returningServers.standIns());
         if (staying.size() < stream.holders().size() && !Quorum.isReached(staying.size(), stream.replicas())) {
             findings.addRefusal(new Refusal(
@@ -261,7 +262,9 @@ abstract class StreamFailbackPlanner extends AbstractScenarioPlanner {
                     Messages.format(
                             "Stream `%s` needs its replicas on stand-ins, and cannot move them while it lacks others.",
                             stream.id()),
-                    "Have its owner run `" + owner.scale(stream.holders().size()) + "`, then run this command again."));
+                    "Have its owner run `"
+                            + new OwnerEdits(context, stream)
+                                    .scale(stream.holders().size()) + "`, then run this command again."));
         }
     }
 

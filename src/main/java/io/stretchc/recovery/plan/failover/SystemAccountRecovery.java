@@ -2,10 +2,10 @@ package io.stretchc.recovery.plan.failover;
 
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.OwnerTask;
-import io.stretchc.recovery.plan.builder.OwnerCommands;
 import io.stretchc.recovery.plan.builder.PlanFindings;
 import io.stretchc.recovery.plan.builder.StreamSteps;
 import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.recovery.plan.context.OwnerEdits;
 import io.stretchc.recovery.plan.context.PlacementSearch;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
@@ -226,7 +226,7 @@ final class SystemAccountRecovery {
 
     /** Up to 2.14, a stream with fewer peers than replicas refuses to move (400/10124) until it is scaled to them. */
     private List<String> findCommands(StreamAssessment stream) {
-        var owner = new OwnerCommands(context, stream);
+        var owner = new OwnerEdits(context, stream);
         Optional<List<String>> fallbackTags = placements.findFallbackTags(stream);
         if (fallbackTags.isEmpty()) {
             return acceptsWrites(stream) ? List.of() : List.of(owner.scale(finalReplicas(stream)));

@@ -9,9 +9,9 @@ import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Refusal.Reason;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
-import io.stretchc.recovery.plan.builder.OwnerCommands;
 import io.stretchc.recovery.plan.builder.PlacementWarnings;
 import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.recovery.plan.context.OwnerEdits;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.plan.context.SuggestedCommands;
@@ -167,7 +167,7 @@ public final class EvacuatePlanner extends AbstractScenarioPlanner {
                 OwnerTask.State.UNAVAILABLE,
                 "It rejects writes while the drained servers are stopped, because too few other servers"
                         + " match its placement. Changing that needs the account's credentials.",
-                placements.findFallbackTags(stream).map(new OwnerCommands(context, stream)::move).stream()
+                placements.findFallbackTags(stream).map(new OwnerEdits(context, stream)::move).stream()
                         .toList());
     }
 
