@@ -425,6 +425,7 @@
           <systemPropertyVariables>
             <!-- A test that fails keeps its directory with the logs of the servers, and prints its path. -->
             <junit.jupiter.tempdir.cleanup.mode.default>ON_SUCCESS</junit.jupiter.tempdir.cleanup.mode.default>
+            <fork.number>$${surefire.forkNumber}</fork.number>
           </systemPropertyVariables>
           <groups>${its.included}</groups>
           <!-- mvn -B verify -Pall runs these as well -->

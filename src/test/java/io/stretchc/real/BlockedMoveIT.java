@@ -31,14 +31,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Moves that nats-server does not end: applications create consumers faster than any expires, or the handover stalls. */
 @DisabledOnOs(OS.WINDOWS)
-@ExtendWith(FixedPorts.class)
 @Tag("long")
 @Tag("heavy")
 final class BlockedMoveIT {
@@ -117,7 +115,12 @@ final class BlockedMoveIT {
     private static String region(String name, int... numbers) {
         String servers = IntStream.of(numbers)
                 .mapToObj(number -> "{ name: %s%d, ports: { client: %d, cluster: %d, gateway: %d } }"
-                        .formatted(name, number, 20_710 + number, 20_720 + number, 20_730 + number))
+                        .formatted(
+                                name,
+                                number,
+                                StreamCluster.clientPort(number),
+                                StreamCluster.routePort(number),
+                                StreamCluster.gatewayPort(number)))
                 .collect(Collectors.joining(", "));
         return "{ name: %s, cluster: %s, servers: [%s] }".formatted(name, name, servers);
     }
@@ -296,7 +299,7 @@ final class BlockedMoveIT {
     private static String site(String name) {
         String servers = Objects.requireNonNull(SITES.get(name)).stream()
                 .map(number -> "{ name: %s%d, host: 127.0.0.1, ports: { client: %d, cluster: %d } }"
-                        .formatted(name, number, 20_710 + number, 20_720 + number))
+                        .formatted(name, number, StreamCluster.clientPort(number), StreamCluster.routePort(number)))
                 .collect(Collectors.joining(", "));
         return "{ name: %s, dc: %s, servers: [%s] }".formatted(name, name, servers);
     }

@@ -18,7 +18,6 @@ import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
@@ -31,7 +30,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ValueSource(strings = {"2.10.27", "2.15.4"})
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init") // JUnit sets the fields
-@ExtendWith(FixedPorts.class)
 @Tag("long")
 @Tag("settings")
 final class ConsumersIT {

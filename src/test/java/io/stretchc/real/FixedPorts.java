@@ -10,8 +10,8 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Serializes the test classes that use the ports of the committed topologies or of {@link StreamCluster}. It is a
- * file lock, because the tests run in several JVMs.
+ * Serializes the test classes that use the ports of the committed topologies. It is a file lock, because the tests
+ * run in several JVMs.
  */
 final class FixedPorts implements BeforeAllCallback, AfterAllCallback {
     private @Nullable FileChannel file;

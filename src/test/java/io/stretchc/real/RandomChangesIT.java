@@ -6,14 +6,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A change of a stream or consumer is refused before anything changes, or it is applied and leaves no drift. */
 @Tag("long")
-@ExtendWith(FixedPorts.class)
 @Tag("settings")
 final class RandomChangesIT {
     private static final long SEED = Long.getLong("seed", 1);

@@ -19,13 +19,11 @@ import java.util.stream.Collectors;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Random changes of sources, mirrors and consumers skip, strand and repeat only messages that their plans announce. */
-@ExtendWith(FixedPorts.class)
 @Tag("long")
 @Tag("settings")
 final class RandomFlowChangesIT {

@@ -14,7 +14,6 @@ import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,7 +21,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Shows on which versions the tags of a rejected move stay in the meta leader's copy of the placement. */
 @Tag("long")
 @DisabledOnOs(OS.WINDOWS)
-@ExtendWith(FixedPorts.class)
 final class RejectedMoveIT {
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.11.17"})

@@ -18,13 +18,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@code import} reads from one cluster, {@code apply} creates in an empty one with the same configurations. */
-@ExtendWith(FixedPorts.class)
 @Tag("long")
 @Tag("settings")
 final class RoundTripIT {

@@ -26,14 +26,12 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Changes every setting of sources and consumers on real servers, and compares the result with the table of settings. */
 @Tag("long")
-@ExtendWith(FixedPorts.class)
 @SuppressWarnings("NullAway.Init") // the test sets the fields before the steps that use them
 @Tag("settings")
 final class SettingEffectsIT {

@@ -21,7 +21,10 @@ import java.util.stream.Stream;
 
 /** Four servers that run compiled files, with a client in the account {@code APP} and the commands that change its streams. */
 final class StreamCluster implements AutoCloseable {
-    static final String URL = "nats://127.0.0.1:20711";
+    /** Each JVM has a hundred ports of its own, so that test classes can use such a cluster at the same time. */
+    private static final int BASE_PORT = 15_000 + 100 * Integer.getInteger("fork.number", 0);
+
+    static final String URL = "nats://127.0.0.1:" + clientPort(1);
 
     private static final Map<String, String> PASSWORDS = Map.of("SYS_PASSWORD", "sys-pw", "APP_PASSWORD", "app-pw");
     private static final int REFUSED = 4;
@@ -31,10 +34,10 @@ final class StreamCluster implements AutoCloseable {
             sites:
               - name: a
                 servers:
-                  - { name: n1, host: 127.0.0.1, listen: 127.0.0.1, ports: { client: 20711, cluster: 20721 }, tags: [left] }
-                  - { name: n2, host: 127.0.0.1, listen: 127.0.0.1, ports: { client: 20712, cluster: 20722 }, tags: [left, right] }
-                  - { name: n3, host: 127.0.0.1, listen: 127.0.0.1, ports: { client: 20713, cluster: 20723 }, tags: [left, right] }
-                  - { name: n4, host: 127.0.0.1, listen: 127.0.0.1, ports: { client: 20714, cluster: 20724 }, tags: [right] }
+                  - { name: n1, host: 127.0.0.1, listen: 127.0.0.1, ports: %s, tags: [left] }
+                  - { name: n2, host: 127.0.0.1, listen: 127.0.0.1, ports: %s, tags: [left, right] }
+                  - { name: n3, host: 127.0.0.1, listen: 127.0.0.1, ports: %s, tags: [left, right] }
+                  - { name: n4, host: 127.0.0.1, listen: 127.0.0.1, ports: %s, tags: [right] }
             placements:
               - { name: left, tags: [left] }
               - { name: right, tags: [right] }
@@ -70,12 +73,32 @@ final class StreamCluster implements AutoCloseable {
     }
 
     static StreamCluster start(String version, Path home) throws IOException {
-        return new StreamCluster(version, TOPOLOGY.formatted(version, ""), home);
+        return new StreamCluster(version, topology(version, ""), home);
     }
 
     /** Starts empty servers from a topology that was imported from such a cluster. */
     static StreamCluster startImported(String version, String topology, Path home) throws IOException {
         return new StreamCluster(version, topology, home);
+    }
+
+    private static String topology(String version, String streams) {
+        return TOPOLOGY.formatted(version, ports(1), ports(2), ports(3), ports(4), streams);
+    }
+
+    private static String ports(int server) {
+        return "{ client: %d, cluster: %d }".formatted(clientPort(server), routePort(server));
+    }
+
+    static int clientPort(int server) {
+        return BASE_PORT + server;
+    }
+
+    static int routePort(int server) {
+        return BASE_PORT + 20 + server;
+    }
+
+    static int gatewayPort(int server) {
+        return BASE_PORT + 40 + server;
     }
 
     Path home() {
@@ -101,8 +124,7 @@ final class StreamCluster implements AutoCloseable {
 
     /** Writes the topology of this cluster with these streams, and returns its file. */
     String writeTopology(String streams) throws IOException {
-        return Files.writeString(Path.of(newFile()), TOPOLOGY.formatted(version, streams))
-                .toString();
+        return Files.writeString(Path.of(newFile()), topology(version, streams)).toString();
     }
 
     String newFile() {

@@ -25,12 +25,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Plan and apply change exactly the stream settings that the plan lists, on servers started from compiled files. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@ExtendWith(FixedPorts.class)
 @Tag("slow")
 final class StreamEditIT {
     private static final String VERSION = "2.15.4";
