@@ -451,7 +451,7 @@
       <properties>
         <tests.excluded></tests.excluded>
         <its.excluded></its.excluded>
-        <!-- The tests that are tagged heavy or mirrored need both cores. .ci/part runs the others in pairs. -->
+        <!-- Some tests need both cores. .ci/part runs the others in pairs. -->
         <its.forks>1</its.forks>
         <jacoco.skip>false</jacoco.skip>
         <!-- The exhaustive tests run long enough for the optimising compiler to pay off. -->

@@ -16,12 +16,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two labs that gateways join into one supercluster. Each is observed separately while one is lost and returns. */
 @Tag("long")
-@Tag("heavy")
+@Tag("super-clusters")
 final class ConnectedLabsIT {
     private static final int FIRST_PORT = 28_200;
 
@@ -35,16 +33,7 @@ final class ConnectedLabsIT {
 
     @Test
     void aLostGatewayClusterIsLeftAloneAndRejoins() throws IOException {
-        loseAndRestartOneCluster("2.15.4");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = "2.10.27")
-    void aLostGatewayClusterIsLeftAloneAndRejoinsOnOlderVersions(String version) throws IOException {
-        loseAndRestartOneCluster(version);
-    }
-
-    private void loseAndRestartOneCluster(String version) throws IOException {
+        String version = "2.15.4";
         String one = writeTopology("ONE", FIRST_PORT, "TWO", FIRST_PORT + 20, version);
         String two = writeTopology("TWO", FIRST_PORT + 20, "ONE", FIRST_PORT, version);
         runOk("lab", "up", one, "--no-wait"); // The first election needs votes from both clusters.

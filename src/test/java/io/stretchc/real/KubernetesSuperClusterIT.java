@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
  * only to west, which never has its stream, so every message crosses a gateway.
  */
 @Tag("long")
-@Tag("heavy")
+@Tag("super-clusters")
 final class KubernetesSuperClusterIT extends OnKubernetes {
     private static final List<String> SITES = List.of("east", "west", "south");
     private static final List<String> ALL_SITES = List.of("east", "west", "south", "north");

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Loses a whole cluster of a super-cluster whose servers run from compiled files, and lets it return. */
 @ExtendWith(FixedPorts.class)
-@Tag("heavy")
+@Tag("super-clusters")
 final class LostClusterIT {
     private static final int FIRST_PORT = 28_440;
     private static final String PASSWORD = "stretch";

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 @Tag("long")
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 @SuppressWarnings("NullAway.Init") // each test deploys first
-@Tag("heavy")
+@Tag("super-clusters")
 final class SshSuperClusterIT extends OnSystemdHosts {
     private static final List<String> EAST = List.of("h1", "h2");
     private static final List<String> SURVIVORS = List.of("h3", "h4", "h5");

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Takes clusters with a topology each through the loss of one, and follows the way out of every refusal. */
 @ExtendWith(FixedPorts.class)
 @Tag("long")
-@Tag("heavy")
+@Tag("super-clusters")
 final class SuperClusterIT {
     private static final int REFUSED = 4;
     private static final String EAST = "e1,e2,e3";

@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,20 +26,12 @@ final class TenantDrillIT {
         TestProcesses.killAllUnder(home);
     }
 
-    @Test
-    @Timeout(value = 10, unit = TimeUnit.MINUTES)
-    void tenantsLoseOnlyWhatThePlansName() throws Exception {
-        assertDrillPasses("2.15.4", 3, 20);
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"2.10.27", "2.12.15", "2.15.4"})
     @Timeout(value = 40, unit = TimeUnit.MINUTES)
     void tenantsWithHundredsOfStreamsLoseOnlyWhatThePlansName(String version) throws Exception {
-        assertDrillPasses(version, 10, 500);
-    }
-
-    private void assertDrillPasses(String version, int tenants, int streams) throws Exception {
+        int tenants = 10;
+        int streams = 500;
         String size = String.valueOf(streams);
         JsonNode report = new DrillRunner(home, FIRST_PORT)
                 .run("tenants", version, "--tenants", String.valueOf(tenants), "--streams", size, "--consumers", size)

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A super-cluster of three regions on real servers, with TLS and busy applications in each region. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the partition needs /proc")
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
-@Tag("heavy")
+@Tag("super-clusters")
 final class ThreeRegionsIT {
     private static final System.Logger LOG = System.getLogger(ThreeRegionsIT.class.getName());
     private static final int FIRST_PORT = 24_100;
