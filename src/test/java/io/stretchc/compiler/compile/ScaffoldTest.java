@@ -6,6 +6,7 @@ import io.stretchc.Topologies;
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Diagnostic;
 import io.stretchc.language.diag.Severity;
+import io.stretchc.language.topology.Site;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,5 +47,13 @@ class ScaffoldTest {
         String yaml = new Scaffold("FIRST", List.of("east", "west"), servers, version).render(Topologies.templates());
 
         assertThat(Topologies.check(yaml)).noneMatch(d -> d.code() == Code.QM102 || d.severity() == Severity.ERROR);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2.12.15,east west", "2.15.4,east west", "2.12.15,a b c"})
+    void everySiteCanBeRebuiltUnderNewNames(String version, String sites) {
+        String yaml = new Scaffold("FIRST", List.of(sites.split(" ")), 2, version).render(Topologies.templates());
+
+        assertThat(Topologies.read(yaml).sites()).extracting(Site::replacements).containsOnly(1);
     }
 }
