@@ -9,11 +9,10 @@ import org.jspecify.annotations.Nullable;
 public final class TextLines {
     private final StringBuilder text = new StringBuilder();
 
-    /** Adds a line that is formatted by {@link Messages#format}, but keeps its leading spaces. */
+    /** Adds a line that is formatted by {@link Messages#format}. */
     @FormatMethod
     public TextLines addLine(@FormatString String format, @Nullable Object... values) {
-        int indent = format.length() - format.stripLeading().length();
-        return add(format.substring(0, indent) + Messages.format(format, values) + "\n");
+        return add(Messages.format(format, values) + "\n");
     }
 
     /** Adds text as it is, without a line break. */

@@ -106,7 +106,8 @@ public final class Messages {
      */
     @FormatMethod
     public static String format(@FormatString String template, @Nullable Object... values) {
-        String joined = joinLines(template);
+        // A single line keeps the spaces at its ends, which separate it from the other parts of a message.
+        String joined = template.contains("\n") ? joinLines(template) : template;
         var message = new StringBuilder();
         @Nullable Object previousValue = null;
         int position = 0;

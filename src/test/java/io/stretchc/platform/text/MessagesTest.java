@@ -36,4 +36,9 @@ class MessagesTest {
                 Start %s.""", "us`", 1, List.of("a", "b"), "[x|y]", "them"))
                 .isEqualTo("The site `us\\x60` has 1 server, and `a`, `b` are silent: 100% of `[x|y]`.\n\nStart them.");
     }
+
+    @Test
+    void aPartOfAMessageKeepsTheSpacesAtItsEnds() {
+        assertThat(Messages.format(" in `%s`, ", "us")).isEqualTo(" in `us`, ");
+    }
 }
