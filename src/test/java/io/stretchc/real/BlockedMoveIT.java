@@ -225,7 +225,7 @@ final class BlockedMoveIT {
             }
             var created = new AtomicInteger();
             var unused = applications.scheduleAtFixedRate(
-                    () -> createConsumers(cluster.connection(), created.incrementAndGet()),
+                    () -> createConsumers(cluster.connection(), version, created.incrementAndGet()),
                     0,
                     100,
                     TimeUnit.MILLISECONDS);
@@ -253,15 +253,18 @@ final class BlockedMoveIT {
         return Map.of("billing", 1, "shipping", Objects.requireNonNull(REPLICAS_BY_STREAM.get(stream)));
     }
 
-    private static void assertConsumersAreUnchanged(StreamCluster cluster, String version, String stream) {
-        // There, any move can reset a consumer with one replica, and the plan lists it as at risk.
-        boolean resetsSingleReplicas = !ServerFact.SINGLE_REPLICA_MOVES_RELIABLY.isTrueFor(
+    /** There, any move can reset a consumer with one replica, and the plan lists it as at risk. */
+    private static boolean resetsSingleReplicas(String version) {
+        return !ServerFact.SINGLE_REPLICA_MOVES_RELIABLY.isTrueFor(
                 ServerVersion.parse(version).orElseThrow());
+    }
+
+    private static void assertConsumersAreUnchanged(StreamCluster cluster, String version, String stream) {
         replicasByConsumer(stream).forEach((name, replicas) -> {
             JsonNode consumer = cluster.consumerInfo(stream, name);
             String label = stream + "/" + name;
             assertThat(peers(consumer)).as(label).hasSize(replicas);
-            if (replicas == 1 && resetsSingleReplicas) {
+            if (replicas == 1 && resetsSingleReplicas(version)) {
                 return;
             }
             assertThat(consumer.at("/ack_floor/stream_seq").asInt()).as(label).isEqualTo(ACKNOWLEDGED);
@@ -328,17 +331,25 @@ final class BlockedMoveIT {
     }
 
     /** The smaller streams get every third, because nine servers on two cores fall behind the meta log at 30 per second. */
-    private static void createConsumers(Connection connection, int number) {
+    private static void createConsumers(Connection connection, String version, int number) {
         for (String stream : number % 3 == 0 ? REPLICAS_BY_STREAM.keySet() : Set.of("ORDERS")) {
-            createConsumer(connection, stream, number);
+            // `apply` refuses to move a declared stream if that can reset a consumer which the plan does not list.
+            boolean wouldMakePlanStale = stream.equals("SINGLE") && isDurable(number) && resetsSingleReplicas(version);
+            if (!wouldMakePlanStale) {
+                createConsumer(connection, stream, number);
+            }
         }
     }
 
-    /** Every fifth consumer is durable. All expire after ten seconds, and nobody waits for the response. */
+    private static boolean isDurable(int consumerNumber) {
+        return consumerNumber % 5 == 0;
+    }
+
+    /** The consumer expires after ten seconds, and nobody waits for the response. */
     private static void createConsumer(Connection connection, String stream, int number) {
         String name = "c" + number;
         String request = """
-                {"stream_name":"%s","config":{"%s":"%s","ack_policy":"explicit","inactive_threshold":10000000000}}""".formatted(stream, number % 5 == 0 ? "durable_name" : "name", name);
+                {"stream_name":"%s","config":{"%s":"%s","ack_policy":"explicit","inactive_threshold":10000000000}}""".formatted(stream, isDurable(number) ? "durable_name" : "name", name);
         connection.publish(
                 "$JS.API.CONSUMER.CREATE." + stream + "." + name,
                 connection.createInbox(),

@@ -82,6 +82,8 @@ final class BlockedMoveRule implements RepairRule {
 
     private final PeerRemovals removals;
 
+    private final BlockingDurables blockingDurables;
+
     /** The calls of {@link #removals} so far. Each new one shows that the previous one had its effect. */
     private final Set<String> removalCalls = new HashSet<>();
 
@@ -92,6 +94,7 @@ final class BlockedMoveRule implements RepairRule {
         this.watchdog = watchdog;
         this.stalledHandover = new StalledHandover(step, session.clock());
         this.removals = new PeerRemovals(session, step, stream);
+        this.blockingDurables = new BlockingDurables(session, stream, removals);
         this.isRemovingPeers = session.progress.hasRepair(step.id(), RepairKind.FINISH_MOVE);
     }
 
@@ -156,8 +159,7 @@ final class BlockedMoveRule implements RepairRule {
         List<ConsumerState> ephemeral =
                 blocking.stream().filter(consumer -> !consumer.durable()).toList();
         if (move.formerCluster().isPresent()) {
-            Optional<Call> call =
-                    new BlockingDurables(session, stream, removals).findNextCall(move, protectConsumers(move));
+            Optional<Call> call = blockingDurables.findNextCall(move, protectConsumers(move));
             if (call.isPresent()) {
                 return call;
             }

@@ -2,14 +2,35 @@ package io.stretchc.recovery.run;
 
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.recovery.steps.StreamId;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
  * Takes durable consumers off the cluster that their stream leaves. A consumer that is scaled to one replica keeps its
  * leader and its position, so it only needs a leader in the new cluster. It is scaled back when the move has ended.
+ *
+ * <p>nats-server ends the move only at a moment when no consumer blocks it. So no call waits for its effect, which would
+ * leave the consumers that applications create meanwhile in the way.
  */
-record BlockingDurables(ApplySession session, StreamId stream, PeerRemovals removals) {
+final class BlockingDurables {
+    private static final Duration CALL_INTERVAL = Duration.ofMillis(100);
+
+    private final ApplySession session;
+    private final StreamId stream;
+    private final PeerRemovals removals;
+
+    /** The time since each consumer's leader was told to step down. A second request would depose its successor. */
+    private final Map<String, ElapsedTimer> sinceStepDown = new HashMap<>();
+
+    BlockingDurables(ApplySession session, StreamId stream, PeerRemovals removals) {
+        this.session = session;
+        this.stream = stream;
+        this.removals = removals;
+    }
+
     /**
      * Returns the next call; empty if no durable consumer blocks the move, or none can be moved now.
      *
@@ -22,14 +43,29 @@ record BlockingDurables(ApplySession session, StreamId stream, PeerRemovals remo
         if (durable.stream().anyMatch(consumer -> !canScaleDown(consumer, move))) {
             return removals.reassignConsumers(move, protectedConsumers);
         }
-        List<ConsumerState> ready = durable.stream()
+        return scaleDown(durable, move)
+                .or(() -> transferLeaders(durable, move))
+                .map(call -> call.withRetryInterval(CALL_INTERVAL));
+    }
+
+    private Optional<Call> scaleDown(List<ConsumerState> consumers, MovingStream move) {
+        List<ConsumerState> ready = consumers.stream()
                 .filter(consumer -> isLedByStayingPeer(consumer, move))
                 .toList();
         return ready.isEmpty()
-                ? session.actionCalls(move.snapshot())
-                        .leaderCalls()
-                        .transferConsumerLeaders(stream, durable, move.stayingServers())
+                ? Optional.empty()
                 : Optional.of(session.consumerRepairs.scaleTemporarily(stream, ready, 1));
+    }
+
+    private Optional<Call> transferLeaders(List<ConsumerState> consumers, MovingStream move) {
+        sinceStepDown.values().removeIf(timer -> timer.exceeds(LeaderCalls.ELECTION_TIME));
+        List<ConsumerState> due = consumers.stream()
+                .filter(consumer -> consumer.live() != null && !sinceStepDown.containsKey(consumer.name()))
+                .toList();
+        due.forEach(consumer -> sinceStepDown.put(consumer.name(), new ElapsedTimer(session.clock())));
+        return session.actionCalls(move.snapshot())
+                .leaderCalls()
+                .transferConsumerLeaders(stream, due, move.stayingServers());
     }
 
     /** The consumers of an interest stream or a work queue must have as many replicas as the stream. */

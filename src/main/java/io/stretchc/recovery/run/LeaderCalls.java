@@ -40,7 +40,7 @@ record LeaderCalls(
 
     private static final ObjectMapper JSON = new ObjectMapper();
     /** How long to wait for a new leader before the next step-down. */
-    private static final Duration ELECTION_TIME = Duration.ofMillis(800);
+    static final Duration ELECTION_TIME = Duration.ofMillis(800);
 
     Call transferMetaLeader(List<ServerName> preferred) {
         return stepDown(
