@@ -6,6 +6,7 @@ import io.stretchc.cluster.snapshot.EnlargedGroup;
 import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.cluster.status.StreamStatus;
 import io.stretchc.compiler.compile.ConsumerEdit;
+import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.Refusal.Reason;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 final class RepairPlannerTest {
 
     private static final Scenario REPAIR = new Scenario.Refill();
+    private static final Scenario FAILBACK = new Scenario.Restore(new SiteName("us"));
 
     private final ClusterFixture world = ClusterFixture.healthy();
 
@@ -133,6 +135,44 @@ final class RepairPlannerTest {
         assertThat(VerifiedPlans.of(world).refusals(new Scenario.Home()))
                 .extracting(Refusal::reason)
                 .containsExactly(Reason.REPLICA_DAMAGED);
+    }
+
+    @Test
+    void aFailbackGoesAheadIfOnlyStandInsHaveDamagedFollowers() {
+        VerifiedPlans plans = failOverWithStandIns();
+        world.damaged("foo", "us_1", 30);
+
+        assertThat(plans.plan(FAILBACK).losses())
+                .anyMatch(loss -> loss.stream().equals("foo") && loss.impact().isAboutDamage());
+    }
+
+    @Test
+    void aFailbackIsRefusedIfADamagedStandInLeads() {
+        VerifiedPlans plans = failOverWithStandIns();
+        world.stream("foo").leader = "us_1";
+        world.damaged("foo", "us_1", 30);
+
+        assertThat(plans.refusals(FAILBACK)).extracting(Refusal::reason).containsExactly(Reason.REPLICA_DAMAGED);
+    }
+
+    @Test
+    void aStreamIsNotScaledDownIfItsPlacementCouldNotHoldItAgain() {
+        VerifiedPlans plans = failOverWithStandIns();
+        world.damaged("foo", "us_1", 30);
+
+        assertThat(changes(plans.plan(REPAIR))).isNotEmpty().noneMatch(title -> title.startsWith("Scale"));
+    }
+
+    private VerifiedPlans failOverWithStandIns() {
+        LostSite.RICH
+                .backbone()
+                .standbys(Role.STAND_IN)
+                .forEach(standIn -> world.server(standIn.name().text()).tags = standIn.tags());
+        LostSite.RICH
+                .backbone()
+                .servers()
+                .forEach(server -> world.server(server.name().text()).version = "2.12.15");
+        return VerifiedPlans.of(LostSite.TEXT, world);
     }
 
     @Test

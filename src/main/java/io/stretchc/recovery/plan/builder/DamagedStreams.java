@@ -65,6 +65,7 @@ public final class DamagedStreams {
     private Optional<Refusal> refuseForDamage(StreamAssessment stream) {
         return ReplicaDamage.find(context.snapshot(), stream.state())
                 .filter(damage -> effectOn(stream) != ReplicaEffect.NONE || mayGetDamagedLeader(stream, damage))
+                .filter(damage -> !endsWithStandIns(damage))
                 .map(damage -> damage.completeServers().isEmpty()
                         ? refuseWithoutCompleteReplica(damage)
                         : Refusal.of(
@@ -76,6 +77,17 @@ public final class DamagedStreams {
                                 stream.id(),
                                 damage.damaged(),
                                 stream.state().describeReplicas()));
+    }
+
+    /**
+     * Returns whether the plan is the repair, because it stops the stand-ins that have the damaged replicas. Before the
+     * failback, there may be no server that could take them over.
+     */
+    private boolean endsWithStandIns(ReplicaDamage damage) {
+        return !damage.lacksCompleteLeader()
+                && damage.damaged().stream()
+                        .allMatch(server -> context.isRunningStandIn(server)
+                                && actions.stream().anyMatch(action -> server.equals(action.stoppedServer())));
     }
 
     /** Clients cannot read what the leader lacks. */

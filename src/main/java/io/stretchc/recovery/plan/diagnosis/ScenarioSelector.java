@@ -735,21 +735,26 @@ public final class ScenarioSelector {
         return proposeFirst(reason, List.of(scenario));
     }
 
-    /** Proposes the first candidate that has a plan. Without one, returns the last refusal, or nothing to do. */
+    /**
+     * Proposes the first candidate that has a plan. Without one, returns the last refusal, or nothing to do. A refusal
+     * for a damaged replica takes precedence, because that candidate has a plan after the repair.
+     */
     private Recommendation proposeFirst(String reason, List<Scenario> candidates) {
-        PlanResult.Refused lastRefusal = null;
+        PlanResult.Refused refusal = null;
         String nothingToDo = "";
         for (Scenario candidate : candidates) {
             PlanResult result = plan(candidate);
             if (result instanceof PlanResult.Planned planned) {
                 return new Proposal(reason, planned);
             } else if (result instanceof PlanResult.Refused refused) {
-                lastRefusal = refused;
+                if (refusal == null || !isRefusedFor(refusal, Set.of(Reason.REPLICA_DAMAGED))) {
+                    refusal = refused;
+                }
             } else if (result instanceof PlanResult.NothingToDo nothing && nothingToDo.isEmpty()) {
                 nothingToDo = nothing.why();
             }
         }
-        return lastRefusal != null ? lastRefusal : new PlanResult.NothingToDo(nothingToDo);
+        return refusal != null ? refusal : new PlanResult.NothingToDo(nothingToDo);
     }
 
     /** Plans a scenario once, however many rows ask for it. */

@@ -97,7 +97,10 @@ public final class RepairPlanner extends AbstractScenarioPlanner {
         }
         Optional<MoveReplica> move = findMove(stream, damage);
         boolean prefersScaling = move.isEmpty() || isMoveRisky(stream);
-        if (prefersScaling && limits.tryReserveScaling(stream, 1)) {
+        // During a failover, the servers that match the placement can be too few to scale the stream up again.
+        if (prefersScaling
+                && placements.forStream(stream).canHold(stream.tags(), stream.replicas())
+                && limits.tryReserveScaling(stream, 1)) {
             scaledStreams.put(stream, damage);
         } else if (move.isPresent()) {
             movedReplicas.put(stream, move.get());

@@ -23,6 +23,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The scenario, question or refusal that the real planner arrives at in each state of a cluster. */
 class RecommendedScenarioTest {
@@ -134,6 +136,29 @@ class RecommendedScenarioTest {
                         refused -> assertThat(refused.reasons())
                                 .singleElement()
                                 .satisfies(r -> assertThat(r.remedy()).contains("`generation: 1`", "`us_1`")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"REPLICA_DAMAGED,REPLICA_DAMAGED", "STANDBYS_MISSING,TOO_FEW_SERVERS"})
+    void aRefusedFailbackShowsTheLastRefusalUnlessARepairWouldHelp(Refusal.Reason newNames, Refusal.Reason shown) {
+        ClusterFixture world = ClusterFixture.healthy()
+                .with("foo", new ClusterFixture.Stream("emea_1", "emea_2", "emea_3"))
+                .killed(US)
+                .withMetaMembers(3, "emea_1", "emea_2", "emea_3");
+        var selector = new ScenarioSelector(
+                new PlanInput(LostSite.RICH, LostSite.SOURCE, world.snapshot(), "sha256:s", null),
+                (in, scenario) -> refusal(
+                        scenario.equals(new Scenario.Restore(new SiteName("us")))
+                                ? newNames
+                                : Refusal.Reason.TOO_FEW_SERVERS),
+                lost -> refusal(Refusal.Reason.SURVIVORS_MISSING),
+                Set.of());
+
+        assertThat(selector.decide().recommendation()).isEqualTo(refusal(shown));
+    }
+
+    private static PlanResult refusal(Refusal.Reason reason) {
+        return new PlanResult.Refused(List.of(new Refusal(reason, "No plan helps.", "Wait.")));
     }
 
     @Test
