@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nats.client.Connection;
 import io.nats.client.Message;
 import io.nats.client.Options;
+import io.nats.client.impl.Headers;
 import io.stretchc.backups.store.Transfer;
 import io.stretchc.backups.store.Transfer.Scope;
 import io.stretchc.backups.store.TransferException;
@@ -218,6 +219,13 @@ final class FlowCluster implements AutoCloseable {
             String response = transfer.restore(backup.stream(), backup.request(), TIMEOUT, archive::readNBytes);
             assertThat(JetStreamApiError.parse(response)).isEmpty();
         }
+        awaitSubscription(backup.stream());
+    }
+
+    /** A server confirms a restore before the stream has a leader (2.10.27). The stream rejects this message. */
+    private void awaitSubscription(String stream) {
+        Headers otherStream = new Headers().put("Nats-Expected-Stream", "another");
+        await().until(() -> connection("APP").request(stream, otherStream, new byte[0], TIMEOUT) != null);
     }
 
     private static Transfer openTransfer() {
