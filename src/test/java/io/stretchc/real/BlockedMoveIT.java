@@ -253,7 +253,7 @@ final class BlockedMoveIT {
         return Map.of("billing", 1, "shipping", Objects.requireNonNull(REPLICAS_BY_STREAM.get(stream)));
     }
 
-    /** There, any move can reset a consumer with one replica, and the plan lists it as at risk. */
+    /** Returns whether any move can reset a consumer with one replica. The plan then lists it as at risk. */
     private static boolean resetsSingleReplicas(String version) {
         return !ServerFact.SINGLE_REPLICA_MOVES_RELIABLY.isTrueFor(
                 ServerVersion.parse(version).orElseThrow());

@@ -65,7 +65,7 @@ public final class DamagedStreams {
     private Optional<Refusal> refuseForDamage(StreamAssessment stream) {
         return ReplicaDamage.find(context.snapshot(), stream.state())
                 .filter(damage -> effectOn(stream) != ReplicaEffect.NONE || mayGetDamagedLeader(stream, damage))
-                .filter(damage -> !endsWithStandIns(damage))
+                .filter(damage -> !isRepairedByStoppingStandIns(damage))
                 .map(damage -> damage.completeServers().isEmpty()
                         ? refuseWithoutCompleteReplica(damage)
                         : Refusal.of(
@@ -83,8 +83,9 @@ public final class DamagedStreams {
      * Returns whether the plan is the repair, because it stops the stand-ins that have the damaged replicas. Before the
      * failback, there may be no server that could take them over.
      */
-    private boolean endsWithStandIns(ReplicaDamage damage) {
-        return !damage.lacksCompleteLeader()
+    private boolean isRepairedByStoppingStandIns(ReplicaDamage damage) {
+        return !damage.completeServers().isEmpty()
+                && !damage.lacksCompleteLeader()
                 && damage.damaged().stream()
                         .allMatch(server -> context.isRunningStandIn(server)
                                 && actions.stream().anyMatch(action -> server.equals(action.stoppedServer())));

@@ -737,7 +737,7 @@ public final class ScenarioSelector {
 
     /**
      * Proposes the first candidate that has a plan. Without one, returns the last refusal, or nothing to do. A refusal
-     * for a damaged replica takes precedence, because that candidate has a plan after the repair.
+     * for a damaged replica takes precedence, because that candidate may have a plan after the repair.
      */
     private Recommendation proposeFirst(String reason, List<Scenario> candidates) {
         PlanResult.Refused refusal = null;
