@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.nats.client.Connection;
 import io.nats.client.Nats;
 import io.nats.client.api.StreamConfiguration;
@@ -57,14 +58,25 @@ final class LimitHeadroomIT {
     }
 
     @Test
-    void aLaterRunRestoresTheLimitsThatAnInterruptedOneRaised() throws IOException {
-        new LimitHeadroom(account, readInfo()).reserve(10, 2000);
-        var resumed = new LimitHeadroom(account, readInfo());
-        resumed.reserve(11, 2000);
-        assertThat(readInfo().at("/config/max_msgs").asLong()).isEqualTo(11);
+    void raisedLimitsAreRestored() throws IOException {
+        var headroom = new LimitHeadroom(account, readInfo());
+        headroom.reserve(10, 2000);
+        assertThat(readInfo().at("/config/max_msgs").asLong()).isEqualTo(10);
         assertThat(readInfo().at("/config/max_bytes").asLong()).isEqualTo(2000);
 
-        resumed.release();
+        headroom.release();
+
+        assertThat(readInfo().path("config")).isEqualTo(original);
+    }
+
+    @Test
+    void theLimitsThatAnEarlierVersionSavedInTheMetadataAreRemoved() throws IOException {
+        ObjectNode marked = original.deepCopy();
+        marked.withObjectProperty("metadata").put("stretchc.original_max_msgs", "5");
+        account.request("STREAM.UPDATE.ORDERS", marked, "the update");
+        assertThat(readInfo().path("config")).isNotEqualTo(original);
+
+        new LimitHeadroom(account, readInfo()).release();
 
         assertThat(readInfo().path("config")).isEqualTo(original);
     }
