@@ -307,6 +307,29 @@ final class LabIT {
         assertThat(lab("down").code()).isZero();
     }
 
+    /**
+     * Until its restart, {@code emea_2} sends no Raft messages, as after the race at the start of 2.10.27. Its route
+     * permissions bring that about.
+     */
+    @Test
+    @Tag("long")
+    void startRestartsAServerWhoseMissingVotePreventsTheElection() throws IOException {
+        assertThat(up("--no-streams").code()).isZero();
+        assertThat(lab("kill", "us,emea_2").code()).isZero();
+        Path file = home.resolve("lab/STRETCH/configuration/STRETCH/servers/emea_2.conf");
+        String compiled = Files.readString(file);
+        Files.writeString(
+                file, compiled.replace("cluster {", "cluster {\n  permissions { export { deny: \"$NRG.>\" } }"));
+        assertThat(lab("start", "emea_2").code()).isZero();
+        Files.writeString(file, compiled);
+
+        CommandRun start = lab("start", "us_3");
+
+        assertThat(start.code()).as(start.toString()).isZero();
+        assertThat(start.err()).contains("Restarting server `emea_2`");
+        assertThat(observe().meta().live().leader()).isNotNull();
+    }
+
     /** Only a nats-server that was started with the configuration belongs to the lab. */
     @Test
     @Tag("long")

@@ -25,6 +25,7 @@ import io.stretchc.nats.JnatsQuery;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.platform.text.StreamPath;
 import io.stretchc.recovery.steps.MetaCondition;
+import io.stretchc.recovery.steps.Repair;
 import io.stretchc.recovery.steps.ServerCondition;
 import io.stretchc.release.Quorum;
 import java.time.Duration;
@@ -155,15 +156,18 @@ public final class Readiness {
                 return;
             }
             checkStillRunning(servers);
-            boolean stalled =
-                    lastProgress.plus(STALL_TIMEOUT).isBefore(console.clock().now());
-            if (stalled && snapshot != null && observation.staleMetaPeer != null) {
+            if (snapshot != null && observation.staleMetaPeer != null && hasStalledFor(STALL_TIMEOUT)) {
                 checkNotRemoved(snapshot, servers);
                 // The fault that blocks a server's Raft messages can recur at its restart (2.10.27).
                 if (restarted.add(observation.staleMetaPeer)
                         || BlockedPeers.mayInclude(observation.staleMetaPeer, snapshot)) {
-                    restart(servers, observation.staleMetaPeer);
+                    restart(
+                            cluster,
+                            observation.staleMetaPeer,
+                            "it has not caught up with the meta group. This can happen on a busy machine.");
                 }
+            } else if (snapshot != null && hasStalledFor(Repair.RESTART_SERVER.delay())) {
+                restartPossiblyBlockedVoter(cluster, snapshot, restarted);
             }
             if (console.clock().now().isAfter(deadline)) {
                 throw LocalServerException.unreachable(Messages.format(
@@ -176,6 +180,27 @@ public final class Readiness {
                         cluster.name(), observation.unmetCondition, lab.state().name()));
             }
             console.pause(POLL_INTERVAL);
+        }
+    }
+
+    private boolean hasStalledFor(Duration time) {
+        return lastProgress.plus(time).isBefore(console.clock().now());
+    }
+
+    /** If the quorum needs every running server, a blocked one prevents the election, even if an earlier command started it. */
+    private void restartPossiblyBlockedVoter(
+            LabState.Cluster cluster, ClusterSnapshot snapshot, Set<ServerName> restarted) throws LocalServerException {
+        if (lacksMetaQuorum(snapshot)) {
+            return;
+        }
+        for (ServerName voter : BlockedPeers.mayPreventElection(snapshot)) {
+            if (restarted.add(voter)) {
+                restart(
+                        cluster,
+                        voter,
+                        "the meta group has no leader, and on this version a server can start unable to vote.");
+                return;
+            }
         }
     }
 
@@ -361,14 +386,14 @@ public final class Readiness {
     /**
      * Only a restart helps a server with {@link io.stretchc.release.ServerFact#START_CAN_BLOCK_RAFT_MESSAGES}.
      */
-    private void restart(List<LocalServer> servers, ServerName stalePeer) throws LocalServerException {
-        console.say("Restarting server " + Messages.quote(stalePeer)
-                + ": it has not caught up with the meta group. This can happen on a busy machine.");
-        List<LocalServer> matching = servers.stream()
-                .filter(server -> server.name().equals(stalePeer))
-                .toList();
-        Processes.terminate(matching.get(0));
-        lab.start(matching);
-        lastProgress = console.clock().now();
+    private void restart(LabState.Cluster cluster, ServerName name, String reason) throws LocalServerException {
+        for (LocalServer server : lab.running().keySet()) {
+            if (server.cluster().equals(cluster.name()) && server.name().equals(name)) {
+                console.say("Restarting server " + Messages.quote(name) + ": " + reason);
+                Processes.terminate(server);
+                lab.start(List.of(server));
+                lastProgress = console.clock().now();
+            }
+        }
     }
 }

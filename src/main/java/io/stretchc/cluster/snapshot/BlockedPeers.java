@@ -3,6 +3,7 @@ package io.stretchc.cluster.snapshot;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.release.ServerFact;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -37,6 +38,21 @@ public final class BlockedPeers {
         boolean isUnlisted =
                 snapshot.meta().live().leader() != null && !snapshot.meta().hasMember(server.peerId());
         return isUnlisted || in(snapshot).contains(server);
+    }
+
+    /**
+     * Finds the servers whose missing vote may be the reason that the meta group has no leader. Only a leader shows which
+     * of them is blocked. Those that started last come first, because the others may have voted before.
+     */
+    public static List<ServerName> mayPreventElection(ClusterSnapshot snapshot) {
+        if (snapshot.meta().live().leader() != null) {
+            return List.of();
+        }
+        return snapshot.voters().stream()
+                .filter(BlockedPeers::hasAffectedVersion)
+                .sorted(Comparator.comparing(server -> server.uptime().orElse(Duration.ZERO)))
+                .map(ServerState::name)
+                .toList();
     }
 
     private static boolean hasAffectedVersion(ServerState server) {

@@ -46,6 +46,22 @@ final class BlockedPeersTest {
     }
 
     @Test
+    void withoutAMetaLeaderTheServersOfAnAffectedVersionAreSuspectedFromTheYoungestOn() {
+        ClusterFixture cluster = ClusterFixture.healthy().killed("us_1", "us_2");
+        Instant start = Instant.parse("2026-01-01T00:00:00Z");
+        cluster.withClock("emea_1", start.plusSeconds(900))
+                .withClock("emea_2", start.plusSeconds(40))
+                .withClock("us_3", start.plusSeconds(30));
+        cluster.server("emea_3").version = "2.11.17";
+
+        assertThat(BlockedPeers.mayPreventElection(cluster.leaderless().snapshot()))
+                .extracting(ServerName::text)
+                .containsExactly("us_3", "emea_2", "emea_1");
+        assertThat(BlockedPeers.mayPreventElection(ClusterFixture.healthy().snapshot()))
+                .isEmpty();
+    }
+
+    @Test
     void statusAdvisesTheRestartOfABlockedPeer() {
         ClusterSnapshot snapshot = withLaggingPeer("2.10.27", 20, 25);
 
