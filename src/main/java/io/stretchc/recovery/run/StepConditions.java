@@ -16,12 +16,14 @@ import java.util.stream.Stream;
 final class StepConditions {
     private final ApplySession session;
     private final Step step;
+    private final List<Condition> preconditions;
     private final List<Condition> postconditions;
     private final boolean calledByEarlierRun;
 
     StepConditions(ApplySession session, Step step) {
         this.session = session;
         this.step = step;
+        this.preconditions = new ArrayList<>(step.before());
         this.postconditions = new ArrayList<>(
                 step.action().is(CHECKS_REACHABILITY) ? session.adjustPreflight(step.after()) : step.after());
         this.calledByEarlierRun = session.progress.wasCalled(step.id());
@@ -36,6 +38,7 @@ final class StepConditions {
     }
 
     void startAt(ClusterSnapshot snapshot) {
+        preconditions.replaceAll(condition -> condition.asPreconditionAt(snapshot));
         postconditions.replaceAll(condition -> condition.startingAt(snapshot));
     }
 
@@ -51,7 +54,7 @@ final class StepConditions {
 
     /** Leaves out the streams that the plan does not mention; the verification reports those as violations. */
     boolean plannedPreconditionsHold(ClusterSnapshot snapshot) {
-        return unmet(step.before(), snapshot).isEmpty();
+        return unmet(preconditions, snapshot).isEmpty();
     }
 
     boolean postconditionsHold(ClusterSnapshot snapshot) {
@@ -60,7 +63,7 @@ final class StepConditions {
 
     List<Condition> unmetPreconditions(ClusterSnapshot snapshot) {
         return Stream.of(
-                        unmet(step.before(), snapshot),
+                        unmet(preconditions, snapshot),
                         unmet(survivorsRun(), snapshot),
                         session.dependentStreams.findUnmetConditions(step.action(), snapshot))
                 .flatMap(List::stream)
@@ -89,14 +92,14 @@ final class StepConditions {
 
     /** Returns what the step waits for: its unmet preconditions until it has called, then its unmet postconditions. */
     List<Condition> awaited(ClusterSnapshot snapshot, CallStatus calls) {
-        List<Condition> preconditions =
+        List<Condition> unmetPreconditions =
                 calls.hasCalled() || calledByEarlierRun ? List.of() : unmetPreconditions(snapshot);
-        return preconditions.isEmpty() ? unmetPostconditions(snapshot) : preconditions;
+        return unmetPreconditions.isEmpty() ? unmetPostconditions(snapshot) : unmetPreconditions;
     }
 
     /** Returns whether an unmet precondition or postcondition depends on the stream. */
     boolean awaitsStream(StreamId stream, ClusterSnapshot snapshot) {
-        return Stream.concat(step.before().stream(), postconditions.stream())
+        return Stream.concat(preconditions.stream(), postconditions.stream())
                 .anyMatch(condition -> condition.concerns(stream) && !condition.holds(snapshot));
     }
 

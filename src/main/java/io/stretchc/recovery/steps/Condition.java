@@ -57,6 +57,11 @@ public sealed interface Condition permits ServerCondition, MetaCondition, Stream
         return this;
     }
 
+    /** Returns what a step must await of this precondition, if it begins in the state of the snapshot. */
+    default Condition asPreconditionAt(ClusterSnapshot snapshot) {
+        return this;
+    }
+
     /** Returns whether waiting is pointless, because the condition cannot become true without an intervention. */
     default boolean isUnsatisfiable(ClusterSnapshot snapshot) {
         return false;

@@ -89,7 +89,7 @@ public sealed interface MetaCondition extends Condition {
      * If the server that has the messages stalls for some seconds, the empty servers then elect a stream leader without
      * it (2.12.15).
      *
-     * @param throughIndex the last entry that must be in the snapshot; 0 for all entries
+     * @param throughIndex the last entry that must be in the snapshot; 0 if the plan names none
      * @param assumptions the servers that did not report their log to the planner, for example because the credentials
      *     may not request RAFTZ. That must not make a failover impossible
      */
@@ -127,7 +127,10 @@ public sealed interface MetaCondition extends Condition {
                     servers, 0, findAssumptions(servers, snapshot, MetaSnapshotSaved::lacksReportOfLog));
         }
 
-        /** Requires the entries that exist now. While there is a meta leader, applications keep adding others. */
+        /**
+         * Requires the entries that exist now. While there is a meta leader, applications keep adding others. If all are
+         * saved, the servers may not have been asked for an index.
+         */
         public static MetaSnapshotSaved ofPresentEntries(List<ServerName> servers, ClusterSnapshot snapshot) {
             return new MetaSnapshotSaved(
                     servers,
@@ -148,6 +151,17 @@ public sealed interface MetaCondition extends Condition {
                     unsaved,
                     findLastIndex(unsaved, snapshot),
                     findAssumptions(unsaved, snapshot, state -> !reportsLog(state)));
+        }
+
+        /** With a meta leader, the log keeps growing, and the servers may never have saved all of it at the same time. */
+        @Override
+        public Condition asPreconditionAt(ClusterSnapshot snapshot) {
+            if (throughIndex > 0 || snapshot.meta().live().leader() == null) {
+                return this;
+            }
+            List<ServerName> unsaved =
+                    servers.stream().filter(server -> !holds(snapshot, server)).toList();
+            return new MetaSnapshotSaved(unsaved, findLastIndex(unsaved, snapshot), assumptions);
         }
 
         private static long findLastIndex(List<ServerName> servers, ClusterSnapshot snapshot) {

@@ -81,7 +81,7 @@ public record ShellChecks(Plan plan, ShellContexts contexts) implements Conditio
         return manual(
                 condition.throughIndex() > 0
                         ? "Wait until the plan is at least one minute old."
-                        : "Wait until no stream or consumer has been created, changed or deleted for one minute.");
+                        : "Wait for one minute, unless no stream or consumer was created, changed or deleted in the last minute.");
     }
 
     @Override

@@ -32,6 +32,28 @@ final class MetaSnapshotSavedTest {
         assertThat(condition.holds(withLog(130, 30))).isTrue();
     }
 
+    /** With a meta leader, a server whose JSZ response shows no unsaved entries is not asked for its log. */
+    @Test
+    void aPreconditionWithoutAnIndexCoversTheEntriesThatExistWhenItsStepBegins() {
+        MetaSnapshotSaved planned = MetaSnapshotSaved.ofPresentEntries(
+                SERVERS, ClusterFixture.healthy().snapshot());
+        assertThat(planned.throughIndex()).isZero();
+
+        Condition awaited = planned.asPreconditionAt(withLog(110, 10));
+
+        assertThat(awaited.holds(withLog(130, 21))).isFalse();
+        assertThat(awaited.holds(withLog(130, 20))).isTrue();
+        assertThat(planned.asPreconditionAt(withLog(110, 0)).holds(withLog(130, 20)))
+                .isTrue();
+    }
+
+    @Test
+    void aPreconditionKeepsTheIndexOfItsPlan() {
+        var planned = new MetaSnapshotSaved(SERVERS, 100);
+
+        assertThat(planned.asPreconditionAt(withLog(130, 30))).isEqualTo(planned);
+    }
+
     @Test
     void withoutAnIndexAllEntriesAreRequired() {
         var condition = new MetaSnapshotSaved(SERVERS);
