@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -26,6 +27,7 @@ final class GrowingMetaLogIT {
     private static final String TOPOLOGY = "topologies/stretch.yaml";
     private static final String LAB = "growing";
     private static final String LOST = "us_1";
+    private static final int MIN_CONSUMERS = 20;
 
     @Test
     void theRebuildDoesNotWaitForEntriesThatAreAddedLater(@TempDir Path home) throws Exception {
@@ -64,6 +66,7 @@ final class GrowingMetaLogIT {
             JetStreamManagement streams = client.connection().jetStreamManagement();
             var applying = CompletableFuture.supplyAsync(
                     () -> lab.run("apply", plan.toString(), "--lab", LAB, "--approve", id));
+            var created = new AtomicInteger();
             // Requests fail while the plan restarts a server or moves a leader.
             await().atMost(Duration.ofMinutes(12))
                     .pollInterval(Duration.ofMillis(200))
@@ -74,9 +77,14 @@ final class GrowingMetaLogIT {
                         }
                         var ephemeral = ConsumerConfiguration.builder().inactiveThreshold(Duration.ofSeconds(1));
                         streams.createConsumer("foo", ephemeral.build());
+                        created.incrementAndGet();
                         return false;
                     });
-            return applying.get();
+            CommandRun applied = applying.get();
+            assertThat(created.get())
+                    .as("consumers that were created during %s", applied)
+                    .isGreaterThanOrEqualTo(MIN_CONSUMERS);
+            return applied;
         }
     }
 }
