@@ -91,11 +91,7 @@ final class ApplicationAudit {
 
     private void check(Reading reading) {
         expected = recentRemovals.applyBefore(reading, expected);
-        var comparison = new ReadingComparison(
-                expected,
-                reading,
-                findOverdueTime(reading),
-                read -> written.stream().anyMatch(write -> write.matches(read)));
+        var comparison = new ReadingComparison(expected, reading, findOverdueTime(reading), written);
         comparison.differences().forEach((kind, examples) -> report(kind, reading, examples));
         expected = comparison.contents();
         readings.add(reading);

@@ -28,14 +28,14 @@ record ExpectedMessage(
     }
 
     /** Stands for a message that was read although no call implies it. */
-    static ExpectedMessage ofSurplus(ReadMessage read) {
+    static ExpectedMessage ofSurplus(ReadMessage read, Expiry expiry) {
         return new ExpectedMessage(
                 read.subject(),
                 read.value(),
                 read.sequence(),
                 0,
                 /* replacesSubject= */ false,
-                Expiry.NEVER,
+                expiry,
                 Presence.POSSIBLE);
     }
 
@@ -50,7 +50,11 @@ record ExpectedMessage(
 
     /** Returns whether a reading that ended at this time must have it. */
     boolean isRequiredAt(long time) {
-        return isCertain() && time < expiry.earliest();
+        return isCertain() && !mayHaveExpiredAt(time);
+    }
+
+    boolean mayHaveExpiredAt(long time) {
+        return time >= expiry.earliest();
     }
 
     /** Returns false for the marker of a deletion: the markers of a subject cannot be told apart. */

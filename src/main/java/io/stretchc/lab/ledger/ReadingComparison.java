@@ -10,13 +10,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Compares the messages of one reading with the expected ones. */
 final class ReadingComparison {
 
     private final ExpectedContents expected;
     private final ApplicationEntry.Reading reading;
+    private final long overdueBefore;
     private final List<ExpectedMessage> unmatched;
     private final Deque<ExpectedMessage> found = new ArrayDeque<>();
     private final SortedMap<Kind, List<String>> differences = new TreeMap<>();
@@ -25,21 +26,22 @@ final class ReadingComparison {
      * Makes the comparison.
      *
      * @param overdueBefore messages that expired before this time must be gone
-     * @param wasWritten tests whether any call may have written a message
+     * @param written all messages that a call may have written
      */
     ReadingComparison(
             ExpectedContents expected,
             ApplicationEntry.Reading reading,
             long overdueBefore,
-            Predicate<ReadMessage> wasWritten) {
+            List<ExpectedMessage> written) {
         this.expected = expected;
         this.reading = reading;
+        this.overdueBefore = overdueBefore;
         this.unmatched = new ArrayList<>(expected.messages());
         for (int i = reading.messages().size() - 1; i >= 0; i--) {
             ReadMessage read = reading.messages().get(i);
             found.addFirst(takeMatch(read)
-                    .map(match -> checkMatch(read, match, overdueBefore))
-                    .orElseGet(() -> reportSurplus(read, wasWritten)));
+                    .map(match -> checkMatch(read, match))
+                    .orElseGet(() -> reportSurplus(read, written)));
         }
         unmatched.stream()
                 .filter(message -> message.isRequiredAt(reading.endedAt()))
@@ -53,9 +55,20 @@ final class ReadingComparison {
         return differences;
     }
 
-    /** Returns what was read, so that a violation is reported once. */
+    /**
+     * Returns what was read, so that a violation is reported once. Each replica expires messages by its own timer, so the
+     * next leader may still have those that expired a moment ago.
+     */
     ExpectedContents contents() {
-        return new ExpectedContents(expected.limits(), List.copyOf(found));
+        Stream<ExpectedMessage> justExpired = unmatched.stream()
+                .filter(message -> message.mayHaveExpiredAt(reading.endedAt()) && !isOverdue(message))
+                .map(ExpectedMessage::inDoubt);
+        return new ExpectedContents(
+                expected.limits(), Stream.concat(justExpired, found.stream()).toList());
+    }
+
+    private boolean isOverdue(ExpectedMessage message) {
+        return message.expiry().latest() < overdueBefore;
     }
 
     /** Several markers can match. Those that must be there come first, and among them the newest. */
@@ -67,11 +80,11 @@ final class ReadingComparison {
         return match;
     }
 
-    private ExpectedMessage checkMatch(ReadMessage read, ExpectedMessage match, long overdueBefore) {
+    private ExpectedMessage checkMatch(ReadMessage read, ExpectedMessage match) {
         if (match.isUnique() && match.sequence() != 0 && match.sequence() != read.sequence()) {
             report(Kind.SEQUENCE_CHANGED, read.subject(), read.value());
         }
-        if (match.expiry().latest() < overdueBefore) {
+        if (isOverdue(match)) {
             report(Kind.NOT_EXPIRED, read.subject(), read.value());
         }
         return isUnreferencedChunk(match) && !match.isCertain() ? match : match.confirmedBy(read);
@@ -85,13 +98,17 @@ final class ReadingComparison {
                                 && !ApplicationCall.isChunk(read.subject(), read.value()));
     }
 
-    private ExpectedMessage reportSurplus(ReadMessage read, Predicate<ReadMessage> wasWritten) {
+    private ExpectedMessage reportSurplus(ReadMessage read, List<ExpectedMessage> written) {
+        Optional<ExpectedMessage> lastWrite = written.stream()
+                .filter(write -> write.matches(read))
+                .max(Comparator.comparingLong(ExpectedMessage::position));
         if (!read.isDeletion() && expected.messages().stream().anyMatch(message -> message.matches(read))) {
             report(Kind.STORED_TWICE, read.subject(), read.value());
         } else {
-            report(wasWritten.test(read) ? Kind.RESURRECTED : Kind.NEVER_WRITTEN, read.subject(), read.value());
+            report(lastWrite.isPresent() ? Kind.RESURRECTED : Kind.NEVER_WRITTEN, read.subject(), read.value());
         }
-        return ExpectedMessage.ofSurplus(read);
+        return ExpectedMessage.ofSurplus(
+                read, lastWrite.map(ExpectedMessage::expiry).orElse(ExpectedMessage.Expiry.NEVER));
     }
 
     /** The last message of a subject is the value of a key, or the version of an object. */

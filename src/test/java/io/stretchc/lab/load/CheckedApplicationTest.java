@@ -304,6 +304,41 @@ class CheckedApplicationTest {
     }
 
     @Test
+    void aNewLeaderMayHaveAMessageThatExpiredAMomentAgo() {
+        Run run = runUntilMessagesExpire(1);
+        run.stream.electReplicaWithLastExpired();
+        run.check();
+        run.stream.resumeExpiring();
+
+        assertThat(run.check()).isEmpty();
+    }
+
+    @Test
+    void aMessageThatExpiredLongAgoIsFoundAndIsNotMissedWhenItExpiresAgain() {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            Run run = runUntilMessagesExpire(seed);
+            run.work(4 * STEPS);
+            run.stream.resurrectFirstExpired();
+            run.check();
+            run.check();
+            run.stream.resumeExpiring();
+
+            assertThat(run.check())
+                    .as("seed %d", seed)
+                    .doesNotContain(Kind.LOST)
+                    .contains(Kind.RESURRECTED);
+        }
+    }
+
+    private static Run runUntilMessagesExpire(int seed) {
+        var run = new Run(CheckedStream.MAX_AGE, seed);
+        run.check();
+        run.now += Duration.ofSeconds(CheckedStream.MAX_AGE.maxAgeSeconds()).toNanos();
+        assertThat(run.check()).isEmpty();
+        return run;
+    }
+
+    @Test
     void aRecordInTheConfigurationIsFound() {
         var run = new Run(CheckedStream.MAX_AGE, 1);
         run.stream.addMetadata();

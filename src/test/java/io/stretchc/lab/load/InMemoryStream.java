@@ -37,6 +37,7 @@ final class InMemoryStream implements ContentTransport {
     private final LongSupplier clock;
     private final List<Message> appended = new ArrayList<>();
     private final List<Message> removed = new ArrayList<>();
+    private final List<Message> expired = new ArrayList<>();
     private final Set<Long> acknowledged = new HashSet<>();
     private final SortedMap<String, String> settings = new TreeMap<>(Map.of("retention", "limits"));
     private List<Message> messages = new ArrayList<>();
@@ -165,7 +166,11 @@ final class InMemoryStream implements ContentTransport {
 
     @Override
     public List<ReadMessage> readMessages() {
-        messages.removeIf(m -> expires && m.expiresAt() <= clock.getAsLong());
+        List<Message> due = messages.stream()
+                .filter(m -> expires && m.expiresAt() <= clock.getAsLong())
+                .toList();
+        expired.addAll(due);
+        messages.removeAll(due);
         return messages.stream()
                 .map(m -> new ReadMessage(m.subject(), m.value(), m.sequence()))
                 .toList();
@@ -228,6 +233,16 @@ final class InMemoryStream implements ContentTransport {
         hasMoved = true;
     }
 
+    /** Elects a replica whose timer is late. It has the last message that expired, and keeps it until it is told. */
+    void electReplicaWithLastExpired() {
+        stopExpiring();
+        resurrect(expired.remove(expired.size() - 1));
+    }
+
+    void resumeExpiring() {
+        expires = true;
+    }
+
     void replay() {
         if (stream.type() == CheckedStream.Type.STREAM) {
             tail.forEach(this::store);
@@ -274,6 +289,11 @@ final class InMemoryStream implements ContentTransport {
 
     void resurrectLastRemoved() {
         resurrect(removed.get(removed.size() - 1));
+    }
+
+    void resurrectFirstExpired() {
+        stopExpiring();
+        resurrect(expired.remove(0));
     }
 
     private void resurrect(Message message) {
