@@ -1,7 +1,6 @@
 package io.stretchc.real;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.nats.client.api.Replica;
 import java.nio.charset.StandardCharsets;
@@ -60,12 +59,7 @@ final class MissingReplicaIT {
     private static void moveMetaLeaderTo(SiteLossLab lab, String server) {
         LabEnv system = LabEnv.parse(lab.runOk("lab", "env").out());
         try (var view = SystemView.connect(system.options())) {
-            await().until(() -> {
-                view.requestAll(
-                        "$JS.API.META.LEADER.STEPDOWN", "{\"placement\":{\"tags\":[\"unique:" + server + "\"]}}");
-                return view.metaLeaders().stream()
-                        .anyMatch(l -> l.path("server").path("name").asText().equals(server));
-            });
+            view.moveMetaLeaderTo(server);
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.stretchc.real;
 
+import static org.awaitility.Awaitility.await;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -51,6 +53,15 @@ final class SystemView implements AutoCloseable {
         } finally {
             replies.unsubscribe();
         }
+    }
+
+    /** Needs nats-server 2.11 or later. */
+    void moveMetaLeaderTo(String server) {
+        await().until(() -> {
+            requestAll("$JS.API.META.LEADER.STEPDOWN", "{\"placement\":{\"preferred\":\"" + server + "\"}}");
+            return metaLeaders().stream()
+                    .anyMatch(leader -> leader.at("/server/name").asText().equals(server));
+        });
     }
 
     /** Returns the JSZ replies of the servers that claim to lead the meta group. */

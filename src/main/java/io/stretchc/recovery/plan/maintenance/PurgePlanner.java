@@ -2,6 +2,7 @@ package io.stretchc.recovery.plan.maintenance;
 
 import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
+import io.stretchc.cluster.snapshot.EnlargedGroup;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.language.topology.ServerName;
@@ -93,7 +94,7 @@ public final class PurgePlanner extends AbstractScenarioPlanner {
         } else if (!context.hasCredentialsFor(stream.id())
                 && peers.stream().noneMatch(peer -> stalePeers.isMetaMember(peer.id()))) {
             new OwnerCommands(context, stream).leaveStalePeers(findings, context.filterUnreachable(stream.peers()));
-        } else if (stream.hasOnlyMinorityLeft() || stream.leader() == null) {
+        } else if (lacksQuorum(stream)) {
             refuseForStream(
                     stream,
                     Reason.UNFINISHED,
@@ -130,6 +131,16 @@ public final class PurgePlanner extends AbstractScenarioPlanner {
                 decideDetour(stream);
             }
         }
+    }
+
+    /**
+     * A group that counts a former peer loses its leader with a single replica. Replacing the stale peer is a new
+     * assignment, from which the other replicas take their peers again, and then elect one (2.12.15).
+     */
+    private static boolean lacksQuorum(StreamAssessment stream) {
+        boolean countsFormerPeer =
+                stream.state().live().enlargedGroups().stream().anyMatch(EnlargedGroup::isOfStream);
+        return stream.hasOnlyMinorityLeft() || (stream.leader() == null && !countsFormerPeer);
     }
 
     private void decideDetour(StreamAssessment stream) {

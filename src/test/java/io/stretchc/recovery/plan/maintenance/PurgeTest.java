@@ -2,6 +2,7 @@ package io.stretchc.recovery.plan.maintenance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.cluster.snapshot.EnlargedGroup;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.recovery.plan.ConsumerLoss;
@@ -79,6 +80,19 @@ class PurgeTest {
                         "lead-meta",
                         "verify");
         proved(plan, nameless(version));
+    }
+
+    @Test
+    void streamWithoutLeaderIsPurgedOnlyIfItsGroupCountsAFormerPeer() {
+        ClusterFixture world = StalePeerFixtures.traces("2.12.15");
+        world.stream("foo").leader = null;
+        assertThat(LostSite.refused(plan(world))).extracting(Refusal::reason).contains(Reason.UNFINISHED);
+
+        world.stream("foo").enlargedGroups = List.of(new EnlargedGroup("", 4));
+        Plan plan = LostSite.planned(plan(world));
+
+        assertThat(LostSite.ids(plan)).startsWith("census", "remap-APP-foo", "await-APP-foo");
+        proved(plan, world);
     }
 
     @Test
