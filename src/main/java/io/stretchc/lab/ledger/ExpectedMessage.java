@@ -27,15 +27,15 @@ record ExpectedMessage(
         static final Expiry NEVER = new Expiry(Long.MAX_VALUE, Long.MAX_VALUE);
     }
 
-    /** Stands for a message that was read although no call implies it. */
-    static ExpectedMessage ofSurplus(ReadMessage read, Expiry expiry) {
+    /** Stands for a message that was read although no call implies it. It may expire, but is not reported again if it stays. */
+    static ExpectedMessage ofSurplus(ReadMessage read, Expiry ofWrite) {
         return new ExpectedMessage(
                 read.subject(),
                 read.value(),
                 read.sequence(),
                 0,
                 /* replacesSubject= */ false,
-                expiry,
+                new Expiry(ofWrite.earliest(), Expiry.NEVER.latest()),
                 Presence.POSSIBLE);
     }
 

@@ -314,7 +314,7 @@ class CheckedApplicationTest {
     }
 
     @Test
-    void aMessageThatExpiredLongAgoIsFoundAndIsNotMissedWhenItExpiresAgain() {
+    void aMessageThatExpiredLongAgoIsReportedOnceWhetherItStaysOrExpiresAgain() {
         for (int seed = 0; seed < SEEDS; seed++) {
             Run run = runUntilMessagesExpire(seed);
             run.work(4 * STEPS);
@@ -323,10 +323,7 @@ class CheckedApplicationTest {
             run.check();
             run.stream.resumeExpiring();
 
-            assertThat(run.check())
-                    .as("seed %d", seed)
-                    .doesNotContain(Kind.LOST)
-                    .contains(Kind.RESURRECTED);
+            assertThat(run.check()).as("seed %d", seed).containsExactly(Kind.RESURRECTED);
         }
     }
 
