@@ -21,8 +21,9 @@
   <properties>
     <!-- src/dist/release.sh sets it to the version of the tag. -->
     <revision>0.1.0-SNAPSHOT</revision>
-    <!-- What -Pall adds: unit tests of many more cases, and integration tests that are slow or long, start mirrored clusters or need root. -->
-    <tests.excluded>exhaustive</tests.excluded>
+    <!-- What -Pall adds: slow tests, unit tests of many more cases, and integration tests that are long, start mirrored clusters or need root. -->
+    <tests.excluded>slow | exhaustive</tests.excluded>
+    <tests.included/>
     <its.excluded>slow | mirrored | long | root</its.excluded>
     <its.included/>
     <its.forks>2</its.forks>
@@ -317,6 +318,7 @@
           <trimStackTrace>false</trimStackTrace>
           <forkCount>2</forkCount>
           <argLine>@{argLine} ${unit-tests.jvm}</argLine>
+          <groups>${tests.included}</groups>
           <!-- mvn -B verify -Pall runs these as well -->
           <excludedGroups>${tests.excluded}</excludedGroups>
           <systemPropertyVariables>
@@ -446,6 +448,18 @@
 
   <profiles>
     <profile>
+      <!-- A unit test that -Dtest names runs even if it is slow. The profiles below override this one. -->
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <tests.excluded>exhaustive</tests.excluded>
+      </properties>
+    </profile>
+    <profile>
       <!-- Adds the tests that are tagged slow, mirrored, exhaustive, long or root, and measures coverage. -->
       <id>all</id>
       <properties>
@@ -498,9 +512,11 @@
       </build>
     </profile>
     <profile>
-      <!-- Of the integration tests, only those that are tagged slow: .ci/run runs them after the default ones. -->
+      <!-- Only the tests that are tagged slow: .ci/run runs them after the default ones. -->
       <id>slow</id>
       <properties>
+        <tests.included>slow</tests.included>
+        <tests.excluded>exhaustive</tests.excluded>
         <its.included>slow</its.included>
         <its.excluded>long | root</its.excluded>
       </properties>

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.TestFactory;
  * rejected with readable diagnostics, or compile to the same files as with a harmless value, except that they contain
  * the hostile value literally. {@link ConfTokens} reads the files back.
  */
+@Tag("slow")
 class HostileInputTest {
     /** One in this many cases runs in the gate; the profile {@code all} runs the others. */
     private static final int SAMPLE_INTERVAL = 13;

@@ -40,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Plans random, ordinary changes of the example topologies for healthy clusters. Each must give a plan, nothing to do,
  * or a refusal with a remedy.
  */
+@org.junit.jupiter.api.Tag("slow")
 class RandomChangesTest {
     private static final List<String> FILES = List.of("stretch", "three-site", "cross-region");
     private static final List<String> VERSIONS = List.of("2.9.25", "2.10.27", "2.12.15", "2.15.3");

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the offline commands on random valid topologies. {@code -Pall -Dtopologies=N} tries more. */
+@Tag("slow")
 class RandomTopologiesTest {
     /** This many topologies run by default; the profile {@code all} runs the others. */
     private static final int SAMPLE_SIZE = 6;

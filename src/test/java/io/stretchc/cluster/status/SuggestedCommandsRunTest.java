@@ -24,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs each stretchc command that {@code status} or a refused {@code plan} suggests for a damaged cluster, on the snapshot of that cluster. */
+@Tag("slow")
 final class SuggestedCommandsRunTest {
     private static final String[] US = {"us_1", "us_2", "us_3"};
 

@@ -6,11 +6,13 @@ import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Diagnostic;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks every cluster of one to three sites with zero to three servers each. */
+@Tag("slow")
 class SurvivalPropertyTest {
     @ParameterizedTest
     @ValueSource(strings = {"2.9.10", "2.11.17", "2.12.8", "2.12.15", "2.14.0", "2.14.5", "2.15.1"})

@@ -6,8 +6,10 @@ import io.stretchc.compiler.compile.PodLayout;
 import io.stretchc.driver.FailingCallsContract;
 import io.stretchc.driver.SimulatedServers;
 import io.stretchc.recovery.run.Driver.Outcome;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class FailingKubectlTest extends FailingCallsContract {
     @Override
     protected SimulatedServers deploy() {

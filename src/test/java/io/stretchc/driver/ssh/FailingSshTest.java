@@ -10,10 +10,12 @@ import io.stretchc.recovery.steps.HostAction.FenceServers;
 import io.stretchc.recovery.steps.HostAction.FenceServers.Cause;
 import io.stretchc.recovery.steps.RebootHost;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Tag("slow")
 class FailingSshTest extends FailingCallsContract {
     @Override
     protected SimulatedServers deploy() {

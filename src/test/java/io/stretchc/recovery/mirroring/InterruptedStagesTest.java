@@ -16,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Kills each kind of plan after each of its steps, and continues in every way that an operator can. */
+@Tag("slow")
 class InterruptedStagesTest {
     /** What an operator does after an interruption. */
     private interface Continuation {

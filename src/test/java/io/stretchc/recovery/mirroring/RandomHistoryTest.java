@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Mixes clients, faults, and plans that are new, old, interrupted or failing. Every history must end without a loss. */
+@Tag("slow")
 class RandomHistoryTest {
     private static final int EVENTS = 40;
 

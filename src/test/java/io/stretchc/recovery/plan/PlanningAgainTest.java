@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Interrupts a plan after each step, and plans the same scenario again from what the cluster then shows. The new plan
  * must be safe, and leave nothing to do.
  */
+@Tag("slow")
 class PlanningAgainTest {
     private static final SiteName US = new SiteName("us");
 

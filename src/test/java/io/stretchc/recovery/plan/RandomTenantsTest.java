@@ -18,10 +18,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Seeded clusters of undeclared streams, with and without credentials. The simulator must prove every plan. */
+@Tag("slow")
 class RandomTenantsTest {
     private static final int STREAMS = 10;
     private static final List<List<String>> PLACEMENTS =

@@ -48,6 +48,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Plans and verifies the loss, the return, the moves and the retirement of every {@link SmallSuperCluster}. */
+@Tag("slow")
 final class SmallSuperClustersTest {
     private static final SiteName LOST = new SiteName("a");
     private static final Scenario.Converge CHANGE = LostSite.change(List.of(), List.of());

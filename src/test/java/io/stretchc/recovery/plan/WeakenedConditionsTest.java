@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** No condition after a step can be left out of a plan without the simulator noticing, unless others imply it. */
+@Tag("slow")
 class WeakenedConditionsTest {
     private static final List<String> VERSIONS = List.of("2.9.10", "2.10.27", "2.12.8", "2.12.15", "2.15.1");
 

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Runs every plan on every kind of nats-server version against the simulated cluster. A run that is killed at any point
  * and resumed with its journal, at once or minutes later, must reach the same end as an uninterrupted one.
  */
+@Tag("slow")
 class InterruptionTest {
     private static final List<String> VERSIONS =
             List.of("2.9.10", "2.10.27", "2.11.17", "2.12.8", "2.12.15", "2.14.0", "2.14.10", "2.15.3");

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Shows that the seeded simulation can fail. Each test gives {@code apply} a faulty collaborator, or another plan than
  * the approved one. Some seed must then violate the expected property, and pass without the fault.
  */
+@Tag("slow")
 class PlantedFaultsTest {
     private static final int MAX_SEEDS = 300;
 

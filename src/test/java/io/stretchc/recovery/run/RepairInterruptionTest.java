@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Checks every repair against the contract in {@link RepairRule}. */
+@Tag("slow")
 class RepairInterruptionTest {
 
     @ParameterizedTest

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
  * selects the operation. {@code -Dsimulation.seed=N} runs only that seed and shows the log of a failure, and {@code
  * -Dsimulation.runs=N} changes the number of seeds.
  */
+@Tag("slow")
 class SeededSimulationTest {
     private static final int ALL_RUNS = 2000;
     private static final int QUICK_RUNS = 500;

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * entirely on unreachable servers of which one is outside the lost site: it would come back empty, which is a
  * violation.
  */
+@Tag("slow")
 class SmallClusterProofsTest {
     private static final List<String> SITES = List.of("a", "b", "c");
     private static final int CLUSTERS_PER_SAMPLE = 6;

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * {@code plan} always has an answer: an {@link OutageOperator} gets every drawn cluster through its outage and back.
  * {@code -Dsimulation.seed=N} runs one seed of the sample.
  */
+@Tag("slow")
 class OutageSweepTest {
     private static final int SAMPLED_SEEDS = 40;
     private static final int SLOW_SEEDS = 500;

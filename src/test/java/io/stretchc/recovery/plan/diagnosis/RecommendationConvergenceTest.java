@@ -50,6 +50,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Starts from the state of every scenario, and applies the recommended plans in the simulator until none is left. No
  * sequence may return to an earlier state, or end before the cluster is as declared.
  */
+@Tag("slow")
 class RecommendationConvergenceTest {
     private static final int SAMPLED_SEEDS = 300;
     /** The refusals after which the operator must edit the topology, wait or resume a plan, which this test cannot do. */

@@ -19,10 +19,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The plans that {@code status} names are those that {@code plan} makes in that state. */
+@Tag("slow")
 final class StatusAndPlanTest {
     @TempDir
     private Path home = Path.of("");

@@ -38,6 +38,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** For every small cluster and every set of removed servers, the readmission is verified or correctly refused. */
+@Tag("slow")
 class SmallReadmitsTest {
     private static final int MAX_SAMPLED_SERVERS = 5;
     private static final int MAX_SERVERS = 6;

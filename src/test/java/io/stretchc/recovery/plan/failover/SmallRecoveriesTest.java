@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * For every small cluster, every lost site and every subset of other dead servers, the recovery is verified by the
  * simulator or refused for a reason that applies.
  */
+@Tag("slow")
 class SmallRecoveriesTest {
     private static final SiteName A = new SiteName("a");
 
