@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -176,8 +177,10 @@ final class KeysOnServersIT {
             Jwt.writeCredentials(home.resolve("leaf.creds"), shop);
             assertThat(ConfigurationIT.findRejections(Binaries.of(version), out, home, ENVIRONMENT))
                     .isEmpty();
+            var environment = new TreeMap<>(ENVIRONMENT);
+            environment.putAll(RealServer.environmentWithoutStartRace(version));
             for (String cluster : List.of("HUB", "OTHER", "OPERATED", "TOKEN", "HUB/leafs/EDGE")) {
-                clusters.add(RealCluster.boot(Binaries.of(version), out.resolve(cluster), home, ENVIRONMENT));
+                clusters.add(RealCluster.boot(Binaries.of(version), out.resolve(cluster), home, environment));
             }
             awaitReported("login token@21251 $JS.API.INFO", "/limits");
             createBuckets(Topologies.resource("keys/token.yaml").replace("VERSION", version));

@@ -40,6 +40,7 @@ final class RandomTopologiesIT {
     void thePlanAfterAnApplyIsEmpty(int seed, String version) throws IOException {
         environment.put(RandomTopology.PASSWORD, "not-a-secret");
         environment.put("STRETCHC_STATE", home.resolve("state").toString());
+        environment.putAll(RealServer.environmentWithoutStartRace(version));
         String text = RandomTopology.onLoopback(seed, version, FIRST_PORT).text() + "lifecycle: { kind: process }\n";
         Path compiled = CompiledTopologies.compileText("t.yaml", text, home)
                 .resolve(Topologies.resolve(text).backbone().name());
