@@ -127,6 +127,18 @@ final class FlowCluster implements AutoCloseable {
         Files.writeString(home.resolve("t.yaml"), topology + "streams: [" + streams + "]\n");
     }
 
+    /** Deletes all streams and their declarations, and waits until no server reports one. */
+    void removeStreams() throws IOException {
+        declare("");
+        for (String account : List.of("FULL", "NOFC", "DEAF", "APP")) {
+            JsonNode names = request(account, "$JS.API.STREAM.NAMES", "").path("streams");
+            JsonText.texts(names).forEach(stream -> request(account, "$JS.API.STREAM.DELETE." + stream, ""));
+        }
+        await().untilAsserted(() -> assertThat(
+                        stretchc(Access.ALL_ACCOUNTS, "observe").snapshot().streams())
+                .isEmpty());
+    }
+
     private Map<String, String> environment(Access access) {
         var variables = new HashMap<>(Map.of(
                 "SYS_PW", PASSWORD, "STRETCHC_STATE", home.resolve("state").toString()));
