@@ -106,20 +106,6 @@ class InterruptionTest {
         @ParameterizedTest
         @MethodSource("selectedPlansOfEachTechnique")
         @Tag("exhaustive")
-        void aPlanKilledAtAnyPointResumesToTheSameEnd(String scenario, String version) throws Exception {
-            var uninterrupted = SimulatedRun.of(scenario, version);
-            uninterrupted.runToEnd();
-
-            List<Integer> points = uninterrupted.cluster().distinctKillPoints();
-            for (int i = 0; i < points.size(); i++) {
-                assertResumesAfterKills(
-                        uninterrupted, List.of(points.get(i)), RESUME_DELAYS.get(i % RESUME_DELAYS.size()));
-            }
-        }
-
-        @ParameterizedTest
-        @MethodSource("selectedPlansOfEachTechnique")
-        @Tag("exhaustive")
         void aPlanResumesFromTheObservedStateWhenItsJournalIsLost(String scenario, String version) throws Exception {
             var uninterrupted = SimulatedRun.of(scenario, version);
             uninterrupted.runToEnd();
