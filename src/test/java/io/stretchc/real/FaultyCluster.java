@@ -264,7 +264,14 @@ final class FaultyCluster implements AutoCloseable {
     }
 
     void start(String server) throws IOException {
-        servers.start("servers/" + server + ".conf");
+        start(List.of(server));
+    }
+
+    /** Starts servers, and waits until all that run have joined the meta group. */
+    void start(List<String> stopped) throws IOException {
+        for (String server : stopped) {
+            servers.start("servers/" + server + ".conf");
+        }
         servers.awaitMetaGroup(system, servers.names());
     }
 

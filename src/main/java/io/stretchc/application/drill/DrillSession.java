@@ -67,6 +67,7 @@ record DrillSession(
     private static final Duration LOAD_EXIT_TIMEOUT = Duration.ofMinutes(3);
     private static final Duration VERIFY_RETRY_TIMEOUT = Duration.ofMinutes(1);
     private static final String REPLICAS_CURRENT_INVARIANT = "IV203";
+    private static final String CONSUMERS_HEALTHY_INVARIANT = "IV210";
     private static final String PREFERRED_LEADERS_INVARIANT = "IV208";
 
     /** Starts the lab, and runs the script in it. */
@@ -447,12 +448,29 @@ record DrillSession(
                 // The site was started manually, so leaders are wherever elections put them.
                 violations.remove(PREFERRED_LEADERS_INVARIANT);
             }
+            if (violations.containsKey(CONSUMERS_HEALTHY_INVARIANT)) {
+                deleteExpiredConsumers();
+            }
             if (!violations.isEmpty()) {
                 progress().detail("Checks that still fail: " + describeViolations(violations));
             }
             return describeViolations(violations);
         });
         return violations;
+    }
+
+    /** Does what {@code status} advises for the applications' consumers that have expired, but are still listed. */
+    private void deleteExpiredConsumers() throws DrillException {
+        long startNanos = System.nanoTime();
+        List<String> deleted =
+                new ExpiredConsumers(cluster()::request).deleteAmong(observe().streams());
+        if (!deleted.isEmpty()) {
+            String text = Messages.format("""
+                    Warning: check IV210 fails for %s. [This ephemeral consumer has|These ephemeral consumers have]
+                    expired, but nats-server still lists [it|them]. The drill deletes [it|them], as `status` advises.""", deleted);
+            progress().notice(text);
+            shell.recordSuccess("delete expired consumers", CommandResult.ofAction(text), startNanos);
+        }
     }
 
     private List<String> verifyCommand() {

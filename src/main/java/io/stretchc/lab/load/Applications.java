@@ -16,6 +16,9 @@ import java.util.function.LongSupplier;
  * counted and not repeated, because the next one follows. A deletion is repeated until it succeeds. Thread-safe.
  */
 public final class Applications {
+    /** Begins the name of each ephemeral consumer of the readers and the watchers. */
+    public static final String EPHEMERAL_PREFIX = "DRILL_EPHEMERAL_";
+
     private static final String JOB_PREFIX = "DRILL_JOB_";
     private static final Duration CLEANUP_RETRY_INTERVAL = Duration.ofSeconds(3);
 

@@ -2,6 +2,7 @@ package io.stretchc.lab.nats;
 
 import io.nats.client.JetStreamApiException;
 import io.nats.client.JetStreamSubscription;
+import io.nats.client.NUID;
 import io.nats.client.api.AckPolicy;
 import io.nats.client.api.ConsumerConfiguration;
 import io.nats.client.api.DeliverPolicy;
@@ -12,6 +13,7 @@ import io.nats.client.impl.NatsKeyValueWatchSubscription;
 import io.stretchc.cluster.observe.ErrorCode;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.lab.load.ApplicationTransport;
+import io.stretchc.lab.load.Applications;
 import io.stretchc.nats.ConnectionSettings;
 import io.stretchc.nats.Connector;
 import io.stretchc.nats.JetStreamClient;
@@ -39,6 +41,11 @@ public record JnatsApplicationTransport(JetStreamClient account) implements Appl
 
         @Override
         public void endOfData() {}
+
+        @Override
+        public String getConsumerNamePrefix() {
+            return Applications.EPHEMERAL_PREFIX;
+        }
     }
 
     public static JnatsApplicationTransport connect(ConnectionSettings credentials) throws QueryFault {
@@ -50,6 +57,7 @@ public record JnatsApplicationTransport(JetStreamClient account) implements Appl
     @Override
     public void readLast(String stream, Duration inactiveThreshold) throws QueryFault {
         ConsumerConfiguration ephemeral = ConsumerConfiguration.builder()
+                .name(Applications.EPHEMERAL_PREFIX + NUID.nextGlobal())
                 .deliverPolicy(DeliverPolicy.Last)
                 .ackPolicy(AckPolicy.None)
                 .inactiveThreshold(inactiveThreshold)
