@@ -70,6 +70,7 @@ final class StepRepairs {
         findServersToJoin().forEach(restart -> rules.add(new RestartServerRule(restart, this::hasNotJoined)));
         findAwaitedStarts().forEach(restart -> rules.add(new RestartServerRule(restart, BlockedPeers::mayInclude)));
         rules.add(new ReplaceStalledLeaderRule());
+        rules.add(new RestoreIgnoredPeerRule());
         StreamId stream = step.action().stream();
         if (stream == null) {
             return rules;
@@ -160,6 +161,18 @@ final class StepRepairs {
                 && new MetaCurrent(List.of(server)).isViolated(snapshot);
     }
 
+    /** Finds the streams for which the step's own call waits, among those with credentials. */
+    private List<StreamState> findBlockingStreams(ClusterSnapshot snapshot) {
+        List<Condition> unmet = stepHasCalled.getAsBoolean() ? List.of() : conditions.unmetPreconditions(snapshot);
+        if (unmet.isEmpty()) {
+            return List.of();
+        }
+        return snapshot.streams().stream()
+                .filter(stream -> session.plan().hasCredentialsFor(StreamId.of(stream)))
+                .filter(stream -> unmet.stream().anyMatch(condition -> condition.concerns(StreamId.of(stream))))
+                .toList();
+    }
+
     private RepairRule.Request request(Call call) {
         return new RepairRule.Request(step, call);
     }
@@ -241,17 +254,9 @@ final class StepRepairs {
 
         @Override
         public Optional<Request> findRepair(ClusterSnapshot snapshot) {
-            List<Condition> unmet = stepHasCalled.getAsBoolean() ? List.of() : conditions.unmetPreconditions(snapshot);
-            if (unmet.isEmpty()) {
-                return Optional.empty();
-            }
-            for (StreamState stream : snapshot.streams()) {
+            for (StreamState stream : findBlockingStreams(snapshot)) {
                 ServerName leader = stream.live().leader();
-                if (leader != null
-                        && stream.members().size() > 2
-                        && session.plan().hasCredentialsFor(StreamId.of(stream))
-                        && unmet.stream().anyMatch(condition -> condition.concerns(StreamId.of(stream)))
-                        && hasStalledReplica(stream, leader)) {
+                if (leader != null && stream.members().size() > 2 && hasStalledReplica(stream, leader)) {
                     return Optional.of(
                             request(session.actionCalls(snapshot).leaderCalls().transferLeaderOff(stream, leader)));
                 }
@@ -267,6 +272,41 @@ final class StepRepairs {
                     .map(replica -> List.of(StreamId.of(stream), leader, replica))
                     .anyMatch(key -> unchangedReplicas.hasLasted(
                             key, /* isTrue= */ true, StepWatchdog.REPLICATION_STALL_TIMEOUT));
+        }
+    }
+
+    /**
+     * Sends the unchanged configuration of a stream that the plan has scaled up, and whose leader has dropped the new peer
+     * since. That peer replays the former peers from the Raft log, and announces them if it gets to lead (2.14.11).
+     */
+    private final class RestoreIgnoredPeerRule implements RepairRule {
+        @Override
+        public Policy policy() {
+            return Policy.of(RepairKind.RESEND_STREAM_CONFIG, Repair.RESEND_STREAM_CONFIG);
+        }
+
+        @Override
+        public Optional<Request> findRepair(ClusterSnapshot snapshot) {
+            return findBlockingStreams(snapshot).stream()
+                    .filter(this::ignoresPeer)
+                    .map(StreamId::of)
+                    .filter(this::isAwaitedByPlan)
+                    .findFirst()
+                    .flatMap(stream -> session.actionCalls(snapshot).updater().resend(stream, response -> {}))
+                    .map(StepRepairs.this::request);
+        }
+
+        private boolean ignoresPeer(StreamState stream) {
+            return stream.live().leader() != null
+                    && stream.members().size() < stream.config().replicas()
+                    && stream.live().replicas().stream().anyMatch(replica -> !stream.hasMember(replica.server()));
+        }
+
+        /** Only then does the plan announce this repair. */
+        private boolean isAwaitedByPlan(StreamId stream) {
+            return session.plan().steps().stream()
+                    .map(Step::action)
+                    .anyMatch(action -> action.awaitsReplication() && stream.equals(action.stream()));
         }
     }
 

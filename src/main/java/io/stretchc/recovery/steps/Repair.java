@@ -56,7 +56,7 @@ public enum Repair {
      * Sends the configuration of a stream again, which tells its peers about each other. The leader of a
      * moving stream can hand over before the new peers know each other. They then count only the votes of former peers,
      * and for minutes keep the one that could win from standing for election. Or one wins, and ignores the other new peers
-     * because it has replayed the former ones from the Raft log (2.12.15).
+     * because it has replayed the former ones from the Raft log (2.12.15). That also happens after a scale-up.
      */
     RESEND_STREAM_CONFIG(
             Duration.ofSeconds(10),
