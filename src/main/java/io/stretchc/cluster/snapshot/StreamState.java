@@ -154,6 +154,11 @@ public record StreamState(
         return members.stream().anyMatch(m -> m.is(server));
     }
 
+    /** Returns whether a server that is not among the members has a replica. */
+    public boolean hasReplicaOutsideGroup() {
+        return live.replicas().stream().anyMatch(replica -> !hasMember(replica.server()));
+    }
+
     public Optional<Replica> replicaOn(@Nullable ServerName server) {
         return live.replicas().stream().filter(c -> c.server().equals(server)).findFirst();
     }

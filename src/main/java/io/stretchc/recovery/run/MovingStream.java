@@ -62,8 +62,7 @@ record MovingStream(StreamState state, List<Member> leaving, List<Member> stayin
 
     /** Returns whether the leader still counts old peers, but not all the servers that have a replica. */
     boolean ignoresNewPeers() {
-        return !leaving.isEmpty()
-                && state.live().replicas().stream().anyMatch(replica -> !state.hasMember(replica.server()));
+        return !leaving.isEmpty() && state.hasReplicaOutsideGroup();
     }
 
     boolean isReachable(Member peer) {

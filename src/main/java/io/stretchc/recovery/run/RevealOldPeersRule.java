@@ -122,7 +122,7 @@ final class RevealOldPeersRule implements RepairRule {
         }
         Set<String> peers = state.members().stream().map(Member::peer).collect(Collectors.toSet());
         Set<Sign> found = EnumSet.noneOf(Sign.class);
-        if (state.live().replicas().stream().anyMatch(replica -> !state.hasMember(replica.server()))) {
+        if (state.hasReplicaOutsideGroup()) {
             found.add(Sign.REPLICA);
         }
         if (state.consumers().stream()

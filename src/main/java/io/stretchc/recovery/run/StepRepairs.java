@@ -299,7 +299,7 @@ final class StepRepairs {
         private boolean ignoresPeer(StreamState stream) {
             return stream.live().leader() != null
                     && stream.members().size() < stream.config().replicas()
-                    && stream.live().replicas().stream().anyMatch(replica -> !stream.hasMember(replica.server()));
+                    && stream.hasReplicaOutsideGroup();
         }
 
         /** Only then does the plan announce this repair. */
