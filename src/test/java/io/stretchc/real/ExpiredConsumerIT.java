@@ -51,8 +51,9 @@ final class ExpiredConsumerIT {
             assertThatThrownBy(() -> cluster.api("CONSUMER.INFO.ORDERS." + consumer, ""))
                     .hasMessageContaining("10014");
 
-            cluster.api("CONSUMER.DELETE.ORDERS." + consumer, "");
+            JsonNode deletion = cluster.api("CONSUMER.DELETE.ORDERS." + consumer, "");
 
+            assertThat(deletion.path("success").asBoolean()).isTrue();
             await().untilAsserted(() -> assertThat(JsonText.texts(
                             cluster.api("CONSUMER.NAMES.ORDERS", "").path("consumers")))
                     .isEmpty());

@@ -429,13 +429,20 @@ record DrillSession(
         }
     }
 
+    /** Returns the evidence of the invariants that stay violated, by code. */
+    private SortedMap<String, String> findLastingViolations() throws DrillException {
+        SortedMap<String, String> violations = verifyRepeatedly();
+        if (violations.containsKey(CONSUMERS_HEALTHY_INVARIANT) && deleteExpiredConsumers()) {
+            return verifyRepeatedly();
+        }
+        return violations;
+    }
+
     /**
      * Runs {@code verify} until it passes, for up to a minute: under load, a single observation can find a replica one
      * message behind.
-     *
-     * @return the evidence of the invariants that are still violated, by code
      */
-    private SortedMap<String, String> findLastingViolations() throws DrillException {
+    private SortedMap<String, String> verifyRepeatedly() throws DrillException {
         var violations = new TreeMap<String, String>();
         DrillShell.poll(VERIFY_RETRY_TIMEOUT, Duration.ZERO, () -> {
             CommandResult result = shell.run("verify", verifyCommand(), ExitCode.OK, ExitCode.DIFFERENT);
@@ -448,9 +455,6 @@ record DrillSession(
                 // The site was started manually, so leaders are wherever elections put them.
                 violations.remove(PREFERRED_LEADERS_INVARIANT);
             }
-            if (violations.containsKey(CONSUMERS_HEALTHY_INVARIANT)) {
-                deleteExpiredConsumers();
-            }
             if (!violations.isEmpty()) {
                 progress().detail("Checks that still fail: " + describeViolations(violations));
             }
@@ -459,18 +463,24 @@ record DrillSession(
         return violations;
     }
 
-    /** Does what {@code status} advises for the applications' consumers that have expired, but are still listed. */
-    private void deleteExpiredConsumers() throws DrillException {
+    /**
+     * Does what {@code status} advises for the applications' consumers that have expired, but are still listed.
+     *
+     * @return whether any was deleted
+     */
+    private boolean deleteExpiredConsumers() throws DrillException {
         long startNanos = System.nanoTime();
         List<String> deleted =
                 new ExpiredConsumers(cluster()::request).deleteAmong(observe().streams());
-        if (!deleted.isEmpty()) {
-            String text = Messages.format("""
-                    Warning: check IV210 fails for %s. [This ephemeral consumer has|These ephemeral consumers have]
-                    expired, but nats-server still lists [it|them]. The drill deletes [it|them], as `status` advises.""", deleted);
-            progress().notice(text);
-            shell.recordSuccess("delete expired consumers", CommandResult.ofAction(text), startNanos);
+        if (deleted.isEmpty()) {
+            return false;
         }
+        String text = Messages.format("""
+                Warning: check IV210 failed for %s. [This ephemeral consumer had|These ephemeral consumers had] expired,
+                but nats-server still listed [it|them]. The drill has deleted [it|them], as `status` advises.""", deleted);
+        progress().notice(text);
+        shell.recordSuccess("delete expired consumers", CommandResult.ofAction(text), startNanos);
+        return true;
     }
 
     private List<String> verifyCommand() {

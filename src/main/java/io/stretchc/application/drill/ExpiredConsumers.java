@@ -20,18 +20,22 @@ record ExpiredConsumers(Api api) {
         Reply request(String operation, String payload);
     }
 
-    /** Returns the consumers whose deletion was requested, as {@code STREAM/CONSUMER}. */
+    /** Returns the consumers whose deletion a server has confirmed, as {@code STREAM/CONSUMER}. */
     List<String> deleteAmong(List<StreamState> streams) {
         var deleted = new ArrayList<String>();
         for (StreamState stream : streams) {
             for (ConsumerState consumer : stream.consumers()) {
-                if (hasExpired(stream, consumer)) {
-                    api.request("CONSUMER.DELETE." + stream.name() + "." + consumer.name(), "");
+                if (hasExpired(stream, consumer) && delete(stream, consumer)) {
                     deleted.add(stream.name() + "/" + consumer.name());
                 }
             }
         }
         return deleted;
+    }
+
+    private boolean delete(StreamState stream, ConsumerState consumer) {
+        Reply reply = api.request("CONSUMER.DELETE." + stream.name() + "." + consumer.name(), "");
+        return reply.tree().path("success").asBoolean();
     }
 
     /** Its own server must deny that it exists. One that a plan has left on a lost server gets no such response. */

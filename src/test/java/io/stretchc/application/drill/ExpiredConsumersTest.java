@@ -19,11 +19,20 @@ final class ExpiredConsumersTest {
             {"error": {"code": 500, "err_code": 10119, "description": "consumer is offline"}}""");
 
     private final List<String> requests = new ArrayList<>();
+    private Reply deletionReply = new Reply.Answer("{\"success\": true}");
 
     @Test
     void aListedConsumerThatItsServerDoesNotKnowIsDeleted() {
         assertThat(deleteIfServersRespond(NOT_FOUND, READER)).containsExactly("ORDERS/" + READER);
         assertThat(requests).endsWith("CONSUMER.DELETE.ORDERS." + READER);
+    }
+
+    @Test
+    void aDeletionWithoutConfirmationIsNotReported() {
+        for (Reply unconfirmed : List.of(new Reply.TimedOut(), OFFLINE)) {
+            deletionReply = unconfirmed;
+            assertThat(deleteIfServersRespond(NOT_FOUND, READER)).isEmpty();
+        }
     }
 
     @Test
@@ -50,7 +59,7 @@ final class ExpiredConsumersTest {
                 new StreamState.Live(null, List.of()));
         var consumers = new ExpiredConsumers((operation, payload) -> {
             requests.add(operation);
-            return reply;
+            return operation.startsWith("CONSUMER.DELETE.") ? deletionReply : reply;
         });
         return consumers.deleteAmong(List.of(stream));
     }
