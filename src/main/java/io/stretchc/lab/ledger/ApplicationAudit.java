@@ -3,7 +3,6 @@ package io.stretchc.lab.ledger;
 import io.stretchc.lab.ledger.ApplicationEntry.Called;
 import io.stretchc.lab.ledger.ApplicationEntry.Reading;
 import io.stretchc.lab.ledger.ContentViolation.Kind;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,7 +17,6 @@ import java.util.stream.Stream;
 final class ApplicationAudit {
 
     private static final long NOTHING_LOST = Long.MAX_VALUE;
-    private static final Duration EXPIRY_TOLERANCE = Duration.ofSeconds(10);
 
     private final List<ApplicationEntry> entries;
     private final List<ContentViolation> violations = new ArrayList<>();
@@ -91,7 +89,8 @@ final class ApplicationAudit {
 
     private void check(Reading reading) {
         expected = recentRemovals.applyBefore(reading, expected);
-        var comparison = new ReadingComparison(expected, reading, findOverdueTime(reading), written);
+        ExpiryTolerance tolerance = ExpiryTolerance.of(expected.limits(), readings, reading);
+        var comparison = new ReadingComparison(expected, reading, tolerance, written);
         comparison.differences().forEach((kind, examples) -> report(kind, reading, examples));
         expected = comparison.contents();
         readings.add(reading);
@@ -101,15 +100,6 @@ final class ApplicationAudit {
         if (reading.isConsumerDone()) {
             checkConsumer(reading);
         }
-    }
-
-    /** A stream without a leader may keep expired messages, so the tolerance begins with a reading, which needs one. */
-    private long findOverdueTime(Reading reading) {
-        return readings.stream()
-                .mapToLong(Reading::at)
-                .filter(at -> at + EXPIRY_TOLERANCE.toNanos() < reading.at())
-                .max()
-                .orElse(0);
     }
 
     private void checkSettings(Reading reading) {

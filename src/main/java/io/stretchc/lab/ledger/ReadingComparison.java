@@ -17,7 +17,7 @@ final class ReadingComparison {
 
     private final ExpectedContents expected;
     private final ApplicationEntry.Reading reading;
-    private final long overdueBefore;
+    private final ExpiryTolerance tolerance;
     private final List<ExpectedMessage> unmatched;
     private final Deque<ExpectedMessage> found = new ArrayDeque<>();
     private final SortedMap<Kind, List<String>> differences = new TreeMap<>();
@@ -25,17 +25,16 @@ final class ReadingComparison {
     /**
      * Makes the comparison.
      *
-     * @param overdueBefore messages that expired before this time must be gone
      * @param written all messages that a call may have written
      */
     ReadingComparison(
             ExpectedContents expected,
             ApplicationEntry.Reading reading,
-            long overdueBefore,
+            ExpiryTolerance tolerance,
             List<ExpectedMessage> written) {
         this.expected = expected;
         this.reading = reading;
-        this.overdueBefore = overdueBefore;
+        this.tolerance = tolerance;
         this.unmatched = new ArrayList<>(expected.messages());
         for (int i = reading.messages().size() - 1; i >= 0; i--) {
             ReadMessage read = reading.messages().get(i);
@@ -55,20 +54,13 @@ final class ReadingComparison {
         return differences;
     }
 
-    /**
-     * Returns what was read, so that a violation is reported once. Each replica expires messages by its own timer, so the
-     * next leader may still have those that expired a moment ago.
-     */
+    /** Returns what was read, so that a violation is reported once, and the expired messages that may return. */
     ExpectedContents contents() {
-        Stream<ExpectedMessage> justExpired = unmatched.stream()
-                .filter(message -> message.mayHaveExpiredAt(reading.endedAt()) && !isOverdue(message))
+        Stream<ExpectedMessage> expired = unmatched.stream()
+                .filter(message -> message.mayHaveExpiredAt(reading.endedAt()) && tolerance.mayReturn(message))
                 .map(ExpectedMessage::inDoubt);
         return new ExpectedContents(
-                expected.limits(), Stream.concat(justExpired, found.stream()).toList());
-    }
-
-    private boolean isOverdue(ExpectedMessage message) {
-        return message.expiry().latest() < overdueBefore;
+                expected.limits(), Stream.concat(expired, found.stream()).toList());
     }
 
     /** Several markers can match. Those that must be there come first, and among them the newest. */
@@ -84,7 +76,7 @@ final class ReadingComparison {
         if (match.isUnique() && match.sequence() != 0 && match.sequence() != read.sequence()) {
             report(Kind.SEQUENCE_CHANGED, read.subject(), read.value());
         }
-        if (isOverdue(match)) {
+        if (tolerance.isOverdue(match)) {
             report(Kind.NOT_EXPIRED, read.subject(), read.value());
         }
         return isUnreferencedChunk(match) && !match.isCertain() ? match : match.confirmedBy(read);

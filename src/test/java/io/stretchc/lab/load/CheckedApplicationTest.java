@@ -314,7 +314,7 @@ class CheckedApplicationTest {
     }
 
     @Test
-    void aMessageThatExpiredLongAgoIsReportedOnceWhetherItStaysOrExpiresAgain() {
+    void aMessageThatExpiredBeforeAPurgeIsReportedOnceWhetherItStaysOrExpiresAgain() {
         for (int seed = 0; seed < SEEDS; seed++) {
             Run run = runUntilMessagesExpire(seed);
             run.work(4 * STEPS);
