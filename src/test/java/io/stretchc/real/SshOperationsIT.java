@@ -28,6 +28,9 @@ final class SshOperationsIT extends OnSystemdHosts {
     private static final List<String> MADRID = List.of("h4", "h5", "h6");
     private static final String[] ATTEST_PARIS = {"--attest-lost", "paris", "--reason", "a test"};
 
+    /** The second is not excused by the failover while the stream has the first. */
+    private static final List<String> STALE_PEER_FINDINGS = List.of("IV105", "IV207");
+
     private SystemdHosts hosts;
     private SshOperator operator;
 
@@ -137,14 +140,38 @@ final class SshOperationsIT extends OnSystemdHosts {
         hosts.boot(MADRID);
         await("the survivors start by themselves")
                 .pollInSameThread()
-                .untilAsserted(
-                        () -> assertExit(ExitCode.OK, operator.run("verify", Operator.TOPOLOGY, "--allow-failover")));
+                .untilAsserted(() -> assertThat(findUnexpectedFindings()).isSubsetOf(STALE_PEER_FINDINGS));
+        dropStandInsThatRejoinedStreams();
+        assertExit(ExitCode.OK, operator.run("verify", Operator.TOPOLOGY, "--allow-failover"));
 
         hosts.reinstall(PARIS);
         operator.planAndApply();
         assertThat(hosts.pidOf("h1", "nats-paris_1.1"))
                 .as("rebuilt on empty hosts")
                 .isNotEqualTo("0");
+    }
+
+    /**
+     * A stand-in that is killed just after the failover starts its former replica again, until it has applied the move. The
+     * stream's leader sometimes adds it meanwhile. The plan that {@code verify} advises must drop it.
+     */
+    private void dropStandInsThatRejoinedStreams() throws IOException {
+        if (findUnexpectedFindings().equals(STALE_PEER_FINDINGS)) {
+            operator.planAndApply();
+        }
+    }
+
+    /** Returns the codes of the checks that do not pass, unless the failover explains that. */
+    private List<String> findUnexpectedFindings() {
+        CommandRun run = operator.run("verify", Operator.TOPOLOGY, "--format", "json");
+        assertExit(ExitCode.DIFFERENT, run);
+        return run.json()
+                .path("findings")
+                .valueStream()
+                .filter(finding -> !finding.path("verdict").asText().equals("holds"))
+                .filter(finding -> !finding.path("expected").asBoolean())
+                .map(finding -> finding.path("code").asText())
+                .toList();
     }
 
     @Test
