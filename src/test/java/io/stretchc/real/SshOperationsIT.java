@@ -28,7 +28,7 @@ final class SshOperationsIT extends OnSystemdHosts {
     private static final List<String> MADRID = List.of("h4", "h5", "h6");
     private static final String[] ATTEST_PARIS = {"--attest-lost", "paris", "--reason", "a test"};
 
-    /** The second is not excused by the failover while the stream has the first. */
+    /** While a stream has a stale peer (IV105), verify also reports its placement (IV207) as unexpected. */
     private static final List<String> STALE_PEER_FINDINGS = List.of("IV105", "IV207");
 
     private SystemdHosts hosts;
