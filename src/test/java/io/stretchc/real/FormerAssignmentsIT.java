@@ -3,14 +3,18 @@ package io.stretchc.real;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.nats.client.Connection;
 import io.stretchc.platform.json.JsonText;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 final class FormerAssignmentsIT {
     private static final FaultyCluster.Shape SHAPE = new FaultyCluster.Shape("2.12.15", 4, 23960);
+    private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(5);
 
     @Test
     void serverThatReturnsWithItsOldStoreIsDroppedFromTheRaftGroups(@TempDir Path home) throws Exception {
@@ -74,28 +79,46 @@ final class FormerAssignmentsIT {
 
     @Test
     void consumersThatAreDeletedDuringAMoveStayDeleted(@TempDir Path home) throws Exception {
-        try (var cluster = new FaultyCluster(SHAPE, home)) {
+        try (var cluster = new FaultyCluster(SHAPE, home);
+                TestClient application = cluster.connect()) {
             cluster.createStream("ORDERS", "subjects: [orders], num_replicas: 3, placement: { tags: [left] }");
-            var remaining = new ConcurrentLinkedQueue<String>();
-            IntStream.range(0, 40).forEach(number -> remaining.add("c" + number));
-            remaining.forEach(name -> cluster.createConsumer("ORDERS", name, "max_deliver: 5"));
+            List<String> consumers =
+                    IntStream.range(0, 40).mapToObj(number -> "c" + number).toList();
+            consumers.forEach(name -> cluster.createConsumer("ORDERS", name, "max_deliver: 5"));
             cluster.declare("{ name: ORDERS, account: APP, subjects: [orders], replicas: 3, placement: right }");
-            var deleted = new ConcurrentSkipListSet<String>();
-            cluster.keepDoing(Duration.ofMillis(10), () -> {
-                if (!remaining.isEmpty() && cluster.peersOf("ORDERS").size() > 3) {
-                    String name = remaining.remove();
-                    cluster.api("CONSUMER.DELETE.ORDERS." + name, "");
-                    deleted.add(name);
+            cluster.plan();
+
+            var hasMoveBegun = new AtomicBoolean();
+            Connection connection = application.connection();
+            connection.createDispatcher(update -> hasMoveBegun.set(true)).subscribe("$JS.API.STREAM.UPDATE.ORDERS");
+            connection.flush(REPLY_TIMEOUT);
+            var deletions = new ConcurrentHashMap<String, CompletableFuture<Boolean>>();
+            cluster.keepDoing(Duration.ofMillis(25), () -> {
+                if (hasMoveBegun.get() && deletions.size() < consumers.size()) {
+                    String name = consumers.get(deletions.size());
+                    deletions.put(name, requestDeletion(connection, name));
                 }
             });
-
-            cluster.plan();
             CommandRun applied = cluster.applyLastPlan();
 
             assertThat(applied.code()).as("%s", applied).isZero();
+            await().until(() -> deletions.size() == consumers.size());
+            List<String> deleted = deletions.entrySet().stream()
+                    .filter(deletion -> deletion.getValue().join())
+                    .map(Map.Entry::getKey)
+                    .toList();
             assertThat(deleted).isNotEmpty();
             assertThat(JsonText.texts(cluster.api("CONSUMER.NAMES.ORDERS", "").path("consumers")))
                     .noneMatch(deleted::contains);
         }
+    }
+
+    /** Tells whether a server confirms the deletion. Waiting for that here could take longer than the whole move. */
+    private static CompletableFuture<Boolean> requestDeletion(Connection connection, String consumer) {
+        return connection
+                .requestWithTimeout("$JS.API.CONSUMER.DELETE.ORDERS." + consumer, new byte[0], REPLY_TIMEOUT)
+                .thenApply(reply -> JsonText.parseOrMissing(new String(reply.getData(), StandardCharsets.UTF_8)))
+                .thenApply(response -> response.path("success").asBoolean())
+                .exceptionally(timeout -> false);
     }
 }
