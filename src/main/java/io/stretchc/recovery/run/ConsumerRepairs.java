@@ -6,8 +6,10 @@ import io.stretchc.cluster.observe.ErrorCode;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
+import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.ParsedConsumerConfig;
 import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.compile.JsonRedaction;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.JsonText;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -236,6 +239,19 @@ final class ConsumerRepairs {
                         .anyMatch(peer -> peer.name() != null && lostServers.contains(peer.name())))
                 .filter(consumer -> consumer.hasLostQuorum(peer -> reachablePeerIds.contains(peer.peer())))
                 .toList();
+    }
+
+    /**
+     * Returns whether a replica of the consumer is behind, although neither a move, nor a server, nor a replica of the
+     * stream can be the reason.
+     */
+    static boolean lagsOnSettledStream(ConsumerState consumer, StreamState stream, ClusterSnapshot snapshot) {
+        Predicate<Member> isReachable = peer -> StepRepairs.isReachable(peer, snapshot);
+        return consumer.isCatchingUp(isReachable)
+                && consumer.members().stream().allMatch(peer -> peer.name() != null && stream.hasMember(peer.name()))
+                && stream.live().leader() != null
+                && stream.members().size() == stream.config().replicas()
+                && stream.members().stream().allMatch(isReachable.and(Member::keepsUp));
     }
 
     /** A consumer that still exists needs only its replica count: the server has its other values, unredacted. */

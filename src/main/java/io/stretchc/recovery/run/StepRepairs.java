@@ -98,6 +98,7 @@ final class StepRepairs {
                     blockedMove::isUnderWay));
             rules.add(new ResendStreamConfigRule(stream));
             rules.add(new TransferToNewPeerRule(stream));
+            rules.add(new DeleteLaggingConsumerRule(session, step, stream));
             rules.add(new RescaleConsumerRule(stream, blockedMove));
             rules.add(new ReplaceStrayReplicaRule(stream));
         }
@@ -476,7 +477,7 @@ final class StepRepairs {
         }
     }
 
-    /** Gives new Raft groups to consumers that have a reachable quorum but no leader, or that lack replicas. */
+    /** Gives new Raft groups to consumers that have a reachable quorum but no leader, or that lack current replicas. */
     private final class RescaleConsumerRule implements RepairRule {
         private final StreamId stream;
 
@@ -500,7 +501,8 @@ final class StepRepairs {
             List<ConsumerState> stuck = stream.in(snapshot).stream()
                     .flatMap(state -> state.consumers().stream()
                             .filter(consumer -> consumer.isLeaderless(peer -> isReachable(peer, snapshot))
-                                    || consumer.isUnderReplicated(countLastingPeers(state))))
+                                    || consumer.isUnderReplicated(countLastingPeers(state))
+                                    || ConsumerRepairs.lagsOnSettledStream(consumer, state, snapshot)))
                     .filter(consumer -> suspects.isEmpty() || suspects.contains(consumer.name()))
                     .toList();
             suspects = stuck.stream().map(ConsumerState::name).collect(Collectors.toSet());

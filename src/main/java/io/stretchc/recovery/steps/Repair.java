@@ -74,11 +74,12 @@ public enum Repair {
             "trigger a leader election"),
     /**
      * Scales a consumer down to one replica and back up. The peers of a consumer that has moved count the former peers
-     * again if all of them are killed soon after the move (2.14.10).
+     * again if all of them are killed soon after the move (2.14.10). And if a deleted consumer returns, a replica that has
+     * kept the former Raft log ignores its leader (2.12.15).
      */
     RESCALE_CONSUMER(
             Duration.ofSeconds(30),
-            "a consumer has a quorum but no leader, or is under-replicated",
+            "a consumer has a quorum but no leader, or a replica that is missing or stays behind",
             "scaling it to one replica and up again",
             "scale a stream or consumer down and up again"),
     /**

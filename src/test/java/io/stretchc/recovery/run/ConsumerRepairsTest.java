@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
+import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.language.topology.ServerName;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -180,5 +182,41 @@ class ConsumerRepairsTest {
         assertThat(ConsumerRepairs.findLost(FOO, world.snapshot(), Set.of())).isEmpty();
         world.stream("foo").consumerReplicas = 3;
         assertThat(ConsumerRepairs.findLost(FOO, world.snapshot(), lost)).isEmpty();
+    }
+
+    @Test
+    void aLaggingConsumerIsRepairedOnlyIfItsStreamDoesNotExplainTheLag() {
+        assertThat(lagsOnSettledStream(ClusterFixture.healthy())).isTrue();
+
+        ClusterFixture copying = ClusterFixture.healthy();
+        copying.stream("foo").behind.add("us_2");
+        assertThat(lagsOnSettledStream(copying)).isFalse();
+
+        ClusterFixture moving = ClusterFixture.healthy();
+        moving.stream("foo").replicas = 2;
+        assertThat(lagsOnSettledStream(moving)).isFalse();
+
+        assertThat(lagsOnSettledStream(ClusterFixture.healthy().killed("us_2"))).isFalse();
+    }
+
+    @Test
+    void aConsumerWithCurrentReplicasIsNotRepaired() {
+        ClusterSnapshot snapshot = ClusterFixture.healthy().snapshot();
+        StreamState foo = FOO.in(snapshot).orElseThrow();
+
+        assertThat(ConsumerRepairs.lagsOnSettledStream(foo.consumers().get(0), foo, snapshot))
+                .isFalse();
+    }
+
+    /** Judges the consumer of {@code foo} as if its followers were behind. */
+    private static boolean lagsOnSettledStream(ClusterFixture world) {
+        ClusterSnapshot snapshot = world.snapshot();
+        StreamState foo = FOO.in(snapshot).orElseThrow();
+        ConsumerState consumer = foo.consumers().get(0);
+        ServerName leader = Objects.requireNonNull(foo.live().leader());
+        List<Member> peers = consumer.members().stream()
+                .map(peer -> peer.withKeepsUp(peer.is(leader)))
+                .toList();
+        return ConsumerRepairs.lagsOnSettledStream(consumer.with(peers, consumer.live()), foo, snapshot);
     }
 }

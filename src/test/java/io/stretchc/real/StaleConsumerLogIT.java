@@ -1,0 +1,85 @@
+package io.stretchc.real;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.nats.client.Message;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A consumer replica whose Raft log is longer than that of its leader, and which therefore ignores the leader. That can
+ * happen when nats-server brings a deleted consumer back, and only some servers have discarded its log.
+ */
+@Tag("long")
+final class StaleConsumerLogIT {
+    private static final FaultyCluster.Shape SHAPE = new FaultyCluster.Shape("2.12.15", 4, 23980);
+    private static final int ACKNOWLEDGED = 100;
+
+    @Test
+    void moveRepairsTheConsumerAndKeepsItsPosition(@TempDir Path home) throws Exception {
+        try (var cluster = new FaultyCluster(SHAPE, home)) {
+            cluster.createStream("ORDERS", "subjects: [orders], num_replicas: 3, placement: { tags: [left] }");
+            cluster.createConsumer("ORDERS", "billing", "max_deliver: 5");
+            for (int count = 0; count < ACKNOWLEDGED; count++) {
+                assertThat(cluster.publish("orders", 10)).isTrue();
+                cluster.acknowledge(awaitMessage(cluster));
+            }
+            leaveStaleLogOnThirdServer(cluster);
+            cluster.declare("{ name: ORDERS, account: APP, subjects: [orders], replicas: 3, placement: right }");
+
+            cluster.plan();
+            CommandRun applied = cluster.applyLastPlan();
+
+            assertThat(applied.code()).as("%s", applied).isZero();
+            assertThat(applied.err()).contains("scaling it to one replica and up again");
+            assertThat(groupOf(cluster).path("replicas")).hasSize(2);
+            assertThat(findFollowersBehind(cluster)).isEmpty();
+            assertThat(cluster.publish("orders", 10)).isTrue();
+            assertThat(awaitMessage(cluster).metaData().streamSequence()).isEqualTo(ACKNOWLEDGED + 1);
+        }
+    }
+
+    private static void leaveStaleLogOnThirdServer(FaultyCluster cluster) throws IOException {
+        await().untilAsserted(() -> assertThat(findFollowersBehind(cluster)).isEmpty());
+        String group = groupOf(cluster).path("raft_group").asText();
+        List.of("n3", "n2", "n1").forEach(cluster::kill);
+        for (String server : List.of("n1", "n2")) {
+            Path log = cluster.storeOf(server).resolve("jetstream/SYS/_js_").resolve(group);
+            Files.move(log, cluster.storeOf(server).resolveSibling(server + "-discarded-log"));
+        }
+        cluster.start(List.of("n1", "n2"));
+        await().untilAsserted(() ->
+                assertThat(groupOf(cluster).path("leader").asText()).isNotEmpty());
+        cluster.start("n3");
+        cluster.awaitCurrent("ORDERS");
+        await().untilAsserted(() -> assertThat(findFollowersBehind(cluster)).containsExactly("n3"));
+    }
+
+    private static Message awaitMessage(FaultyCluster cluster) {
+        return await().pollDelay(Duration.ZERO)
+                .until(() -> cluster.next("ORDERS", "billing"), Optional::isPresent)
+                .orElseThrow();
+    }
+
+    private static List<String> findFollowersBehind(FaultyCluster cluster) {
+        return groupOf(cluster)
+                .path("replicas")
+                .valueStream()
+                .filter(peer -> !peer.path("current").asBoolean())
+                .map(peer -> peer.path("name").asText())
+                .toList();
+    }
+
+    private static JsonNode groupOf(FaultyCluster cluster) {
+        return cluster.api("CONSUMER.INFO.ORDERS.billing", "").path("cluster");
+    }
+}
