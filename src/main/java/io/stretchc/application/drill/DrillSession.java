@@ -20,6 +20,7 @@ import io.stretchc.lab.codec.LedgerCodec;
 import io.stretchc.lab.ledger.AuditReport;
 import io.stretchc.lab.ledger.ClientView;
 import io.stretchc.lab.ledger.LedgerException;
+import io.stretchc.lab.load.Applications;
 import io.stretchc.lab.process.LabState;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
@@ -498,7 +499,8 @@ record DrillSession(
     }
 
     /**
-     * Waits until {@code verify} reports the violations that the script causes on purpose.
+     * Waits until {@code verify} reports the violations that the script causes on purpose. The streams of jobs count
+     * only at the end of the drill: for minutes, the meta leader can place new ones on a server that was killed.
      *
      * @param isIntended tests the codes of all violated invariants
      */
@@ -506,7 +508,8 @@ record DrillSession(
         long startNanos = System.nanoTime();
         DrillShell.await(() -> {
             CommandResult result = shell.runUnrecorded(verifyCommand());
-            Optional<SortedMap<String, String>> violations = CommandOutput.readViolations(result.out());
+            Optional<SortedMap<String, String>> violations =
+                    CommandOutput.readViolationsExcept(result.out(), Applications::isJobStream);
             if (violations.isEmpty()) {
                 return result.summary();
             }

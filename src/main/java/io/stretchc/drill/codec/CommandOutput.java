@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -68,7 +69,15 @@ public final class CommandOutput {
     public record Finding(
             @JsonProperty("code") String code,
             @JsonProperty("verdict") String verdict,
+            @JsonProperty("subject") @Nullable String subject,
             @JsonProperty("evidence") String evidence) {
+        /** Returns the name of the stream that this finding is about, without its account; empty for other subjects. */
+        Optional<String> streamName() {
+            return Optional.ofNullable(subject)
+                    .filter(text -> text.startsWith("stream "))
+                    .map(text -> text.substring(text.lastIndexOf('/') + 1));
+        }
+
         boolean isViolation() {
             return verdict.equals("broken");
         }
@@ -85,13 +94,21 @@ public final class CommandOutput {
 
     /** Reads the output of {@code verify}, and returns the evidence of the violated invariants by code. */
     public static Optional<SortedMap<String, String>> readViolations(String text) {
-        return read(Verification.class, text).map(CommandOutput::violationsOf);
+        return readViolationsExcept(text, stream -> false);
     }
 
-    private static SortedMap<String, String> violationsOf(Verification verification) {
+    /** Like {@link #readViolations}, but leaves out the findings about the streams whose names match. */
+    public static Optional<SortedMap<String, String>> readViolationsExcept(
+            String text, Predicate<String> isIgnoredStream) {
+        return read(Verification.class, text).map(verification -> violationsOf(verification, isIgnoredStream));
+    }
+
+    private static SortedMap<String, String> violationsOf(
+            Verification verification, Predicate<String> isIgnoredStream) {
         var violations = new TreeMap<String, String>();
         for (Finding finding : verification.findings()) {
-            if (finding.isViolation()) {
+            if (finding.isViolation()
+                    && finding.streamName().filter(isIgnoredStream).isEmpty()) {
                 violations.merge(finding.code(), finding.evidence(), (first, second) -> first + "; " + second);
             }
         }

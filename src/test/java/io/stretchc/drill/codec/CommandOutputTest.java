@@ -52,4 +52,19 @@ class CommandOutputTest {
         assertThat(status.serversWithoutStandIn()).containsExactly("us_1", "us_2");
         assertThat(status.planCommands()).containsExactly("stretchc plan --lost us t.yaml");
     }
+
+    @Test
+    void violationsOfIgnoredStreamsAreLeftOut() {
+        String output = """
+                {"findings": [
+                  {"code": "IV106", "verdict": "broken", "subject": "servers", "evidence": "a"},
+                  {"code": "IV203", "verdict": "broken", "subject": "stream APP/JOB", "evidence": "b"},
+                  {"code": "IV203", "verdict": "broken", "subject": "stream APP/foo", "evidence": "c"},
+                  {"code": "IV204", "verdict": "broken", "subject": "stream APP/JOB", "evidence": "d"}]}""";
+
+        assertThat(CommandOutput.readViolationsExcept(output, "JOB"::equals).orElseThrow())
+                .containsOnlyKeys("IV106", "IV203")
+                .containsEntry("IV203", "c");
+        assertThat(CommandOutput.readViolations(output).orElseThrow()).containsKey("IV204");
+    }
 }
