@@ -2,9 +2,14 @@ package io.stretchc.drill.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.cluster.status.CheckContext;
+import io.stretchc.cluster.status.ClusterFixture;
+import io.stretchc.cluster.status.ConfigComparison;
+import io.stretchc.cluster.status.HealthChecks;
 import io.stretchc.drill.report.AuditOutput;
 import io.stretchc.lab.ledger.AuditReport;
 import io.stretchc.lab.ledger.Divergence;
+import io.stretchc.render.status.VerifyView;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -54,17 +59,31 @@ class CommandOutputTest {
     }
 
     @Test
-    void violationsOfIgnoredStreamsAreLeftOut() {
-        String output = """
-                {"findings": [
-                  {"code": "IV106", "verdict": "broken", "subject": "servers", "evidence": "a"},
-                  {"code": "IV203", "verdict": "broken", "subject": "stream APP/JOB", "evidence": "b"},
-                  {"code": "IV203", "verdict": "broken", "subject": "stream APP/foo", "evidence": "c"},
-                  {"code": "IV204", "verdict": "broken", "subject": "stream APP/JOB", "evidence": "d"}]}""";
+    void violationsOfIgnoredStreamsAreLeftOutOfTheOutputOfVerify() {
+        String output = verify(ClusterFixture.healthy().killed("us_1"));
 
-        assertThat(CommandOutput.readViolationsExcept(output, "JOB"::equals).orElseThrow())
-                .containsOnlyKeys("IV106", "IV203")
-                .containsEntry("IV203", "c");
-        assertThat(CommandOutput.readViolations(output).orElseThrow()).containsKey("IV204");
+        assertThat(CommandOutput.readViolations(output).orElseThrow()).containsOnlyKeys("IV103", "IV106", "IV203");
+        assertThat(CommandOutput.readViolationsExcept(output, "foo"::equals).orElseThrow())
+                .containsOnlyKeys("IV103", "IV106");
+    }
+
+    @Test
+    void violationsOfOtherStreamsAreKept() {
+        String output = verify(ClusterFixture.healthy()
+                .with("job", new ClusterFixture.Stream("emea_2", "emea_3", "us_3"))
+                .killed("us_1", "us_3"));
+
+        assertThat(CommandOutput.readViolationsExcept(output, "job"::equals)
+                        .orElseThrow()
+                        .get("IV203"))
+                .contains("us_1")
+                .doesNotContain("us_3");
+    }
+
+    private static String verify(ClusterFixture cluster) {
+        var context =
+                new CheckContext(ClusterFixture.TOPOLOGY, cluster.snapshot(), null, null, ConfigComparison.UNKNOWN);
+        return VerifyView.of(ClusterFixture.TOPOLOGY, HealthChecks.evaluateInvariants(context))
+                .renderJson();
     }
 }
