@@ -8,6 +8,7 @@ import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.status.InterestCleanup;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.drill.codec.CommandOutput;
@@ -67,9 +68,11 @@ record DrillSession(
     private static final Duration HOLD_TIME = Duration.ofSeconds(3);
     private static final Duration LOAD_EXIT_TIMEOUT = Duration.ofMinutes(3);
     private static final Duration VERIFY_RETRY_TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration CLEANUP_POLL_INTERVAL = Duration.ofSeconds(5);
     private static final String REPLICAS_CURRENT_INVARIANT = "IV203";
     private static final String CONSUMERS_HEALTHY_INVARIANT = "IV210";
     private static final String PREFERRED_LEADERS_INVARIANT = "IV208";
+    private static final String NOTHING_STRANDED_INVARIANT = "IV410";
 
     /** Starts the lab, and runs the script in it. */
     void run(DrillScript script) throws DrillException {
@@ -434,9 +437,29 @@ record DrillSession(
     private SortedMap<String, String> findLastingViolations() throws DrillException {
         SortedMap<String, String> violations = verifyRepeatedly();
         if (violations.containsKey(CONSUMERS_HEALTHY_INVARIANT) && deleteExpiredConsumers()) {
-            return verifyRepeatedly();
+            violations = verifyRepeatedly();
+        }
+        if (violations.containsKey(NOTHING_STRANDED_INVARIANT) && awaitQueueCleanup()) {
+            violations.remove(NOTHING_STRANDED_INVARIANT);
         }
         return violations;
+    }
+
+    /**
+     * Waits for the periodic cleanup of nats-server, which removes the messages of a work queue that were acknowledged
+     * while it had no leader. No other check gains time by that.
+     *
+     * @return whether the work queues are known to have no stranded messages now
+     */
+    private boolean awaitQueueCleanup() throws DrillException {
+        progress().notice(Messages.format("""
+                Warning: check IV410 failed. A work queue can keep messages that were acknowledged while it had no
+                leader, until the next cleanup of nats-server. Waiting up to %s s for it.""", InterestCleanup.LONGEST_WAIT.toSeconds()));
+        String missing = DrillShell.poll(InterestCleanup.LONGEST_WAIT, CLEANUP_POLL_INTERVAL, () -> {
+            CommandResult result = shell.run("await queue cleanup", verifyCommand(), ExitCode.OK, ExitCode.DIFFERENT);
+            return CommandOutput.holds(result.out(), NOTHING_STRANDED_INVARIANT) ? "" : "the cleanup";
+        });
+        return missing.isEmpty();
     }
 
     /**

@@ -14,10 +14,10 @@ import java.util.Optional;
  * consumers acknowledge a message at once, each leader can leave its removal to the other. Some or all replicas then
  * keep it, on a healthy cluster (2.12.15).
  */
-final class InterestCleanup {
+public final class InterestCleanup {
 
-    /** A cleanup runs every 120 to 150 s. */
-    private static final Duration LONGEST_WAIT = Duration.ofMinutes(3);
+    /** A cleanup runs every 120 to 150 s, for work queues too. */
+    public static final Duration LONGEST_WAIT = Duration.ofMinutes(3);
 
     /** A younger message may have arrived after the positions of the consumers were read. */
     private static final Duration USUAL_REMOVAL_TIME = Duration.ofSeconds(10);

@@ -103,6 +103,17 @@ public final class CommandOutput {
         return read(Verification.class, text).map(verification -> violationsOf(verification, isIgnoredStream));
     }
 
+    /** Returns whether the text is an output of {@code verify} in which an invariant is neither violated nor unknown. */
+    public static boolean holds(String text, String code) {
+        List<String> verdicts = read(Verification.class, text).stream()
+                .flatMap(verification -> verification.findings().stream())
+                .filter(finding -> finding.code().equals(code))
+                .map(Finding::verdict)
+                .distinct()
+                .toList();
+        return verdicts.equals(List.of("holds"));
+    }
+
     private static SortedMap<String, String> violationsOf(
             Verification verification, Predicate<String> isIgnoredStream) {
         var violations = new TreeMap<String, String>();

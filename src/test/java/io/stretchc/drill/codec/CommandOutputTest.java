@@ -2,6 +2,7 @@ package io.stretchc.drill.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.cluster.snapshot.MessageFlow;
 import io.stretchc.cluster.status.CheckContext;
 import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.cluster.status.ConfigComparison;
@@ -78,6 +79,27 @@ class CommandOutputTest {
                         .get("IV203"))
                 .contains("us_1")
                 .doesNotContain("us_3");
+    }
+
+    @Test
+    void anInvariantHoldsOnlyIfThatIsKnown() {
+        assertThat(CommandOutput.holds(verify(ClusterFixture.healthy()), "IV410"))
+                .isTrue();
+        assertThat(CommandOutput.holds(verifyQueue(new MessageFlow(List.of(), 0L)), "IV410"))
+                .isTrue();
+
+        assertThat(CommandOutput.holds(verifyQueue(new MessageFlow(List.of(), 1L)), "IV410"))
+                .isFalse();
+        assertThat(CommandOutput.holds(verifyQueue(new MessageFlow(List.of(), null)), "IV410"))
+                .isFalse();
+        assertThat(CommandOutput.holds("stretchc: no", "IV410")).isFalse();
+    }
+
+    private static String verifyQueue(MessageFlow flow) {
+        ClusterFixture cluster = ClusterFixture.healthy();
+        cluster.stream("foo").retention = "workqueue";
+        cluster.stream("foo").flow = flow;
+        return verify(cluster);
     }
 
     private static String verify(ClusterFixture cluster) {
