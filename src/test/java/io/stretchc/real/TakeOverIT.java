@@ -60,6 +60,8 @@ final class TakeOverIT {
     @TempDir
     private Path home = Path.of("");
 
+    private Map<String, String> serverEnvironment = Map.of();
+
     @AfterEach
     void killServers() {
         TestProcesses.killAllUnder(home);
@@ -69,6 +71,7 @@ final class TakeOverIT {
     @ValueSource(strings = {"2.10.27", "2.15.4"})
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void takingOverARunningClusterRestartsNoServerAndLosesNoMessage(String version) throws Exception {
+        serverEnvironment = RealServer.environmentWithoutStartRace(version);
         for (int i = 1; i <= 6; i++) {
             createHost(i, Binaries.of(version));
             run("ssh 127.0.3." + i + " 'sudo systemctl start nats-server'");
@@ -183,6 +186,7 @@ final class TakeOverIT {
                 .redirectOutput(output.toFile());
         Map<String, String> environment = builder.environment();
         environment.keySet().removeIf(k -> k.startsWith("NATS_"));
+        environment.putAll(serverEnvironment);
         environment.put("HOSTS", home.resolve("hosts").toString());
         environment.put("ADMIN_PASSWORD", "123456");
         environment.put("STRETCHC_STATE", home.resolve("state").toString());
