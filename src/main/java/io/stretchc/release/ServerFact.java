@@ -104,6 +104,8 @@ public enum ServerFact {
     COPYING_SURVIVES_GROWTH,
     /** A stream with sources copies every message although it is scaled to one replica meanwhile. */
     COPYING_SURVIVES_SHRINKING,
+    /** The only replica of a stream or consumer leads after a scale-up, however many empty peers it gets at once. */
+    SCALE_UP_KEEPS_LEADER,
     /** A change of the replicas of a stream is first noted as desired, and then applied step by step. */
     GROUP_CHANGES_DESIRED,
     /** A server that leads a stream leaves a change to the servers that apply it step by step. */

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import io.nats.client.Message;
 import io.nats.client.Options;
 import io.nats.client.Subscription;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.recovery.plan.Plan;
 import java.io.IOException;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -41,6 +43,9 @@ final class FaultyCluster implements AutoCloseable {
 
     private static final String PASSWORD = "faulty-password";
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    private static final String RAFT_DETAILS = "{\"accounts\":true,\"streams\":true,\"consumer\":true,\"raft\":true}";
+    private static final char ASSIGN_CONSUMER_OPERATION = 1;
 
     private static final String TOPOLOGY = """
             format: 1
@@ -181,7 +186,7 @@ final class FaultyCluster implements AutoCloseable {
         return PlanFiles.read(lastPlanFile());
     }
 
-    private Path lastPlanFile() {
+    Path lastPlanFile() {
         return home.resolve("plan" + planCount + ".yaml");
     }
 
@@ -279,6 +284,50 @@ final class FaultyCluster implements AutoCloseable {
         servers.kill(server);
     }
 
+    /**
+     * Gives a consumer of the account {@code APP} other peers, with the proposal that its leader sends at the end of a
+     * move. An outdated one has the same effect.
+     */
+    void proposeConsumerPeers(String stream, String consumer, List<String> peers) {
+        JsonNode info = api("CONSUMER.INFO." + stream + "." + consumer, "");
+        String group =
+                askServer(info.at("/cluster/leader").asText(), "JSZ", RAFT_DETAILS)
+                        .findValues("consumer_raft_groups")
+                        .stream()
+                        .flatMap(JsonNode::valueStream)
+                        .filter(entry -> entry.path("name").asText().equals(consumer))
+                        .map(entry -> entry.path("raft_group").asText())
+                        .findFirst()
+                        .orElseThrow();
+        String peerIds = peers.stream()
+                .map(peer -> '"' + new ServerName(peer).peerId() + '"')
+                .collect(Collectors.joining(","));
+        String assignment = """
+                {"client": {"acc": "APP"}, "created": %s, "stream": "%s", "name": "%s", "consumer": %s,
+                 "group": {"name": "%s", "peers": [%s], "store": "file", "cluster": "FAULTY"}}""".formatted(info.path("created"), stream, consumer, info.path("config"), group, peerIds);
+        system.requestAll("$NRG.P._meta_", ASSIGN_CONSUMER_OPERATION + assignment);
+    }
+
+    /** Runs a command while these servers run for only a tenth of the time. */
+    CommandRun runWithSlowServers(List<String> names, Callable<CommandRun> command) throws Exception {
+        String pids = names.stream()
+                .map(server -> String.valueOf(processOf(server).pid()))
+                .collect(Collectors.joining(" "));
+        Process pauses = new ProcessBuilder("sh", "-c", """
+                trap 'kill -CONT %1$s; exit' TERM
+                while kill -STOP %1$s; do sleep 0.36; kill -CONT %1$s; sleep 0.04; done""".formatted(pids)).start();
+        try {
+            return command.call();
+        } finally {
+            pauses.destroy();
+            pauses.waitFor();
+        }
+    }
+
+    void moveMetaLeaderTo(String server) {
+        system.moveMetaLeaderTo(server);
+    }
+
     /** Sets the largest file that a server can write, as {@code prlimit} takes it. */
     void limitFileSize(String server, String bytes) throws IOException, InterruptedException {
         var prlimit = new ProcessBuilder(
@@ -338,6 +387,12 @@ final class FaultyCluster implements AutoCloseable {
         }
     }
 
+    Message awaitNext(String stream, String consumer) {
+        return await().pollDelay(Duration.ZERO)
+                .until(() -> next(stream, consumer), Optional::isPresent)
+                .orElseThrow();
+    }
+
     void acknowledge(Message message) {
         assertThat(send(message.getReplyTo(), "+ACK")).isPresent();
     }
@@ -360,7 +415,14 @@ final class FaultyCluster implements AutoCloseable {
 
     /** Returns the leader and the followers of a stream, sorted. */
     List<String> peersOf(String stream) {
-        JsonNode group = groupOf(stream);
+        return peersIn(groupOf(stream));
+    }
+
+    List<String> peersOf(String stream, String consumer) {
+        return peersIn(api("CONSUMER.INFO." + stream + "." + consumer, "").path("cluster"));
+    }
+
+    private static List<String> peersIn(JsonNode group) {
         return Stream.concat(
                         Stream.of(group.path("leader").asText()),
                         group.path("replicas")

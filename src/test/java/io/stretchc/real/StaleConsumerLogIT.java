@@ -4,13 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.nats.client.Message;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,7 +28,7 @@ final class StaleConsumerLogIT {
             cluster.createConsumer("ORDERS", "billing", "max_deliver: 5");
             for (int count = 0; count < ACKNOWLEDGED; count++) {
                 assertThat(cluster.publish("orders", 10)).isTrue();
-                cluster.acknowledge(awaitMessage(cluster));
+                cluster.acknowledge(cluster.awaitNext("ORDERS", "billing"));
             }
             leaveStaleLogOnThirdServer(cluster);
             cluster.declare("{ name: ORDERS, account: APP, subjects: [orders], replicas: 3, placement: right }");
@@ -44,7 +41,8 @@ final class StaleConsumerLogIT {
             assertThat(groupOf(cluster).path("replicas")).hasSize(2);
             assertThat(findFollowersBehind(cluster)).isEmpty();
             assertThat(cluster.publish("orders", 10)).isTrue();
-            assertThat(awaitMessage(cluster).metaData().streamSequence()).isEqualTo(ACKNOWLEDGED + 1);
+            assertThat(cluster.awaitNext("ORDERS", "billing").metaData().streamSequence())
+                    .isEqualTo(ACKNOWLEDGED + 1);
         }
     }
 
@@ -62,12 +60,6 @@ final class StaleConsumerLogIT {
         cluster.start("n3");
         cluster.awaitCurrent("ORDERS");
         await().untilAsserted(() -> assertThat(findFollowersBehind(cluster)).containsExactly("n3"));
-    }
-
-    private static Message awaitMessage(FaultyCluster cluster) {
-        return await().pollDelay(Duration.ZERO)
-                .until(() -> cluster.next("ORDERS", "billing"), Optional::isPresent)
-                .orElseThrow();
     }
 
     private static List<String> findFollowersBehind(FaultyCluster cluster) {

@@ -1,12 +1,16 @@
 package io.stretchc.recovery.run;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ConsumerState;
+import io.stretchc.cluster.snapshot.JetStreamLimits;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.recovery.journal.RepairKind;
 import io.stretchc.recovery.steps.Repair;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamAction.ScaleStream;
 import io.stretchc.recovery.steps.StreamId;
+import io.stretchc.release.ScaleUp;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -43,7 +47,34 @@ record RescaleStreamRule(
     public Optional<Request> findCompletion(ClusterSnapshot snapshot) {
         return findUnderReplicated(snapshot)
                 .filter(state -> isScaledDown(state) && !isBeingUnblocked.test(snapshot))
-                .flatMap(state -> scale(step.action().awaitedReplicas(), snapshot));
+                .filter(state -> !isCopyingConsumers(state, snapshot))
+                .flatMap(state -> scale(chooseNextReplicas(state, snapshot), snapshot));
+    }
+
+    private int chooseNextReplicas(StreamState state, ClusterSnapshot snapshot) {
+        int awaited = step.action().awaitedReplicas();
+        boolean needsInterimReplicas = ScaleUp.needsInterimReplicas(
+                session.plan().version(), state.members().size(), awaited);
+        return needsInterimReplicas && allowsInterimReplicas(state, snapshot) ? ScaleUp.INTERIM_REPLICAS : awaited;
+    }
+
+    private boolean allowsInterimReplicas(StreamState state, ClusterSnapshot snapshot) {
+        return new JetStreamLimits(session.setup.topology().source(), snapshot)
+                .account(state.account())
+                .flatMap(account -> account.explainExcessOfScaling(List.of(state), ScaleUp.INTERIM_REPLICAS))
+                .isEmpty();
+    }
+
+    /** Until the second replica of a consumer is current, it is as empty as those that follow. */
+    private boolean isCopyingConsumers(StreamState state, ClusterSnapshot snapshot) {
+        MovingStream move = MovingStream.of(state, step, snapshot);
+        return state.members().size() == ScaleUp.INTERIM_REPLICAS
+                && state.consumers().stream().filter(ConsumerState::durable).anyMatch(move::isReplicating);
+    }
+
+    /** Returns whether the stream has yet to get its replicas back, even if the next call must wait. */
+    boolean isScaledDown(ClusterSnapshot snapshot) {
+        return stream.in(snapshot).filter(this::isScaledDown).isPresent();
     }
 
     private boolean isScaledDown(StreamState state) {

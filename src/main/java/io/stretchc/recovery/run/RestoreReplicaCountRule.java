@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,19 +81,24 @@ final class RestoreReplicaCountRule implements RepairRule {
         return sinceFirstCall != null && sinceFirstCall.exceeds(limit);
     }
 
-    /** Without a repair in the journal, a stream with fewer replicas was scaled down by its owner. */
     @Override
     public Optional<Request> findCompletion(ClusterSnapshot snapshot) {
-        return rules.values().stream()
-                .filter(rule -> !hasTaken(TIME_LIMIT))
-                .filter(rule -> session.progress.hasRepair(rule.step().id(), RepairKind.RESCALE_STREAM))
+        return findBegunRules()
                 .flatMap(rule -> rule.findCompletion(snapshot).stream())
                 .findFirst();
     }
 
+    /** Without a repair in the journal, a stream with fewer replicas was scaled down by its owner. */
+    private Stream<RescaleStreamRule> findBegunRules() {
+        return rules.values().stream()
+                .filter(rule -> !hasTaken(TIME_LIMIT))
+                .filter(rule -> session.progress.hasRepair(rule.step().id(), RepairKind.RESCALE_STREAM));
+    }
+
     @Override
     public boolean isSettling(ClusterSnapshot snapshot) {
-        return findRepair(snapshot).isPresent();
+        return findRepair(snapshot).isPresent()
+                || (sinceFirstCall != null && findBegunRules().anyMatch(rule -> rule.isScaledDown(snapshot)));
     }
 
     @Override

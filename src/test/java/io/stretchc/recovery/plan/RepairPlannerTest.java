@@ -39,6 +39,7 @@ final class RepairPlannerTest {
                 .startsWith(
                         "Move the leader of stream APP/foo to us_1 or us_2",
                         "Scale stream APP/foo to 1 replica",
+                        "Scale stream APP/foo to 2 replicas",
                         "Scale stream APP/foo to 3 replicas");
         assertThat(plan.losses()).allMatch(loss -> loss.impact().keepsAllMessages());
     }
@@ -221,6 +222,15 @@ final class RepairPlannerTest {
     void theRestOfAnInterruptedRepairScalesTheStreamUp() {
         var stream = new ClusterFixture.Stream("emea_1");
         stream.replicas = 1;
+
+        assertThat(changes(VerifiedPlans.of(world.with("foo", stream)).plan(REPAIR)))
+                .startsWith("Scale stream APP/foo to 2 replicas", "Scale stream APP/foo to 3 replicas");
+    }
+
+    @Test
+    void aRepairThatWasInterruptedAtTwoReplicasAddsTheThird() {
+        var stream = new ClusterFixture.Stream("emea_1", "us_1");
+        stream.replicas = 2;
 
         assertThat(changes(VerifiedPlans.of(world.with("foo", stream)).plan(REPAIR)))
                 .startsWith("Scale stream APP/foo to 3 replicas");

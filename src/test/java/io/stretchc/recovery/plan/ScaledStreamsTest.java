@@ -149,7 +149,7 @@ class ScaledStreamsTest {
 
         Plan plan = LostSite.planned(LostSite.result(world, LostSite.RICH, new Scenario.Restore(US), null));
 
-        assertThat(scaleActions(plan)).containsExactly(scale("foo", 3));
+        assertThat(scaleActions(plan)).containsExactly(scale("foo", 2), scale("foo", 3));
     }
 
     /** The earlier plan recorded the number of replicas in the stream's metadata, because no topology declares it. */

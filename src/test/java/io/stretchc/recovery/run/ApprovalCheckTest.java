@@ -196,7 +196,7 @@ class ApprovalCheckTest {
     void anotherNumberOfReplicasOfADeclaredStreamIsAnExcess() {
         var scenario = PlannedScenario.of("converge", "2.12.15");
 
-        assertThat(findExcesses(scenario, without(scenario.plan(), "scale-APP-moves"), scenario.plan()))
+        assertThat(findExcesses(scenario, without(scenario.plan(), "scale-APP-moves~2"), scenario.plan()))
                 .singleElement()
                 .asString()
                 .contains("APP/moves", "3 replicas");

@@ -339,7 +339,7 @@ final class StuckClusters {
         return stream.with(peers, stream.consumers(), stream.live());
     }
 
-    private static StreamState withConfig(StreamState stream, int replicas, List<String> tags) {
+    static StreamState withConfig(StreamState stream, int replicas, List<String> tags) {
         StreamConfig old = stream.config();
         var config = new StreamConfig(
                 replicas, old.placementCluster(), tags, old.subjects(), old.storage(), old.retention(), old.json());

@@ -62,7 +62,7 @@ class PlanSummaryTest {
         Plan plan = ChangedTopology.plan("2.12.15");
 
         assertThat(PlanChanges.of(plan).all().stream().flatMap(change -> change.details().stream()))
-                .contains("replicas: 1 -> 3")
+                .contains("replicas: 1 -> 2", "replicas: 2 -> 3")
                 .anyMatch(detail -> detail.matches("max_age: .* -> 1h"));
         golden("topology-change.txt").assertMatches(summarize(plan));
     }

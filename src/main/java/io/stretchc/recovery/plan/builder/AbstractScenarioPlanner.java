@@ -94,7 +94,7 @@ public abstract class AbstractScenarioPlanner {
         placements = new PlacementSearch(context, finalHostTags);
         steps = new PlanBuilder(context);
         limits = new AccountLimits(context);
-        moves = new StreamMoves(context, steps, placements, limits);
+        moves = new StreamMoves(context, steps, placements, limits, findings);
         quorumSpreader = new QuorumSpreader(context, placements, steps, moves);
     }
 

@@ -7,15 +7,18 @@ import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.PlacementSearch;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
+import io.stretchc.recovery.plan.warning.DataWarning;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.MoveReplica;
 import io.stretchc.recovery.steps.Peer;
 import io.stretchc.recovery.steps.ServerCondition.JetStreamEnabled;
 import io.stretchc.recovery.steps.ServerCondition.Unreachable;
 import io.stretchc.recovery.steps.StreamCondition;
+import io.stretchc.release.ScaleUp;
 import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Adds the sequences of steps that give a stream other servers or another number of replicas. A stream gets one change
@@ -41,8 +44,15 @@ public final class StreamMoves {
     private final ProjectedState projected;
     private final PlacementSearch placements;
     private final AccountLimits limits;
+    private final PlanFindings findings;
 
-    StreamMoves(PlanningContext context, PlanBuilder builder, PlacementSearch placements, AccountLimits limits) {
+    StreamMoves(
+            PlanningContext context,
+            PlanBuilder builder,
+            PlacementSearch placements,
+            AccountLimits limits,
+            PlanFindings findings) {
+        this.findings = findings;
         this.limits = limits;
         this.context = context;
         this.placements = placements;
@@ -136,9 +146,10 @@ public final class StreamMoves {
     /** Scales a stream, and waits until it has left these peers. */
     public void scale(StreamAssessment stream, int replicas, List<ServerName> peersToLeave, String reason) {
         int oldReplicas = projected.replicas(stream);
-        String change = steps.describeChange("replicas", String.valueOf(oldReplicas), String.valueOf(replicas));
-        steps.scale(stream, replicas, context.filterUnreachable(peersToLeave)).addWithReason(reason + change);
-        steps.awaitReplication(stream, peersToLeave).addWithReason(AWAIT_REASON);
+        if (ScaleUp.needsInterimReplicas(context.version(), oldReplicas, replicas)) {
+            scaleToInterimReplicas(stream, replicas, peersToLeave);
+        }
+        scaleAndAwait(stream, replicas, peersToLeave, reason);
         boolean growsFromOne = oldReplicas == 1 && replicas > 1;
         // An earlier step of the plan may give the stream its first source.
         boolean hasOrigin = CopyingStreams.hasOrigin(stream.state())
@@ -148,6 +159,26 @@ public final class StreamMoves {
         if (growsFromOne && hasOrigin && !keepsCopyingWhenScaledUp()) {
             steps.addResumeAfterScaleUp(stream);
         }
+    }
+
+    private void scaleToInterimReplicas(StreamAssessment stream, int finalReplicas, List<ServerName> peersToLeave) {
+        Optional<String> excess = limits.reserveScaling(stream.state(), ScaleUp.INTERIM_REPLICAS);
+        if (excess.isPresent()) {
+            findings.warn(new DataWarning.EmptyReplicaMayLead(stream.id(), finalReplicas, excess.get()));
+            return;
+        }
+        scaleAndAwait(
+                stream,
+                ScaleUp.INTERIM_REPLICAS,
+                peersToLeave,
+                "The stream first gets one more replica, because several empty ones could elect an empty leader.");
+    }
+
+    private void scaleAndAwait(StreamAssessment stream, int replicas, List<ServerName> peersToLeave, String reason) {
+        String change =
+                steps.describeChange("replicas", String.valueOf(projected.replicas(stream)), String.valueOf(replicas));
+        steps.scale(stream, replicas, context.filterUnreachable(peersToLeave)).addWithReason(reason + change);
+        steps.awaitReplication(stream, peersToLeave).addWithReason(AWAIT_REASON);
     }
 
     /**

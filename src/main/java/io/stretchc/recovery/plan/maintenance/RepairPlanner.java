@@ -22,6 +22,7 @@ import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.plan.warning.FollowUpWarning;
 import io.stretchc.recovery.steps.MoveReplica;
+import io.stretchc.release.ScaleUp;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -144,7 +145,7 @@ public final class RepairPlanner extends AbstractScenarioPlanner {
                         + " drops that peer.");
         context.streams(this::isLeftScaledDown)
                 .forEach(stream -> moves.scale(
-                        stream, placements.homeReplicas(stream), "The stream has one replica, but should have more."));
+                        stream, placements.homeReplicas(stream), "The stream has fewer replicas than it should have."));
         leaveUnrecoveredStreamsToOwners();
         if (!remaining.isEmpty()) {
             findings.warn(new FollowUpWarning.DamageRemains(
@@ -175,7 +176,9 @@ public final class RepairPlanner extends AbstractScenarioPlanner {
     /** The rest of an interrupted repair no longer finds the damage. */
     private boolean isLeftScaledDown(StreamAssessment stream) {
         int replicas = placements.homeReplicas(stream);
-        return stream.replicas() == 1
+        int scaledDownReplicas =
+                ScaleUp.needsInterimReplicas(context.version(), 1, replicas) ? ScaleUp.INTERIM_REPLICAS : 1;
+        return stream.replicas() <= scaledDownReplicas
                 && replicas > 1
                 && !stream.isDegraded()
                 && !stream.isMoving()

@@ -152,7 +152,7 @@ class ResumeCopyingTest {
 
         Plan plan = LostSite.planned(LostSite.result(world, ClusterFixture.TOPOLOGY, new Scenario.Home(), null));
 
-        assertThat(LostSite.ids(plan)).containsSubsequence("scale-APP-copy", "resume-APP-copy", "scale-APP-copy~2");
+        assertThat(LostSite.ids(plan)).containsSubsequence("scale-APP-copy~2", "resume-APP-copy", "scale-APP-copy~3");
         assertThat(Simulator.prove(World.of(world.snapshot(), ClusterFixture.TOPOLOGY), plan)
                         .violations())
                 .isEmpty();

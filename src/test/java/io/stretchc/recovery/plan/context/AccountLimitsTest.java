@@ -18,7 +18,10 @@ import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.Tenants;
 import io.stretchc.recovery.plan.warning.AvailabilityWarning;
+import io.stretchc.recovery.plan.warning.DataWarning;
 import io.stretchc.recovery.plan.warning.PlanWarning;
+import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StreamAction.ScaleStream;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Instant;
 import java.util.List;
@@ -37,6 +40,40 @@ class AccountLimitsTest {
                                 Refusal.Reason.ACCOUNT_LIMIT, result(world, CHANGE, tier(1, AccountTier.UNLIMITED)))
                         .problem())
                 .contains("`foo`", "R3");
+    }
+
+    @Test
+    void aSingleReplicaGetsASecondOneFirst() {
+        ClusterFixture world = Tenants.healthy("2.10.27").with("foo", withOneReplica());
+
+        PlanResult result = result(world, CHANGE, tier(AccountTier.ANY_REPLICAS, AccountTier.UNLIMITED));
+
+        assertThat(listScalings(result)).containsExactly(2, 3);
+        assertThat(((PlanResult.Planned) result).warnings())
+                .noneMatch(DataWarning.EmptyReplicaMayLead.class::isInstance);
+    }
+
+    @Test
+    void withoutATierForTwoReplicasThePlanWarnsOfAnEmptyLeader() {
+        ClusterFixture world = Tenants.healthy("2.10.27").with("foo", withOneReplica());
+
+        PlanResult result = result(world, CHANGE, tier(1, AccountTier.UNLIMITED), tier(3, AccountTier.UNLIMITED));
+
+        assertThat(listScalings(result)).containsExactly(3);
+        assertThat(((PlanResult.Planned) result).warnings())
+                .filteredOn(DataWarning.EmptyReplicaMayLead.class::isInstance)
+                .singleElement()
+                .extracting(PlanWarning::text)
+                .asString()
+                .contains("foo`", "no tier R2");
+    }
+
+    private static List<Integer> listScalings(PlanResult result) {
+        return LostSite.planned(result).steps().stream()
+                .map(Step::action)
+                .filter(ScaleStream.class::isInstance)
+                .map(action -> ((ScaleStream) action).replicas())
+                .toList();
     }
 
     @Test

@@ -528,7 +528,8 @@ class ConvergePlanTest {
                 "us_2 us_9 | | census start-us_9 close-us_2 shift-APP-foo await-APP-foo shift-APP-single await-APP-single"
                         + " lead-meta-away remove-us_2 stop-us_2"
                         + " lead-APP-foo verify",
-                " | APP/moves | census move-APP-moves await-APP-moves scale-APP-moves await-APP-moves~2 verify",
+                " | APP/moves | census move-APP-moves await-APP-moves scale-APP-moves await-APP-moves~2"
+                        + " scale-APP-moves~2 await-APP-moves~3 verify",
                 "us_3 | APP/foo | census configure-us_3 edit-APP-foo verify",
             })
     void partialChangeTouchesOnlyItsTargets(@Nullable String servers, @Nullable String streams, String steps) {
