@@ -8,6 +8,7 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.RepairKind;
 import io.stretchc.recovery.run.Call.Reply;
 import io.stretchc.recovery.steps.MetaCondition.MetaLeaderElected;
+import io.stretchc.recovery.steps.Repair;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Duration;
@@ -32,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>In a move to another cluster, {@link BlockingDurables} takes the place of the second way.
  *
- * <p>The second way also ends a {@link StalledHandover}.
+ * <p>The second way also ends a {@link StalledHandover}, and gives the consumers of a work queue or an interest stream
+ * its peers if a move has left them with others.
  */
 final class BlockedMoveRule implements RepairRule {
 
@@ -41,6 +43,9 @@ final class BlockedMoveRule implements RepairRule {
 
     private static final String BLOCKED_NOTE =
             "consumers that were created during a move keep the stream on its former peers: taking them off those peers";
+
+    private static final String CONSUMER_PEERS_NOTE =
+            "a consumer has other peers than its stream: scaling the stream and back, which reassigns its consumers";
 
     /** nats-server checks twice a second whether a move can end. */
     private static final Duration GRACE_PERIOD = Duration.ofSeconds(2);
@@ -80,6 +85,8 @@ final class BlockedMoveRule implements RepairRule {
 
     private final StalledHandover stalledHandover;
 
+    private final ConditionTimer differingConsumerPeers;
+
     private final PeerRemovals removals;
 
     private final BlockingDurables blockingDurables;
@@ -93,6 +100,7 @@ final class BlockedMoveRule implements RepairRule {
         this.stream = stream;
         this.watchdog = watchdog;
         this.stalledHandover = new StalledHandover(step, session.clock());
+        this.differingConsumerPeers = new ConditionTimer(session.clock());
         this.removals = new PeerRemovals(session, step, stream);
         this.blockingDurables = new BlockingDurables(session, stream, removals);
         this.isRemovingPeers = session.progress.hasRepair(step.id(), RepairKind.FINISH_MOVE);
@@ -134,6 +142,11 @@ final class BlockedMoveRule implements RepairRule {
         if (mayRemovePeers && stalled.isPresent()) {
             note = STALLED_NOTE;
             return trackRemoval(removals.keepOldPeers(stalled.get(), protectConsumers(stalled.get())));
+        }
+        if (differingConsumerPeers.hasLasted(
+                stream, mayRemovePeers && removals.needsScalingForConsumers(move), Repair.RESCALE_CONSUMER.delay())) {
+            note = CONSUMER_PEERS_NOTE;
+            return trackRemoval(removals.scale(move, protectConsumers(move)));
         }
         if (mayRemovePeers && isRemovingPeers) {
             return removeOldPeers(move);

@@ -102,6 +102,25 @@ record MovingStream(StreamState state, List<Member> leaving, List<Member> stayin
                 .toList();
     }
 
+    /** Returns whether the stream has a leader, and no more or fewer peers than replicas. */
+    boolean isSettled() {
+        return state.live().leader() != null
+                && state.members().size() == state.config().replicas();
+    }
+
+    /** Returns whether a durable consumer has a peer that the stream has left. That replica can never start. */
+    boolean hasStrayReplica(ConsumerState consumer) {
+        ConsumerState.Live live = consumer.live();
+        return consumer.durable()
+                && live != null
+                && state.hasMember(live.leader())
+                && consumer.members().stream()
+                        .anyMatch(peer -> isReachable(peer)
+                                && peer.name() != null
+                                && !state.hasMember(peer.name())
+                                && state.replicaOn(peer.name()).isEmpty());
+    }
+
     List<ServerName> stayingServers() {
         return staying.stream().flatMap(peer -> Stream.ofNullable(peer.name())).toList();
     }

@@ -127,6 +127,29 @@ final class PeerRemovals {
         if (!needsScaling(move)) {
             return Optional.of(prepareOrRemove(move, consumers, calls));
         }
+        return scale(move, consumers);
+    }
+
+    /**
+     * Returns whether a work queue or an interest stream has its final peers, but one of its consumers has others. Such a
+     * consumer cannot be scaled by itself, and only gets the peers of its stream when that is {@linkplain #scale scaled}.
+     */
+    boolean needsScalingForConsumers(MovingStream move) {
+        StreamState state = move.state();
+        return !state.config().hasLimitsRetention()
+                && state.config().replicas() == awaitedReplicas()
+                && move.isSettled()
+                && move.isCopied()
+                && move.leaving().isEmpty()
+                && (awaitedReplicas() > FEWEST_REPLICAS || move.hasSpareServer())
+                && state.consumers().stream()
+                        .anyMatch(consumer ->
+                                move.hasStrayReplica(consumer) || consumer.isUnderReplicated(awaitedReplicas()));
+    }
+
+    /** Returns the next call that gives the stream another number of replicas, until {@link #findNextCall} restores it. */
+    Optional<Call> scale(MovingStream move, List<ConsumerState> consumers) {
+        ActionCalls calls = session.actionCalls(move.snapshot());
         return awaitedReplicas() > FEWEST_REPLICAS ? scaleDown(move, calls) : prepareOrScaleUp(move, consumers, calls);
     }
 

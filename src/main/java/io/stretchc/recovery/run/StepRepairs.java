@@ -501,7 +501,7 @@ final class StepRepairs {
             List<ConsumerState> stuck = stream.in(snapshot).stream()
                     .flatMap(state -> state.consumers().stream()
                             .filter(consumer -> consumer.isLeaderless(peer -> isReachable(peer, snapshot))
-                                    || consumer.isUnderReplicated(countLastingPeers(state))
+                                    || canGetMissingReplica(consumer, state)
                                     || ConsumerRepairs.lagsOnSettledStream(consumer, state, snapshot)))
                     .filter(consumer -> suspects.isEmpty() || suspects.contains(consumer.name()))
                     .toList();
@@ -517,6 +517,11 @@ final class StepRepairs {
                     .finishRescale(stream, snapshot)
                     .filter(call -> !blockedMove.isUnderWay(snapshot))
                     .map(StepRepairs.this::request);
+        }
+
+        /** On a work queue or an interest stream, {@link BlockedMoveRule} scales the stream instead. */
+        private static boolean canGetMissingReplica(ConsumerState consumer, StreamState state) {
+            return state.config().hasLimitsRetention() && consumer.isUnderReplicated(countLastingPeers(state));
         }
 
         /**
@@ -544,27 +549,14 @@ final class StepRepairs {
         @Override
         public Optional<Request> findRepair(ClusterSnapshot snapshot) {
             List<ConsumerState> affected = stream.in(snapshot).stream()
-                    .filter(state -> state.live().leader() != null
-                            && state.members().size() == state.config().replicas())
-                    .flatMap(state ->
-                            state.consumers().stream().filter(consumer -> hasStrayReplica(consumer, state, snapshot)))
+                    .filter(state -> state.config().hasLimitsRetention())
+                    .map(state -> MovingStream.of(state, step, snapshot))
+                    .filter(MovingStream::isSettled)
+                    .flatMap(move -> move.state().consumers().stream().filter(move::hasStrayReplica))
                     .toList();
             return affected.isEmpty()
                     ? Optional.empty()
                     : Optional.of(request(session.consumerRepairs.rescale(stream, affected)));
-        }
-
-        /** Scaling down keeps the leader's replica, so that must be on a peer of the stream. */
-        private static boolean hasStrayReplica(ConsumerState consumer, StreamState state, ClusterSnapshot snapshot) {
-            ConsumerState.Live live = consumer.live();
-            return consumer.durable()
-                    && live != null
-                    && state.hasMember(live.leader())
-                    && consumer.members().stream()
-                            .anyMatch(peer -> isReachable(peer, snapshot)
-                                    && peer.name() != null
-                                    && !state.hasMember(peer.name())
-                                    && state.replicaOn(peer.name()).isEmpty());
         }
     }
 }
