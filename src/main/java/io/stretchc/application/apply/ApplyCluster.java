@@ -16,6 +16,7 @@ import io.stretchc.cluster.observe.ServerPingMonitor;
 import io.stretchc.cluster.observe.Timeouts;
 import io.stretchc.cluster.observe.UnsettledGroups;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ReplicaGroup;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.resolve.ResolvedTopology;
@@ -289,6 +290,14 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
         return snapshot.streams().isEmpty()
                 ? snapshot
                 : new RaftGroupProbe(systemConnection(), POLLING_TIMEOUTS).probe(snapshot);
+    }
+
+    @Override
+    public List<ReplicaGroup> findUndercountedGroups(List<ReplicaGroup> groups, ClusterSnapshot snapshot)
+            throws QueryFault {
+        return groups.isEmpty()
+                ? List.of()
+                : new RaftGroupProbe(systemConnection(), POLLING_TIMEOUTS).findUndercounted(groups, snapshot);
     }
 
     @Override

@@ -5,9 +5,9 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
-import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.EnlargedGroup;
 import io.stretchc.cluster.snapshot.Member;
+import io.stretchc.cluster.snapshot.ReplicaGroup;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
@@ -25,26 +25,22 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/**
- * Finds the {@linkplain EnlargedGroup enlarged Raft groups} of streams and durable consumers. All members of a group
- * learn of a new peer, so one is asked, with one request for all its groups in an account.
- */
+/** Finds the Raft groups of streams and durable consumers that count more or fewer peers than they are assigned. */
 public record RaftGroupProbe(ClusterQuery system, Timeouts timeouts) {
     /** Lets the members of a group apply a change of its assignment. */
     private static final Duration SECOND_CHECK_DELAY = Duration.ofMillis(300);
 
     private static final int MAX_CONCURRENT_REQUESTS = 16;
 
-    /** @param consumer empty for the group of the stream itself */
-    private record Group(StreamState stream, String consumer, String name, List<Member> members) {}
-
     private record Request(ServerName server, String account) {}
 
-    private record Found(Group group, int size) {}
+    private record Found(ReplicaGroup group, int size) {}
 
-    /** Returns the snapshot with the groups that are enlarged now. A server that does not answer adds none. */
+    /**
+     * Returns the snapshot with the groups that are {@linkplain EnlargedGroup enlarged} now. All members of a group learn
+     * of a new peer, so one is asked. A server that does not answer adds none.
+     */
     public ClusterSnapshot probe(ClusterSnapshot snapshot) throws QueryFault {
         var tasks = new ArrayList<Callable<List<Found>>>();
         planRequests(snapshot)
@@ -68,23 +64,49 @@ public record RaftGroupProbe(ClusterQuery system, Timeouts timeouts) {
         return snapshot.with(snapshot.servers(), snapshot.meta(), streams);
     }
 
-    /** Gives each group to its first running member by name, so that few servers are asked. */
-    private static Map<Request, List<Group>> planRequests(ClusterSnapshot snapshot) {
-        var requests = new LinkedHashMap<Request, List<Group>>();
-        List<ServerState> servers = snapshot.ownClusterServers().stream()
+    /** Returns those of the groups that have a member which counts too few peers. Every running member is asked. */
+    public List<ReplicaGroup> findUndercounted(List<ReplicaGroup> groups, ClusterSnapshot snapshot) throws QueryFault {
+        var tasks = new ArrayList<Callable<List<Found>>>();
+        for (ServerState server : findAffectedServers(snapshot)) {
+            groups.stream()
+                    .filter(group -> group.includes(server))
+                    .collect(Collectors.groupingBy(group -> group.stream().account()))
+                    .forEach((account, ofAccount) -> tasks.add(() -> readSizes(server, account, ofAccount)));
+        }
+        if (tasks.isEmpty()) {
+            return List.of();
+        }
+        Set<String> undercounted = JetStreamReader.runInParallel(tasks, MAX_CONCURRENT_REQUESTS).stream()
+                .flatMap(List::stream)
+                .filter(found -> found.size() < found.group().members().size())
+                .map(found -> found.group().name())
+                .collect(Collectors.toSet());
+        return groups.stream()
+                .filter(group -> undercounted.contains(group.name()))
+                .toList();
+    }
+
+    private static List<ServerState> findAffectedServers(ClusterSnapshot snapshot) {
+        return snapshot.ownClusterServers().stream()
                 .filter(server ->
                         !server.isGreetingOnly() && !ServerFact.GROUP_CHANGES_DESIRED.isTrueFor(server.version()))
                 .sorted(Comparator.comparing(ServerState::name))
                 .toList();
+    }
+
+    /** Gives each group to its first running member by name, so that few servers are asked. */
+    private static Map<Request, List<ReplicaGroup>> planRequests(ClusterSnapshot snapshot) {
+        var requests = new LinkedHashMap<Request, List<ReplicaGroup>>();
+        List<ServerState> servers = findAffectedServers(snapshot);
         Instant lastStart = servers.stream()
                 .map(RaftGroupProbe::startOf)
                 .max(Comparator.naturalOrder())
                 .orElse(Instant.MIN);
         snapshot.streams().stream()
                 .filter(stream -> mayBeEnlarged(stream, lastStart))
-                .flatMap(RaftGroupProbe::groupsOf)
+                .flatMap(ReplicaGroup::allOf)
                 .forEach(group -> servers.stream()
-                        .filter(server -> group.members().stream().anyMatch(member -> member.is(server.name())))
+                        .filter(group::includes)
                         .findFirst()
                         .ifPresent(server -> requests.computeIfAbsent(
                                         new Request(
@@ -111,19 +133,9 @@ public record RaftGroupProbe(ClusterQuery system, Timeouts timeouts) {
         return lacksLeader || created == null || created.isBefore(lastStart);
     }
 
-    private static Stream<Group> groupsOf(StreamState stream) {
-        Stream<Group> own =
-                Stream.ofNullable(stream.live().raftGroup()).map(name -> new Group(stream, "", name, stream.members()));
-        Stream<Group> ofConsumers = stream.consumers().stream()
-                .filter(ConsumerState::durable)
-                .flatMap(consumer -> Stream.ofNullable(consumer.raftGroup())
-                        .map(name -> new Group(stream, consumer.name(), name, consumer.members())));
-        return Stream.concat(own, ofConsumers).filter(group -> group.members().size() > 1);
-    }
-
     /** A group that has begun to move since the snapshot is larger too, but its server then lists the new peers. */
-    private List<Found> check(ServerState server, String account, List<Group> groups) throws QueryFault {
-        List<Group> suspects =
+    private List<Found> check(ServerState server, String account, List<ReplicaGroup> groups) throws QueryFault {
+        List<ReplicaGroup> suspects =
                 findLarger(server, account, groups).stream().map(Found::group).toList();
         if (suspects.isEmpty()) {
             return List.of();
@@ -149,12 +161,12 @@ public record RaftGroupProbe(ClusterQuery system, Timeouts timeouts) {
                         .toList());
     }
 
-    private static boolean hasSameMembers(Group group, Map<String, StreamReport> reports) {
+    private static boolean hasSameMembers(ReplicaGroup group, Map<String, StreamReport> reports) {
         StreamReport report = reports.get(group.stream().name());
         if (report == null) {
             return false;
         }
-        List<Member> members = group.consumer().isEmpty()
+        List<Member> members = group.isOfStream()
                 ? report.members()
                 : report.consumers().stream()
                         .filter(consumer -> consumer.state().name().equals(group.consumer()))
@@ -167,14 +179,23 @@ public record RaftGroupProbe(ClusterQuery system, Timeouts timeouts) {
         return members.stream().map(Member::peer).collect(Collectors.toSet());
     }
 
-    private List<Found> findLarger(ServerState server, String account, List<Group> groups) throws QueryFault {
-        JsonNode reported = request(
-                        server, "RAFTZ", JsonNodeFactory.instance.objectNode().put("account", account))
-                .path(account);
+    private List<Found> findLarger(ServerState server, String account, List<ReplicaGroup> groups) throws QueryFault {
+        return readSizes(server, account, groups).stream()
+                .filter(found -> found.size() > found.group().members().size())
+                .toList();
+    }
+
+    /** Makes one request for all the groups, and leaves out those that the server does not report. */
+    private List<Found> readSizes(ServerState server, String account, List<ReplicaGroup> groups) throws QueryFault {
+        ObjectNode options = JsonNodeFactory.instance.objectNode().put("account", account);
+        if (groups.size() == 1) {
+            options.put("group", groups.get(0).name());
+        }
+        JsonNode reported = request(server, "RAFTZ", options).path(account);
         return groups.stream()
+                .filter(group -> reported.has(group.name()))
                 .map(group -> new Found(
                         group, reported.path(group.name()).path("size").asInt()))
-                .filter(found -> found.size() > found.group().members().size())
                 .toList();
     }
 

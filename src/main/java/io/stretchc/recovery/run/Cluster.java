@@ -3,6 +3,7 @@ package io.stretchc.recovery.run;
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ReplicaGroup;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.recovery.plan.flow.StreamContents;
@@ -80,6 +81,12 @@ public interface Cluster {
     /** Returns the snapshot with its {@linkplain EnlargedGroup enlarged Raft groups}, which polling leaves out. */
     default ClusterSnapshot withEnlargedGroups(ClusterSnapshot snapshot) throws QueryFault {
         return snapshot;
+    }
+
+    /** Returns those of the groups that have a member which counts too few peers. */
+    default List<ReplicaGroup> findUndercountedGroups(List<ReplicaGroup> groups, ClusterSnapshot snapshot)
+            throws QueryFault {
+        return List.of();
     }
 
     /**

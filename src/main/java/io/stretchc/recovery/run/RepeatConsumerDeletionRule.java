@@ -18,7 +18,7 @@ import java.util.List;
  * or moved, servers propose a copy of each consumer's assignment. If a deletion reaches the meta log before that copy,
  * the copy creates the consumer again (2.10.27, 2.12.15, 2.14.11).
  */
-final class RepeatConsumerDeletionRule extends FinalRepairRule<RepeatConsumerDeletionRule.Revived> {
+final class RepeatConsumerDeletionRule extends ProbingRepairRule<RepeatConsumerDeletionRule.Revived> {
     /** Lets the request of a client that has just created the consumer again reach us. */
     private static final Duration NOTIFICATION_TIME = Duration.ofSeconds(1);
 

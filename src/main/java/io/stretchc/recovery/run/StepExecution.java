@@ -81,12 +81,22 @@ final class StepExecution {
         this.repairs = new RepairRunner(
                 session,
                 step.action().completionEvidence() == Action.CompletionEvidence.INVARIANTS
-                        ? FinalRepairRule.allFor(session, step, incompleteReplicas)
+                        ? verificationRepairs()
                         : new StepRepairs(session, step, conditions, watchdog, calls::hasCalled).rules(),
                 watchdog::restartTimeout);
         this.sinceViolationsChanged = new ElapsedTimer(session.clock());
         this.sinceSuccessorSearch = new ElapsedTimer(session.clock());
         this.hasSentBackup = session.progress.hasBegunSending(step.id());
+    }
+
+    private List<RepairRule> verificationRepairs() {
+        return List.of(
+                new RestoreConsumersRule(session, step),
+                new RestoreReplicaCountRule(session),
+                incompleteReplicas,
+                new RepeatConsumerDeletionRule(session, step),
+                IntroducePeersRule.forVerification(session, step),
+                new DropFormerPeersRule(session, step));
     }
 
     /** Records in the journal that the step begins. */

@@ -101,6 +101,7 @@ final class StepRepairs {
             rules.add(new DeleteLaggingConsumerRule(session, step, stream));
             rules.add(new RescaleConsumerRule(stream, blockedMove));
             rules.add(new ReplaceStrayReplicaRule(stream));
+            rules.add(IntroducePeersRule.forWait(session, step, stream, conditions));
         }
         if (mayInterruptConsumers) {
             rules.add(new RevealOldPeersRule(session, step, stream, watchdog));
@@ -278,7 +279,7 @@ final class StepRepairs {
 
     /**
      * Sends the unchanged configuration of a stream that the plan has scaled up, and whose leader has dropped the new peer
-     * since. That peer replays the former peers from the Raft log, and announces them if it gets to lead (2.14.11).
+     * since. That peer got to lead before {@link IntroducePeersRule} could tell it the other peers.
      */
     private final class RestoreIgnoredPeerRule implements RepairRule {
         @Override

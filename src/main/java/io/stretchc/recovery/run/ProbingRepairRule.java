@@ -10,36 +10,31 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A repair at the verification, for damage that no polled snapshot shows. It looks for the damage, repairs it, and looks
+ * A repair for damage that no polled snapshot shows. It looks for the damage, repairs it, and looks
  * again. What is left after a few attempts becomes a warning, so that it cannot fail a plan that has reached its goal.
  *
  * @param <T> one piece of damage
  */
-abstract class FinalRepairRule<T> implements RepairRule {
+abstract class ProbingRepairRule<T> implements RepairRule {
     private static final int MAX_ATTEMPTS = 3;
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
 
     final ApplySession session;
-    private final Step verification;
+    private final Step step;
     private final RepairKind kind;
     private List<T> damage = List.of();
     private boolean isLookDue = true;
     private int attempts;
 
-    FinalRepairRule(ApplySession session, Step verification, RepairKind kind) {
+    ProbingRepairRule(ApplySession session, Step step, RepairKind kind) {
         this.session = session;
-        this.verification = verification;
+        this.step = step;
         this.kind = kind;
     }
 
-    /** Returns the rules of a plan's verification. */
-    static List<RepairRule> allFor(ApplySession session, Step verification, RepairRule incompleteReplicas) {
-        return List.of(
-                new RestoreConsumersRule(session, verification),
-                new RestoreReplicaCountRule(session),
-                incompleteReplicas,
-                new RepeatConsumerDeletionRule(session, verification),
-                new DropFormerPeersRule(session, verification));
+    /** Returns whether a snapshot shows more that must be checked than the earlier ones did. */
+    boolean hasMoreToCheck(ClusterSnapshot snapshot) {
+        return false;
     }
 
     abstract List<T> findDamage(ClusterSnapshot snapshot) throws QueryFault;
@@ -63,7 +58,7 @@ abstract class FinalRepairRule<T> implements RepairRule {
 
     @Override
     public final boolean isSettling(ClusterSnapshot snapshot) {
-        if (isLookDue) {
+        if (hasMoreToCheck(snapshot) || isLookDue) {
             isLookDue = false;
             look(snapshot);
         }
@@ -74,7 +69,7 @@ abstract class FinalRepairRule<T> implements RepairRule {
         try {
             damage = findDamage(snapshot);
         } catch (QueryFault e) {
-            session.say("  Warning: a final check could not run: " + Messages.toOneLine(e.getMessage()));
+            session.say("  Warning: a check could not run: " + Messages.toOneLine(e.getMessage()));
         } finally {
             session.poller.recordActivity();
         }
@@ -90,7 +85,7 @@ abstract class FinalRepairRule<T> implements RepairRule {
             return Optional.empty();
         }
         List<T> items = damage;
-        return Optional.of(new Request(verification, new Call(describe(items), RETRY_INTERVAL, () -> {
+        return Optional.of(new Request(step, new Call(describe(items), RETRY_INTERVAL, () -> {
             for (T item : items) {
                 repair(item, snapshot);
             }
