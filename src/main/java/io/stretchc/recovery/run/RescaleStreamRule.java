@@ -69,7 +69,10 @@ record RescaleStreamRule(
     private boolean isCopyingConsumers(StreamState state, ClusterSnapshot snapshot) {
         MovingStream move = MovingStream.of(state, step, snapshot);
         return state.members().size() == ScaleUp.INTERIM_REPLICAS
-                && state.consumers().stream().filter(ConsumerState::durable).anyMatch(move::isReplicating);
+                && state.consumers().stream()
+                        .filter(ConsumerState::durable)
+                        .anyMatch(consumer ->
+                                consumer.isUnderReplicated(ScaleUp.INTERIM_REPLICAS) || move.isReplicating(consumer));
     }
 
     /** Returns whether the stream has yet to get its replicas back, even if the next call must wait. */

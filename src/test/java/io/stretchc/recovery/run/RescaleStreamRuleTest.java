@@ -23,6 +23,9 @@ class RescaleStreamRuleTest {
     /** For how many more snapshots the consumer has no leader once the stream has two replicas. */
     private int leaderlessSnapshots;
 
+    /** For how many more snapshots the consumer keeps its single peer. */
+    private int singlePeerSnapshots;
+
     @Test
     void theStreamGetsOneReplicaAtATime() throws Exception {
         runOn("2.12.15");
@@ -38,6 +41,16 @@ class RescaleStreamRuleTest {
 
         assertThat(requestedReplicas).containsExactly(1, 2, 3);
         assertThat(leaderlessSnapshots).isZero();
+    }
+
+    @Test
+    void theThirdReplicaWaitsUntilTheConsumersHaveTwoPeers() throws Exception {
+        singlePeerSnapshots = 10;
+
+        runOn("2.12.15");
+
+        assertThat(requestedReplicas).containsExactly(1, 2, 3);
+        assertThat(singlePeerSnapshots).isZero();
     }
 
     @Test
@@ -70,8 +83,13 @@ class RescaleStreamRuleTest {
             leaderlessSnapshots--;
             leader = null;
         }
+        List<Member> consumerPeers = peers;
+        if (replicas == 2 && singlePeerSnapshots > 0) {
+            singlePeerSnapshots--;
+            consumerPeers = keepLeaderAndFollowers(stream, 1);
+        }
         ConsumerState.Live position = leader == null ? null : new ConsumerState.Live(leader, 1, 1, 1, 1, 0, 0);
-        var consumer = new ConsumerState("worker", /* durable= */ true, 0, "{}", peers, position);
+        var consumer = new ConsumerState("worker", /* durable= */ true, 0, "{}", consumerPeers, position);
         return StuckClusters.withConfig(
                 stream.with(peers, List.of(consumer), stream.live()),
                 replicas,
