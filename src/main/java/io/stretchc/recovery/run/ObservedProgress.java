@@ -106,7 +106,17 @@ public final class ObservedProgress {
                     !effect.isAboutStandIn() && earlier.stream().anyMatch(StepEffect::isAboutStandIn);
             return replacesStandIn || (earlier.isEmpty() && !votersBefore.contains(action.startedServer()));
         }
-        return !isReload(action) && (earlier.isEmpty() || action.restartedServer() != null);
+        return !isReload(action)
+                && (earlier.isEmpty() || action.restartedServer() != null || scalesToNewNumber(action, earlier));
+    }
+
+    /** Returns whether a stream that is scaled several times gets a number of replicas that it has not had yet. */
+    private static boolean scalesToNewNumber(Action action, List<StepEffect> earlier) {
+        return action.configuredReplicas().stream()
+                .mapToObj(String::valueOf)
+                .anyMatch(replicas -> earlier.stream()
+                        .map(effect -> effect.step().previousValue())
+                        .allMatch(previous -> previous != null && !previous.equals(replicas)));
     }
 
     /** A server may have reloaded for another reason, such as a new certificate, so a reload is repeated. */

@@ -11,6 +11,7 @@ import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlannedScenario;
 import io.stretchc.recovery.simulate.Node;
 import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.StepId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +53,17 @@ class ObservedProgressTest {
         upgrade.loseJournal();
 
         assertThat(upgrade.cluster().journal).isEmpty();
+    }
+
+    @Test
+    void theLastOfSeveralScaleUpsIsEvidence() throws Exception {
+        var converge = SimulatedRun.of("converge", "2.12.15");
+        converge.runUntil("scale-APP-moves~2");
+
+        converge.loseJournal();
+
+        assertThat(Progress.of(converge.cluster().journal).wasCalled(new StepId("scale-APP-moves~2")))
+                .isTrue();
     }
 
     @Test
