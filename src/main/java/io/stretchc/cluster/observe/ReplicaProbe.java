@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 
 /**
  * Reads the replicas of streams again until {@link ReplicaReadings} can compare them. Streams that are idle or only
- * append need no request, and other healthy ones usually one round. Only a real difference takes all rounds.
+ * append need no request, and other healthy ones usually one round. Only a real difference takes more.
  */
 record ReplicaProbe(ClusterQuery system, Timeouts timeouts) {
 
@@ -35,7 +35,7 @@ record ReplicaProbe(ClusterQuery system, Timeouts timeouts) {
     ClusterSnapshot probe(ClusterSnapshot snapshot) throws QueryFault {
         Map<Group, ReplicaReadings> open = findUndecided(snapshot);
         var results = new HashMap<Group, ComparedReplicas>();
-        for (int round = 1; round < ReplicaReadings.CONCLUSIVE_COUNT && !open.isEmpty(); round++) {
+        for (int round = 1; round < ReplicaReadings.MAX_COUNT && !open.isEmpty(); round++) {
             if (round > 1) {
                 system.pause(ReplicaReadings.INTERVAL);
             }
@@ -48,7 +48,8 @@ record ReplicaProbe(ClusterQuery system, Timeouts timeouts) {
                             .containsAll(holdersOf(snapshot, stream).toList()));
             open.replaceAll((stream, readings) -> readings.followedBy(reading.getOrDefault(stream, List.of())));
             open.forEach((stream, readings) -> readings.conclude().ifPresent(result -> results.put(stream, result)));
-            open.keySet().removeAll(results.keySet());
+            int count = round + 1;
+            open.values().removeIf(readings -> !needsMore(readings, count));
         }
         List<StreamState> streams = snapshot.streams().stream()
                 .map(stream -> Optional.ofNullable(results.get(groupOf(stream)))
@@ -56,6 +57,12 @@ record ReplicaProbe(ClusterQuery system, Timeouts timeouts) {
                         .orElse(stream))
                 .toList();
         return snapshot.with(snapshot.servers(), snapshot.meta(), streams);
+    }
+
+    private static boolean needsMore(ReplicaReadings readings, int count) {
+        return readings.mayDeletionsHideDifference()
+                || (count < ReplicaReadings.CONCLUSIVE_COUNT
+                        && readings.conclude().isEmpty());
     }
 
     /** An outage is prolonged only for a leader that may lack messages, because a failover would copy from it. */

@@ -30,6 +30,9 @@ public final class ReplicaReadings {
     /** Together with {@link #INTERVAL}, the readings span more time than a replica that keeps up is behind. */
     public static final int CONCLUSIVE_COUNT = 8;
 
+    /** How many readings may follow each other while {@linkplain #mayDeletionsHideDifference deletions are in the way}. */
+    public static final int MAX_COUNT = 3 * CONCLUSIVE_COUNT;
+
     /** The least time between two readings that confirm a difference. */
     public static final Duration INTERVAL = Duration.ofMillis(200);
 
@@ -110,10 +113,23 @@ public final class ReplicaReadings {
                 .anyMatch(pair -> pair.own.server().equals(stream.live().leader()));
     }
 
+    /**
+     * Returns whether a replica has had fewer messages in each reading, and its readings may overlap with those of another
+     * only because messages were deleted meanwhile. Readings that begin after the deletion can tell.
+     */
+    public boolean mayDeletionsHideDifference() {
+        return pairs().anyMatch(Pair::mayDeletionsHideDifference);
+    }
+
     private List<Pair> findDifferingPairs() {
+        return pairs().filter(Pair::differs).toList();
+    }
+
+    /** Returns the pairs that need a comparison. */
+    private Stream<Pair> pairs() {
         List<Replica> latest = readings.get(readings.size() - 1);
         if (latest.stream().allMatch(replica -> replica.hasSameCounts(latest.get(0)))) {
-            return List.of();
+            return Stream.empty();
         }
         List<Series> peers = stream.live().replicas().stream()
                 .filter(replica -> stream.hasMember(replica.server()))
@@ -126,9 +142,7 @@ public final class ReplicaReadings {
         return current.stream()
                 .flatMap(own -> references.stream()
                         .filter(other -> !other.server().equals(own.server()))
-                        .map(other -> new Pair(own, other, config)))
-                .filter(Pair::differs)
-                .toList();
+                        .map(other -> new Pair(own, other, config)));
     }
 
     private Series seriesOf(Replica observed) {
@@ -244,7 +258,17 @@ public final class ReplicaReadings {
 
         /** In a bucket whose keys are overwritten, all sequences move quickly, but the count does not. */
         private boolean hasFewerMessages() {
-            return other.hasGaps() && (other.isAlwaysAbove(own, Replica::messages) || hasFewerInEachReading());
+            return other.hasGaps()
+                    && (other.isAlwaysAbove(own, Replica::messages) || (hasFewerInEachReading() && !hasOtherShrunk()));
+        }
+
+        boolean mayDeletionsHideDifference() {
+            return other.hasGaps() && hasOtherShrunk() && hasFewerInEachReading() && !differs();
+        }
+
+        /** Then the other replica may only be late with the same deletions. */
+        private boolean hasOtherShrunk() {
+            return other.min(Replica::messages) < other.readings().get(0).messages();
         }
 
         /** Also holds in a bucket that grows. Each sequence by which the other replica is ahead may be a new message. */
@@ -252,15 +276,12 @@ public final class ReplicaReadings {
             if (isConsumedAway() || config.expiresMessages()) {
                 return false;
             }
-            boolean shrinks =
-                    other.min(Replica::messages) < other.readings().get(0).messages();
-            return !shrinks
-                    && IntStream.range(0, readings.size()).allMatch(index -> {
-                        Replica ours = own.readings().get(index);
-                        Replica theirs = other.readings().get(index);
-                        long lead = Math.max(0, theirs.lastSequence() - ours.lastSequence());
-                        return ours.messages() + lead < theirs.messages();
-                    });
+            return IntStream.range(0, readings.size()).allMatch(index -> {
+                Replica ours = own.readings().get(index);
+                Replica theirs = other.readings().get(index);
+                long lead = Math.max(0, theirs.lastSequence() - ours.lastSequence());
+                return ours.messages() + lead < theirs.messages();
+            });
         }
 
         /** A replica that lacks messages in the middle has room for older ones, which the others have discarded. */

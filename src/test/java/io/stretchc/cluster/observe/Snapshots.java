@@ -23,6 +23,10 @@ public final class Snapshots {
         return new Observer(system, accounts, SHORT, InstantSource.system()).observe(ExpectedCluster.NONE);
     }
 
+    static Observer observerOf(ClusterQuery system) {
+        return new Observer(system, new TreeMap<>(), SHORT, InstantSource.system());
+    }
+
     /** A fake cluster that computes each reply on demand. */
     public interface Answers extends ClusterQuery {
         /** Returns the replies of all servers to a ping. */
