@@ -113,7 +113,7 @@ public final class Observer {
      * Observes the expected cluster, or else that of the connected server. If a server does not respond although the
      * meta leader has just heard from it, it may have died a moment ago, or the connected server may miss its replies.
      * This method then reconnects, waits until the heartbeat has expired, and observes once more. It does the same if
-     * the gateway to a running cluster is reconnecting. A polling observer does not wait.
+     * the gateway to a running cluster may be reconnecting. A polling observer does not wait.
      */
     public ClusterSnapshot observe(ExpectedCluster expected) throws QueryFault {
         ClusterSnapshot snapshot = observeAndAdaptTimeouts(expected);
@@ -126,13 +126,15 @@ public final class Observer {
                 .map(m -> snapshot.meta().remainingHeartbeatValidity(m))
                 .max(Comparator.naturalOrder())
                 .orElse(Duration.ZERO);
-        Duration wait = hasReconnectingGateway(snapshot)
-                ? Collections.max(List.of(heartbeatValidity, GATEWAY_RECONNECT_TIME))
-                : heartbeatValidity;
+        Set<String> outOfReach = findClustersOutOfReach(snapshot);
+        Duration wait = outOfReach.isEmpty()
+                ? heartbeatValidity
+                : Collections.max(List.of(heartbeatValidity, GATEWAY_RECONNECT_TIME));
         if (wait.isZero()) {
             return snapshot;
         }
-        boolean hasSwitched = system.switchServer();
+        boolean mayOthersSeeMore = !heartbeatValidity.isZero() || hasGatewayToAny(snapshot, outOfReach);
+        boolean hasSwitched = mayOthersSeeMore && system.switchServer();
         if (readsConfigurations) {
             system.pause(wait);
         }
@@ -145,17 +147,22 @@ public final class Observer {
 
     /**
      * A server has one outbound gateway to each cluster. If the server at its end dies, the whole cluster is out of reach
-     * from there, although other servers are connected to it (2.12.15).
+     * from there. That hits all servers if they have chosen the same one (2.12.15).
      */
-    private static boolean hasReconnectingGateway(ClusterSnapshot snapshot) {
-        Set<String> connected = snapshot.servers().stream()
-                .flatMap(server -> Stream.ofNullable(server.live().links()))
-                .flatMap(links -> links.gateways().stream())
-                .collect(Collectors.toSet());
+    private static Set<String> findClustersOutOfReach(ClusterSnapshot snapshot) {
         return snapshot.ownClusterServers().stream()
                 .filter(ServerState::isGreetingOnly)
-                .anyMatch(server ->
-                        snapshot.memberClusters().contains(server.cluster()) && connected.contains(server.cluster()));
+                .map(ServerState::cluster)
+                .filter(snapshot.memberClusters()::contains)
+                .collect(Collectors.toSet());
+    }
+
+    /** Without such a gateway, a connection to another server could end up behind a partition. */
+    private static boolean hasGatewayToAny(ClusterSnapshot snapshot, Set<String> clusters) {
+        return snapshot.servers().stream()
+                .flatMap(server -> Stream.ofNullable(server.live().links()))
+                .flatMap(links -> links.gateways().stream())
+                .anyMatch(clusters::contains);
     }
 
     /** Returns whether a server reports its accounts, and the given one is not among them. */
