@@ -18,7 +18,12 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("long")
 final class StaleConsumerLogIT {
-    private static final FaultyCluster.Shape SHAPE = new FaultyCluster.Shape("2.12.15", 4, 23980);
+    /**
+     * Both placements have the same three servers. With a fourth peer, the consumer's leader would lack a quorum until
+     * that one answers. If it noticed, the replica with the longest log would be elected, and need no repair.
+     */
+    private static final FaultyCluster.Shape SHAPE = new FaultyCluster.Shape("2.12.15", 3, 23980);
+
     private static final int ACKNOWLEDGED = 100;
 
     @Test
