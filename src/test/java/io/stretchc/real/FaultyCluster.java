@@ -286,7 +286,8 @@ final class FaultyCluster implements AutoCloseable {
 
     /**
      * Gives a consumer of the account {@code APP} other peers, with the proposal that its leader sends at the end of a
-     * move. An outdated one has the same effect.
+     * move. An outdated one has the same effect. If the consumer had one replica, the first peer stands for election at
+     * once.
      */
     void proposeConsumerPeers(String stream, String consumer, List<String> peers) {
         JsonNode info = api("CONSUMER.INFO." + stream + "." + consumer, "");
@@ -304,7 +305,14 @@ final class FaultyCluster implements AutoCloseable {
                 .collect(Collectors.joining(","));
         String assignment = """
                 {"client": {"acc": "APP"}, "created": %s, "stream": "%s", "name": "%s", "consumer": %s,
-                 "group": {"name": "%s", "peers": [%s], "store": "file", "cluster": "FAULTY"}}""".formatted(info.path("created"), stream, consumer, info.path("config"), group, peerIds);
+                 "group": {"name": "%s", "peers": [%s], "preferred": "%s", "store": "file", "cluster": "FAULTY"}}""".formatted(
+                        info.path("created"),
+                        stream,
+                        consumer,
+                        info.path("config"),
+                        group,
+                        peerIds,
+                        new ServerName(peers.get(0)).peerId());
         system.requestAll("$NRG.P._meta_", ASSIGN_CONSUMER_OPERATION + assignment);
     }
 

@@ -78,9 +78,14 @@ final class QueueConsumerPeersIT {
                 .get(0);
     }
 
+    /**
+     * The first peer must lead. nats-server takes a surplus peer for a move away from the first one, and any other leader
+     * would end that move at once.
+     */
     private static void assign(FaultyCluster cluster, List<String> peers) {
         cluster.proposeConsumerPeers("JOBS", "worker", peers);
-        await().untilAsserted(
-                        () -> assertThat(cluster.peersOf("JOBS", "worker")).hasSameElementsAs(peers));
+        await().untilAsserted(() -> assertThat(listPeersFromLeader(cluster))
+                .hasSameElementsAs(peers)
+                .startsWith(peers.get(0)));
     }
 }
