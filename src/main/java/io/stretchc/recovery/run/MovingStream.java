@@ -17,18 +17,19 @@ import java.util.stream.Stream;
 /**
  * A stream during a move, with its peers divided into those that it is to leave and those that stay.
  *
- * @param leaving the peers that a step waits to lose and, while the stream has more peers than it will keep, those that
- *     the placement excludes
+ * @param leaving the peers that a step waits to lose and, while the others are more than the stream will keep, those that
+ *     the placement excludes. A drain of several servers excludes them all, but moves one replica at a time.
  */
 record MovingStream(StreamState state, List<Member> leaving, List<Member> staying, ClusterSnapshot snapshot) {
 
     static MovingStream of(StreamState state, Step step, ClusterSnapshot snapshot) {
         int awaited = step.action().awaitedReplicas();
-        int peers = state.members().size();
-        boolean hasPeersToLose = peers > state.config().replicas() || (awaited > 0 && peers > awaited);
         List<ServerName> named = step.after().stream()
                 .flatMap(condition -> condition.serversToLeave(state).stream())
                 .toList();
+        long others =
+                state.members().stream().filter(peer -> !peer.isAnyOf(named)).count();
+        boolean hasPeersToLose = others > state.config().replicas() || (awaited > 0 && others > awaited);
         Predicate<Member> leaves =
                 peer -> peer.isAnyOf(named) || (hasPeersToLose && !matchesPlacement(peer, state, snapshot));
         return new MovingStream(
