@@ -52,6 +52,7 @@ final class ApplySession {
     final ConsumerRepairs consumerRepairs;
     final ClusterPoller poller;
     final CopyVerification copies;
+    final TagPropagation tagPropagation;
     final FormerPeers formerPeers = new FormerPeers();
     /** The streams whose last update was rejected because they are being moved. The threads of calls update it. */
     final Set<StreamId> streamsBlockedByMove = ConcurrentHashMap.newKeySet();
@@ -83,6 +84,7 @@ final class ApplySession {
         this.setup = setup;
         this.progress = progress;
         this.threads = threads;
+        this.tagPropagation = new TagPropagation(setup.clock());
         this.poller = new ClusterPoller(this);
         this.abandonedStreams = new AbandonedStreams(this);
         var approval = ApprovalCheck.of(setup.plan(), setup.topology());

@@ -90,6 +90,7 @@ final class ClusterPoller {
         previous = latest;
         latest = snapshot;
         session.copies.recordSnapshot(snapshot);
+        session.tagPropagation.recordSnapshot(snapshot);
         lastObservationTime = Duration.ofNanos(session.clock().nanos() - startNanos);
         sinceSnapshot.restart();
         recordActivity();

@@ -327,7 +327,13 @@ final class StepExecution {
     private boolean isReadyToCall(ClusterSnapshot snapshot) {
         return calls.isDue()
                 && !repairs.isInFlightOrAwaitingEffect()
+                && !mayMeetFormerTags()
                 && (conditions.preconditionsHold(snapshot) || isPartlyRestored(snapshot));
+    }
+
+    /** The driver places no replicas, so the steps that change the tags of further servers need not wait. */
+    private boolean mayMeetFormerTags() {
+        return session.tagPropagation.isUnderWay() && !step.action().is(Trait.NEEDS_DRIVER);
     }
 
     private void call(ClusterSnapshot snapshot) throws ApplyFailure, RecorderFault {

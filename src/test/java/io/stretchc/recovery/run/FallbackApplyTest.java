@@ -4,6 +4,7 @@ import static io.stretchc.recovery.run.ApplyFailures.assertStopped;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlannedScenario;
@@ -12,6 +13,8 @@ import io.stretchc.recovery.plan.StalePeerFixtures;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
 import io.stretchc.recovery.simulate.World;
 import io.stretchc.recovery.steps.StreamId;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +36,21 @@ class FallbackApplyTest {
         assertThat(calls).hasSize(3).first().isEqualTo(WRITE_TEMPORARY_TAGS);
         assertThat(calls.get(1)).startsWith("$SYS.REQ.SERVER.").contains(".RELOAD");
         assertThat(calls.get(2)).isEqualTo("$JS.API.STREAM.PEER.REMOVE.foo {\"peer\":\"us_2\"}");
+    }
+
+    /** A server can hold back the statistics with its new tags for a second. */
+    @Test
+    void thePeerIsRemovedOnlyWhenTheMetaLeaderCanKnowTheTags() throws Exception {
+        var run = SimulatedRun.of("fallback", "2.10.27");
+
+        run.runToEnd();
+
+        List<Instant> calls = run.cluster().journal.stream()
+                .filter(Entry.Call.class::isInstance)
+                .map(Entry::at)
+                .toList();
+        assertThat(calls).hasSize(2);
+        assertThat(Duration.between(calls.get(0), calls.get(1))).isGreaterThan(Duration.ofSeconds(1));
     }
 
     /** Otherwise the new peer could help elect a leader that lacks acknowledged messages (2.10.27). */
