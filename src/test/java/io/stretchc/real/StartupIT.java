@@ -45,6 +45,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class StartupIT {
     private static final Path PROBES = Path.of("src/test/resources/io/stretchc/real/startup-probes.txt");
     private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{(\\w+)}");
+
+    /** Below the ephemeral range, so that the kernel gives these ports to no other socket between two starts. */
+    private static final int FIRST_PORT = 16_400;
+
     private static final List<String> PORTS = List.of(
             "CLIENT_PORT",
             "ROUTE_PORT",
@@ -151,14 +155,8 @@ final class StartupIT {
                 "USER_KEY", "UCRFKE6H4D3OVKAKGM364GAIDOPC5UE6ACXYKMOI665SKQTWIAT6PH6X",
                 "CURVE_KEY", "XBFWRKZYI77NU7LMMLA7XS7OX6RV5K3TKHWV46HU3WW6UXPWJOABLEUV"));
         List.of("cluster", "defaults", "gateway", "accounts", "root").forEach(place -> values.put(place, ""));
-        var sockets = new ArrayList<ServerSocket>();
-        for (String name : PORTS) {
-            ServerSocket socket = listen();
-            sockets.add(socket);
-            values.put(name, String.valueOf(socket.getLocalPort()));
-        }
-        for (ServerSocket socket : sockets) {
-            socket.close();
+        for (int i = 0; i < PORTS.size(); i++) {
+            values.put(PORTS.get(i), String.valueOf(FIRST_PORT + i));
         }
         return values;
     }
