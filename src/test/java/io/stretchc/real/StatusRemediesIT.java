@@ -167,7 +167,10 @@ final class StatusRemediesIT {
     void interestReplicaThatDiscardedItsMessagesIsNamed() throws Exception {
         try (var cluster = new TenantCluster("2.15.4", home)) {
             cluster.push("SHOP", Map.of());
-            cluster.runAs("SHOP", "nats stream add JOBS --subjects JOBS --retention interest --replicas 2 --defaults");
+            cluster.request(
+                    "SHOP",
+                    "$JS.API.STREAM.CREATE.JOBS",
+                    "{\"name\":\"JOBS\",\"retention\":\"interest\",\"num_replicas\":2}");
             cluster.runAs("SHOP", "nats consumer add JOBS worker --pull --defaults");
             for (int i = 1; i <= 3; i++) {
                 cluster.request("SHOP", "JOBS", "value-" + i);
