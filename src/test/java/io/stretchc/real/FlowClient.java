@@ -15,6 +15,7 @@ import io.nats.client.api.MessageInfo;
 import io.stretchc.cluster.observe.ErrorCode;
 import io.stretchc.recovery.codec.PlanCodec;
 import io.stretchc.recovery.plan.MessageEffect;
+import io.stretchc.recovery.plan.Plan;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -132,10 +133,12 @@ record FlowClient(StreamCluster cluster) {
     }
 
     static List<MessageEffect> effectsOf(String planFile) throws IOException {
+        return readPlan(planFile).messageEffects();
+    }
+
+    static Plan readPlan(String planFile) throws IOException {
         try (InputStream in = Files.newInputStream(Path.of(planFile))) {
-            return ((PlanCodec.Reading.Good) new PlanCodec().read(in, Integer.MAX_VALUE))
-                    .plan()
-                    .messageEffects();
+            return ((PlanCodec.Reading.Good) new PlanCodec().read(in, Integer.MAX_VALUE)).plan();
         }
     }
 

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.recovery.plan.MessageEffect;
 import io.stretchc.recovery.plan.MessageEffect.Outcome;
+import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.Scenario;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -105,10 +107,31 @@ final class RandomFlowChangesIT {
     private static List<MessageEffect> apply(StreamCluster cluster, List<RandomFlow> flows) throws IOException {
         String topology =
                 cluster.writeTopology(flows.stream().map(RandomFlow::toYaml).collect(Collectors.joining(",\n  ")));
-        String plan = cluster.newFile();
-        assertSucceeds(cluster.stretchc("plan", topology, "-o", plan));
-        assertSucceeds(cluster.apply(plan));
-        return FlowClient.effectsOf(plan);
+        Plan plan = planAndApply(cluster, topology);
+        if (plan.scenario() instanceof Scenario.Refill) {
+            assertRepairsOnlyUnevenCleanup(cluster, plan);
+            plan = planAndApply(cluster, topology);
+        }
+        assertThat(plan.scenario()).as("the plan of the change").isInstanceOf(Scenario.Converge.class);
+        return plan.messageEffects();
+    }
+
+    private static Plan planAndApply(StreamCluster cluster, String topology) throws IOException {
+        String file = cluster.newFile();
+        assertSucceeds(cluster.stretchc("plan", topology, "-o", file));
+        assertSucceeds(cluster.apply(file));
+        return FlowClient.readPlan(file);
+    }
+
+    /**
+     * On 2.10, each replica of a work queue deletes stranded messages at its own time, first 5 to 9 s after it starts.
+     * While the replicas differ, {@code plan} puts their repair before the change.
+     */
+    private static void assertRepairsOnlyUnevenCleanup(StreamCluster cluster, Plan repair) {
+        assertThat(repair.version()).as("%s", repair.losses()).isLessThan(new ServerVersion(2, 11, 0));
+        assertThat(repair.losses())
+                .map(loss -> cluster.request("STREAM.INFO." + loss.stream(), ""))
+                .allMatch(info -> info.at("/config/retention").asText().equals("workqueue"));
     }
 
     private void check(RandomFlow.Result result, List<MessageEffect> announced, String change) {
