@@ -129,8 +129,12 @@ final class RandomFlowChangesIT {
      */
     private static void assertRepairsOnlyUnevenCleanup(StreamCluster cluster, Plan repair) {
         assertThat(repair.version()).as("%s", repair.losses()).isLessThan(new ServerVersion(2, 11, 0));
-        assertThat(repair.losses())
-                .map(loss -> cluster.request("STREAM.INFO." + loss.stream(), ""))
+        assertThat(repair.steps())
+                .map(step -> step.action().stream())
+                .filteredOn(Objects::nonNull)
+                .isNotEmpty()
+                .map(stream -> cluster.request(
+                        "STREAM.INFO." + Objects.requireNonNull(stream).name(), ""))
                 .allMatch(info -> info.at("/config/retention").asText().equals("workqueue"));
     }
 
