@@ -171,7 +171,7 @@ public record ProcessDriver(
                 return ServerFile.missingFailure(server.configuration());
             }
             prepareLog(server);
-            if (!Processes.terminate(processOf(server)) && isReachable) {
+            if (!Processes.stopForRestart(processOf(server)) && isReachable) {
                 return new Outcome.Failed(Messages.format(
                         "Cannot restart server `%s`: it is not running on this machine with the configuration %s."
                                 + " Restart it on its own host.",
@@ -188,7 +188,7 @@ public record ProcessDriver(
             LocalServer before = server.withVersion(action.from(), binaries.of(action.from()));
             LocalServer after = server.withVersion(action.to(), binaries.of(action.to()));
             prepareLog(after);
-            if (!Processes.terminate(processOf(before)) && isReachable) {
+            if (!Processes.stopForRestart(processOf(before)) && isReachable) {
                 return new Outcome.Failed(Messages.format(
                         "Cannot upgrade server `%s`: it is not running on this machine with nats-server %s and the"
                                 + " configuration %s. Upgrade it on its own host.",

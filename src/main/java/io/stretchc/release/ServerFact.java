@@ -28,6 +28,8 @@ public enum ServerFact {
     REMOVED_NAMES_EXPIRE,
     /** A process can start in a state in which it sends no Raft messages. */
     START_CAN_BLOCK_RAFT_MESSAGES,
+    /** A server that shuts JetStream down in lame duck mode applies its pending purges after the restart. */
+    LAME_DUCK_MODE_KEEPS_PURGES,
 
     // Mirrored clusters
 

@@ -11,7 +11,9 @@ import io.stretchc.application.session.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -139,11 +141,32 @@ final class KubernetesReleaseIT extends OnKubernetes {
 
         operator.environment.put("NATS_ADMIN_PASSWORD_PREVIOUS", Operator.ADMIN_PASSWORD);
         operator.environment.put("NATS_APP_PASSWORD_PREVIOUS", Operator.APP_PASSWORD);
+        List<CompletableFuture<String>> logs = followLogsOfServers();
         operator.planAndApply("--restart");
 
+        assertThat(logs)
+                .map(CompletableFuture::join)
+                .allSatisfy(log ->
+                        assertThat(log).contains("Entering lame duck mode").doesNotContain("Closing existing clients"))
+                .as("a server with clients")
+                .anyMatch(log -> log.contains("Trapped \"interrupt\" signal"));
         operator.environment.keySet().removeIf(name -> name.endsWith("_PREVIOUS"));
         assertExit(ExitCode.OK, operator.run("verify", Operator.TOPOLOGY));
         writer.awaitWrites();
         writer.assertNoAcknowledgedMessageIsLost();
+    }
+
+    /** Each log is complete once the container of its server has ended. */
+    private List<CompletableFuture<String>> followLogsOfServers() {
+        var logs = new ArrayList<CompletableFuture<String>>();
+        for (String site : SITES) {
+            String namespace = "--namespace=" + namespaceOf(site);
+            cluster.kubectl(namespace, "get", "pods", "--selector=app.kubernetes.io/component=nats", "--output=name")
+                    .lines()
+                    .forEach(pod -> logs.add(CompletableFuture.supplyAsync(
+                            () -> cluster.kubectl(namespace, "logs", "--follow", "--container=nats", pod),
+                            task -> new Thread(task).start())));
+        }
+        return logs;
     }
 }

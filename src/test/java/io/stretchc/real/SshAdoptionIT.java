@@ -46,6 +46,9 @@ final class SshAdoptionIT extends OnSystemdHosts {
         Binaries.of("2.12.15");
         operator.edit("2.12.8", "2.12.15");
         operator.planAndApply("--upgrade-to", "2.12.15");
+        assertThat(hosts.run("h1", "journalctl -u " + UNIT))
+                .contains("Entering lame duck mode")
+                .doesNotContain("Closing existing clients");
         List.of("h1", "h3").forEach(host -> hosts.run(host, "rm ~deploy/.bashrc && sync")); // for the checks below
         hosts.cutPower(List.of("h1", "h3", "h4"));
         hosts.boot(List.of("h1", "h3", "h4"));

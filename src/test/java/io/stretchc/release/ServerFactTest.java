@@ -26,6 +26,7 @@ class ServerFactTest {
         META_RESCUE                  2.14.99 | 2.15.0
         REMOVED_NAMES_EXPIRE         2.10.27 | 2.10.28 -- 2.10.99 | 2.11.0 -- 2.11.1 | 2.11.2
         START_CAN_BLOCK_RAFT_MESSAGES 2.10.22 | 2.10.23 -- 2.10.99 | 2.11.0
+        LAME_DUCK_MODE_KEEPS_PURGES  2.11.10 | 2.11.11 -- 2.11.99 | 2.12.0 -- 2.12.1 | 2.12.2 -- 2.14.5 | 2.14.6
         CONSUMERS_CAN_BE_RESET       2.13.99 | 2.14.0
         UPDATES_NEED_QUORUM          2.14.99 | 2.15.0
         MISSING_REPLICAS_REFILLED    2.14.99 | 2.15.0

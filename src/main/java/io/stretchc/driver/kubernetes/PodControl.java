@@ -33,10 +33,35 @@ record PodControl(KubernetesSite site, String name, Clock clock) {
     /** Deletes the pod or the objects that own it, and waits until its container has ended. */
     void stopAndAwaitEnd(String... objects) throws HostException {
         Optional<Pod> old = site.findPod(name);
-        if (old.filter(Pod::isRunning).isPresent()) {
+        if (isRunning(old) && site.shell(name).mayNeedLameDuckMode()) {
+            // In the other order, the kubelet would restart the container of a server that has exited.
+            site.kubectl().delete(objects);
+            site.shell(name).stopAfterJetStream();
+        } else {
+            deleteWithoutLameDuckMode(old, objects);
+        }
+        awaitEnd(old);
+    }
+
+    /** Like {@link #deleteAndAwaitEnd}, but the server stops at once on every version. */
+    void terminateAndAwaitEnd() throws HostException {
+        Optional<Pod> old = site.findPod(name);
+        deleteWithoutLameDuckMode(old, "pod/" + name);
+        awaitEnd(old);
+    }
+
+    private void deleteWithoutLameDuckMode(Optional<Pod> old, String... objects) throws HostException {
+        if (isRunning(old)) {
             site.shell(name).skipLameDuckMode();
         }
         site.kubectl().delete(objects);
+    }
+
+    private static boolean isRunning(Optional<Pod> pod) {
+        return pod.filter(Pod::isRunning).isPresent();
+    }
+
+    private void awaitEnd(Optional<Pod> old) throws HostException {
         if (old.isPresent()) {
             var unused = await(
                     pod -> pod.filter(found -> found.uid().equals(old.get().uid()))
@@ -57,8 +82,7 @@ record PodControl(KubernetesSite site, String name, Clock clock) {
     /** Waits until the container runs. One that waits for its file restarts whenever its startup probe gives up. */
     @CanIgnoreReturnValue
     Pod awaitRunning() throws HostException {
-        return await(pod -> pod.filter(Pod::isRunning).isPresent(), "has not started")
-                .orElseThrow();
+        return await(PodControl::isRunning, "has not started").orElseThrow();
     }
 
     /**

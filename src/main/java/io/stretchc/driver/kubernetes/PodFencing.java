@@ -282,7 +282,7 @@ record PodFencing(KubernetesHosts hosts) implements Fencing.Target {
                     compile --format helm` before its pods can start again."""));
         }
         if (running.contains(server)) {
-            new PodControl(server.site(), server.pod(), hosts.clock()).deleteAndAwaitEnd();
+            new PodControl(server.site(), server.pod(), hosts.clock()).terminateAndAwaitEnd();
         } else {
             server.site().kubectl().delete("pod/" + server.pod());
         }

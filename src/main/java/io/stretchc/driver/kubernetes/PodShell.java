@@ -6,6 +6,7 @@ import io.stretchc.compiler.compile.PodLayout;
 import io.stretchc.compiler.resolve.HostPort;
 import io.stretchc.driver.Deadlines;
 import io.stretchc.driver.HostException;
+import io.stretchc.driver.process.JetStreamShutdown;
 import io.stretchc.platform.hash.Sha256;
 import io.stretchc.platform.process.ProcessResult;
 import io.stretchc.platform.text.Messages;
@@ -132,6 +133,25 @@ record PodShell(Kubectl kubectl, String pod) {
     /** The plan has moved the leaders away, so lame duck mode would only delay it. A failure has the same effect. */
     void skipLameDuckMode() {
         var unused = attempt("touch " + PodLayout.PLANNED_STOP_FILE, Kubectl.READ_TIMEOUT);
+    }
+
+    /** Returns whether a server runs that can lose purges unless it stops in lame duck mode. True if that is unknown. */
+    boolean mayNeedLameDuckMode() {
+        ProcessResult result = attempt(JetStreamShutdown.SHELL_FUNCTIONS + """
+                if pidof nats-server >/dev/null && needs_lame_duck_mode "$(nats-server --version)"; then
+                    echo needed
+                fi""", Kubectl.READ_TIMEOUT);
+        return !result.isSuccess() || !result.out().isBlank();
+    }
+
+    /**
+     * Ends the lame duck mode of a deleted pod once JetStream has shut down. The script ends with the container, so it
+     * fails even if it works. If it does not work, the server only stops later.
+     */
+    void stopAfterJetStream() {
+        var unused = attempt(
+                JetStreamShutdown.SHELL_FUNCTIONS + "stop_after_jetstream \"$(cat " + PodLayout.PID_FILE + ")\"",
+                JetStreamShutdown.TIMEOUT.plus(TIMEOUT));
     }
 
     void reload() throws HostException {

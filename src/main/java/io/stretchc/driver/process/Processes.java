@@ -1,6 +1,8 @@
 package io.stretchc.driver.process;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.stretchc.platform.process.ProcessRunner;
+import io.stretchc.release.ServerFact;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -207,10 +210,48 @@ public final class Processes {
         if (process == null) {
             return false;
         }
+        sendSigterm(server, process);
+        awaitExitOrKill(server, process);
+        return true;
+    }
+
+    /**
+     * Stops a server that will rejoin its cluster with its store. That is {@link #terminate}, except on the versions with
+     * {@link ServerFact#LAME_DUCK_MODE_KEEPS_PURGES}. There, the server is in lame duck mode until JetStream has shut
+     * down, and then exits without waiting for its clients.
+     *
+     * @return whether the server was running
+     */
+    public static boolean stopForRestart(LocalServer server) throws LocalServerException {
+        ProcessHandle process = findRunning(List.of(server)).get(server);
+        if (process == null) {
+            return false;
+        }
+        if (ServerFact.LAME_DUCK_MODE_KEEPS_PURGES.isTrueFor(server.version()) && trySignal(server, "ldm", process)) {
+            await(
+                    process,
+                    JetStreamShutdown.TIMEOUT,
+                    () -> JetStreamShutdown.isComplete(process) || !isRunning(server));
+            if (isRunning(server)) {
+                // Lame duck mode ignores SIGTERM. This sends SIGINT, and fails if the server has just exited.
+                var unused = trySignal(server, "quit", process);
+            }
+        } else {
+            sendSigterm(server, process);
+        }
+        awaitExitOrKill(server, process);
+        return true;
+    }
+
+    private static void sendSigterm(LocalServer server, ProcessHandle process) {
         LOG.debug("Terminating {}, process {}", server.label(), process.pid());
         process.destroy();
-        return awaitExit(server, process, EXIT_TIMEOUT)
-                || !kill(List.of(server)).isEmpty();
+    }
+
+    private static void awaitExitOrKill(LocalServer server, ProcessHandle process) throws LocalServerException {
+        if (!awaitExit(server, process, EXIT_TIMEOUT)) {
+            kill(List.of(server));
+        }
     }
 
     /**
@@ -281,9 +322,19 @@ public final class Processes {
      * @return whether it ended in time
      */
     static boolean awaitExit(LocalServer server, ProcessHandle process, Duration timeout) {
+        return await(process, timeout, () -> !isRunning(server));
+    }
+
+    private static boolean isRunning(LocalServer server) {
+        return !findRunning(List.of(server)).isEmpty();
+    }
+
+    /** Returns whether the process exited or the condition held in time. */
+    @CanIgnoreReturnValue
+    private static boolean await(ProcessHandle process, Duration timeout, BooleanSupplier condition) {
         long maxPolls = Math.max(1, timeout.toMillis() / POLL_INTERVAL.toMillis());
         for (long i = 0; i < maxPolls; i++) {
-            if (hasExitedAfterPoll(process) || findRunning(List.of(server)).isEmpty()) {
+            if (hasExitedAfterPoll(process) || condition.getAsBoolean()) {
                 return true;
             }
         }

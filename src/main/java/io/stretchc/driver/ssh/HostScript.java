@@ -2,6 +2,7 @@ package io.stretchc.driver.ssh;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.stretchc.driver.Deadlines;
+import io.stretchc.driver.process.JetStreamShutdown;
 import io.stretchc.platform.process.ProcessResult;
 import io.stretchc.platform.template.PackagedText;
 import io.stretchc.recovery.steps.ShellWord;
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
  */
 final class HostScript {
     private static final String FUNCTIONS = Deadlines.AWAIT_START_FUNCTION
+            + JetStreamShutdown.SHELL_FUNCTIONS
             + Stream.of("server", "greeting", "inspect", "install", "control", "reboot")
                     .map(name -> PackagedText.read("driver/ssh/" + name + ".sh"))
                     .collect(Collectors.joining("\n"));

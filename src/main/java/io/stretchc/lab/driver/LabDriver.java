@@ -67,7 +67,7 @@ public record LabDriver(
     @Override
     public Outcome restart(RestartServer action, boolean isReachable) {
         return withServer(action.server(), action.role(), (lab, server) -> {
-            Processes.terminate(server);
+            Processes.stopForRestart(server);
             lab.start(List.of(server));
             return acted("Restarted", action.server(), "");
         });
@@ -77,7 +77,7 @@ public record LabDriver(
     public Outcome upgrade(UpgradeServer action, boolean isReachable) {
         return withServer(action.server(), action.role(), (lab, server) -> {
             Path binary = binaries.of(action.to());
-            Processes.terminate(server);
+            Processes.stopForRestart(server);
             if (ServerFile.addFeatureFlag(server.configuration(), action) instanceof Outcome.Failed failure) {
                 return failure;
             }

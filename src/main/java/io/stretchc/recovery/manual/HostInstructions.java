@@ -74,9 +74,17 @@ public final class HostInstructions {
 
     /** Says how to deploy the configuration, and how to make the server use it. */
     public String configure(ServerModel model, ConfigureServer action) {
-        String activation =
-                action.restart() ? "restart nats-server with SIGTERM, keeping its store" : reload(action.server());
+        String activation = action.restart()
+                ? "restart nats-server with " + describeRestartSignal(version) + ", keeping its store"
+                : reload(action.server());
         return deploy(model, action) + "; then " + activation;
+    }
+
+    /** Names the signal that stops a server of this version for a restart. */
+    public static String describeRestartSignal(ServerVersion version) {
+        return ServerFact.LAME_DUCK_MODE_KEEPS_PURGES.isTrueFor(version)
+                ? "SIGUSR2 (lame duck mode)"
+                : "SIGTERM (not lame duck mode)";
     }
 
     public String deploy(ServerModel model, ConfigureServer action) {

@@ -29,7 +29,7 @@ public interface Driver {
     Outcome stop(StopServer action);
 
     /**
-     * Stops a server with SIGTERM, not in lame duck mode, and starts it again with its store. The engine has already
+     * Stops a server without waiting for its clients to leave, and starts it again with its store. The engine has already
      * moved its stream leaders away. A server that is not running, as after an interrupted restart, is only started.
      *
      * @param isReachable whether the server responds through the cluster, wherever it runs

@@ -33,12 +33,25 @@ require_stopped() {
 }
 
 # Sends SIGTERM first, because the unit's own signal begins lame duck mode, which takes up to two minutes.
-stop_unit() {
+terminate_unit() {
     if is_running; then
         kill -TERM "$pid" 2>/dev/null || true
     fi
     [ "$(unit_property LoadState)" = not-found ] || systemctl stop -- "$unit"
     require_stopped
+}
+
+# The installed revision may be the next one already. The binary runs as the owner of the process, who can replace it.
+print_running_version() {
+    runuser --user="$(stat -c %U "/proc/$pid")" -- /proc/self/fd/3 --version 3<"/proc/$pid/exe"
+}
+
+# Stops a server that may rejoin its cluster with its store.
+stop_unit() {
+    if is_running && needs_lame_duck_mode "$(print_running_version 2>/dev/null)"; then
+        stop_after_jetstream "$pid"
+    fi
+    terminate_unit
 }
 
 has_client_port() {
@@ -114,7 +127,7 @@ exit_if_running() {
 # The boot check must not start the server while its store is replaced.
 stop_boot_check() {
     systemctl stop "$boot_unit" 2>/dev/null || true
-    stop_unit
+    terminate_unit
 }
 
 unfence() {
@@ -139,7 +152,7 @@ start_server() {
     enable_at_boot
     if ! start_unit; then
         print_log
-        stop_unit
+        terminate_unit
         [ "$was_enabled" = enabled ] || disable_at_boot
         exit "$START_FAILED"
     fi
@@ -150,7 +163,7 @@ restart_server() {
     stop_unit
     ! start_unit || return 0
     print_log
-    stop_unit
+    terminate_unit
     exit "$START_FAILED"
 }
 
@@ -173,7 +186,7 @@ fence_server() {
     # These need no disk, which may be read-only or full. Without its permit, the unit cannot start before a boot.
     systemctl stop "$boot_unit" 2>/dev/null || true
     rm -f "$permit"
-    stop_unit
+    terminate_unit
     write_setting fenced ''
     write_file "$(fence_file)" 644 0 "$(printf '[Unit]\nAssertPathExists=!%s\n' "$directory/fenced" | base64)"
     stop_server

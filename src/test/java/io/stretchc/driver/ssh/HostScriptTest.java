@@ -49,7 +49,7 @@ class HostScriptTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"stop_unit", "reload_server"})
+    @ValueSource(strings = {"terminate_unit", "reload_server"})
     void aServerThatEndsMeanwhileGetsTheOnlySignal(String function) throws IOException {
         ProcessResult result = run("""
                 systemctl() { case $* in *MainPID*) [ -e asked ] && echo 0 || { : >asked; echo 4242; } ;; esac; }

@@ -116,14 +116,14 @@ public final class ServerSteps {
     }
 
     private StepDraft draftRestart(ServerName server, List<ServerName> otherMembers) {
-        String processId =
-                context.snapshot().server(server).orElseThrow().live().id();
+        ServerState state = context.snapshot().server(server).orElseThrow();
         return sequence.draft("restart-" + server, new RestartServer(server, context.roleOf(server)))
                 .requires(new MetaLeaderElected(), new JetStreamEnabled(otherMembers))
-                .ensures(new Restarted(server, processId), new MetaCurrent(List.of(server)))
+                .ensures(new Restarted(server, state.live().id()), new MetaCurrent(List.of(server)))
                 .disruptive("nothing to undo")
-                .manually("restart " + describeProcess(server)
-                        + " with SIGTERM (not lame duck mode), keeping its configuration and store");
+                .manually("restart " + describeProcess(server) + " with "
+                        + HostInstructions.describeRestartSignal(state.version())
+                        + ", keeping its configuration and store");
     }
 
     /** Reboots a host, once the other servers are current and no Raft group depends on those of the host. */
