@@ -200,7 +200,7 @@ final class ImportedClusterIT {
             streamGroup(client).getReplicas().stream()
                     .filter(r -> !r.isCurrent())
                     .map(Replica::getName)
-                    .forEach(cluster::restart);
+                    .forEach(cluster::restartWithoutStartRace);
             awaitReplicas(client, TIMEOUT);
         }
     }

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -110,7 +111,7 @@ final class RealCluster implements AutoCloseable {
         Optional<JsonNode> leader = tryAwaitMetaGroup(view, members);
         boolean mayNeedRestart = leader.isEmpty() && canStartWithoutRaftMessages(view);
         if (mayNeedRestart && !hasFormed && view.metaLeaders().isEmpty()) {
-            names().forEach(this::restart);
+            names().forEach(this::restartWithoutStartRace);
             leader = tryAwaitMetaGroup(view, members);
         }
         if (mayNeedRestart && leader.isEmpty()) {
@@ -144,7 +145,7 @@ final class RealCluster implements AutoCloseable {
                 .filter(name -> running.containsKey(name) && !current.contains(name))
                 .toList();
         if (2 * leftOut.size() < members.size()) {
-            leftOut.forEach(this::restart);
+            leftOut.forEach(this::restartWithoutStartRace);
         }
     }
 
@@ -190,12 +191,14 @@ final class RealCluster implements AutoCloseable {
                         .hasError());
     }
 
-    /** Kills a server and starts it again with its store. */
-    void restart(String name) {
+    /** Kills a server and starts it again with its store. An ordinary start could meet the same race again. */
+    void restartWithoutStartRace(String name) {
         RealServer server = Objects.requireNonNull(running.remove(name), name);
         server.kill();
+        var variables = new HashMap<>(environment);
+        variables.putAll(RealServer.WITHOUT_START_RACE);
         try {
-            start(server.file());
+            running.put(name, RealServer.start(binary, compiled, server.file(), home, variables));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

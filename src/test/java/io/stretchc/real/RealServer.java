@@ -10,6 +10,9 @@ import java.util.concurrent.TimeUnit;
 
 /** A nats-server process that a test has started. */
 public final class RealServer implements AutoCloseable {
+    /** With one thread, the goroutine that sends Raft messages does not overtake the one that starts the server. */
+    static final Map<String, String> WITHOUT_START_RACE = Map.of("GOMAXPROCS", "1");
+
     private final String name;
     private final String file;
     private final Process process;
@@ -37,14 +40,11 @@ public final class RealServer implements AutoCloseable {
         return new RealServer(name, file, builder.start(), log);
     }
 
-    /**
-     * Avoids {@link ServerFact#START_CAN_BLOCK_RAFT_MESSAGES}, for tests that must not restart a server to repair it. With
-     * one thread, the goroutine that sends Raft messages does not overtake the one that starts the server.
-     */
+    /** Avoids {@link ServerFact#START_CAN_BLOCK_RAFT_MESSAGES}, for tests that must not restart a server to repair it. */
     static Map<String, String> environmentWithoutStartRace(String version) {
         boolean hasRace = ServerFact.START_CAN_BLOCK_RAFT_MESSAGES.isTrueFor(
                 ServerVersion.parse(version).orElseThrow());
-        return hasRace ? Map.of("GOMAXPROCS", "1") : Map.of();
+        return hasRace ? WITHOUT_START_RACE : Map.of();
     }
 
     String name() {
