@@ -196,6 +196,33 @@ final class KubernetesCluster implements AutoCloseable {
         control(List.of("signal", namespace, "KILL"), "");
     }
 
+    void deletePod(String namespace, String pod) {
+        String uid = kubectl("--namespace=" + namespace, "get", "pod", pod, "--output=jsonpath={.metadata.uid}");
+        kubectl("--namespace=" + namespace, "delete", "pod", pod, "--wait=false");
+        awaitPodsGone(List.of(uid));
+    }
+
+    void deleteAllPods(String... options) {
+        List<String> uids = readPodUids();
+        List<String> command = List.of("kubectl", "delete", "pods", "--all", "--all-namespaces", "--wait=false");
+        run(concat(command, List.of(options)), "");
+        awaitPodsGone(uids);
+    }
+
+    /**
+     * The wait of `kubectl delete` 1.34 can miss that a StatefulSet has replaced a pod under the same name, and then
+     * never ends (kubernetes/kubernetes#135562).
+     */
+    private void awaitPodsGone(List<String> uids) {
+        await().untilAsserted(() -> assertThat(readPodUids()).doesNotContainAnyElementsOf(uids));
+    }
+
+    private List<String> readPodUids() {
+        return kubectl("get", "pods", "--all-namespaces", "--no-headers", "--output=custom-columns=UID:.metadata.uid")
+                .lines()
+                .toList();
+    }
+
     /** Drops all traffic between the present pods of a namespace and other pods. */
     void isolate(String namespace) {
         String addresses = kubectl("--namespace=" + namespace, "get", "pods", "--output=jsonpath={..status.podIP}")

@@ -139,7 +139,7 @@ final class KubernetesLifecycleIT extends OnKubernetes {
         operator.syncReleases(List.of("east"));
         cluster.awaitRunningPods(namespaceOf("east"), EAST_PODS.size());
         await().until(() -> EAST_PODS.stream().allMatch(pod -> runsServer("east", pod)));
-        cluster.kubectl("--namespace=" + namespaceOf("west"), "delete", "pod", "east-0-stand-in-0");
+        cluster.deletePod(namespaceOf("west"), "east-0-stand-in-0");
         cluster.awaitRunningPods(namespaceOf("west"), 6);
         await().until(() -> runsServer("west", "east-0-stand-in-0"));
 
@@ -164,12 +164,12 @@ final class KubernetesLifecycleIT extends OnKubernetes {
         boot("2.12.15");
         deploy();
 
-        cluster.kubectl("delete", "pods", "--all", "--all-namespaces");
+        cluster.deleteAllPods();
         writer.awaitWrites();
         awaitAllReplicas();
 
         cluster.isolate(namespaceOf("west"));
-        cluster.kubectl("--namespace=" + namespaceOf("east"), "delete", "pod", "east-2");
+        cluster.deletePod(namespaceOf("east"), "east-2");
         cluster.awaitRunningPods(namespaceOf("east"), EAST_PODS.size());
         await().until(() -> runsServer("east", "east-2"));
         cluster.endIsolation();

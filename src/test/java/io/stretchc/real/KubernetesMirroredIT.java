@@ -88,7 +88,7 @@ final class KubernetesMirroredIT extends OnKubernetes implements MirroredSequenc
             awaitEastWaitingBecause("Waiting until stretchc apply");
             sequence.planAndApply(Operation.FAILBACK);
 
-            cluster.kubectl("delete", "pods", "--all", "--all-namespaces", "--grace-period=1");
+            cluster.deleteAllPods("--grace-period=1");
             cluster.awaitRunningPods(namespaceOf(EAST), ORDINALS.size());
             await().until(() -> runsServer(EAST, "east-0"));
         }
