@@ -183,7 +183,31 @@ public enum ServerFact {
     /** A server does not start with a cycle of stream imports that rename their subjects. */
     RENAMED_STREAM_CYCLES_REFUSED,
     /** Streams have compression, first_seq, subject_transform and metadata. */
-    STREAM_SETTINGS_OF_2_10;
+    STREAM_SETTINGS_OF_2_10,
+
+    // What a server loads at its start
+    /** A stream on {@code >} or on subjects below {@code $JS} or {@code $SYS} needs {@code no_ack}, also to be loaded. */
+    SERVER_SUBJECTS_NEED_NO_ACK,
+    /** A stream on a subject that starts with {@code *} or {@code $NRG} needs {@code no_ack}, also to be loaded. */
+    LEADING_WILDCARDS_NEED_NO_ACK,
+    /** The transforms of a stream may use only the functions that a mapping may use. */
+    STREAM_TRANSFORMS_VALIDATED,
+    /** The functions {@code left} and {@code right} work where a server does not check their names. */
+    LEFT_AND_RIGHT_EVALUATED,
+    /** A stream with {@code allow_msg_schedules} cannot have {@code discard: new}. */
+    SCHEDULES_NEED_DISCARD_OLD,
+    /** A push consumer cannot have a {@code priority_policy}. */
+    PRIORITIES_NEED_PULL,
+    /** A consumer with {@code priority_groups} or {@code priority_timeout} needs a {@code priority_policy}. */
+    PRIORITY_SETTINGS_NEED_POLICY,
+    /** A consumer cannot have a negative {@code ack_wait} or {@code backoff}. */
+    NEGATIVE_WAITS_REFUSED,
+    /** {@code backoff} may have as many delays as {@code max_deliver} allows deliveries, instead of one less. */
+    DELAY_FOR_EVERY_DELIVERY,
+    /** A server loads a stream whose {@code max_bytes} or {@code max_consumers} exceeds what is left of the limits of its account. */
+    STREAMS_LOAD_BEYOND_QUOTAS,
+    /** A server loads more consumers of a stream than {@code max_consumers} allows. */
+    CONSUMERS_LOAD_BEYOND_LIMIT;
 
     private final String statement;
     private final String evidence;

@@ -1,5 +1,10 @@
 package io.stretchc.release;
 
+import io.stretchc.language.jetstream.DeclaredSettings;
+import io.stretchc.language.topology.ServerVersion;
+import java.util.List;
+import java.util.stream.Stream;
+
 /** The values of consumer settings that are newer than their setting. */
 public enum SettingValue {
     PRIORITIZED("priority_policy", "prioritized", ServerFact.API_LEVEL_2),
@@ -26,5 +31,12 @@ public enum SettingValue {
     /** Returns the fact that is true for the versions that accept the value. */
     public ServerFact fact() {
         return fact;
+    }
+
+    /** Returns the values that a consumer has, and that a version lacks. */
+    public static List<SettingValue> findUnsupported(DeclaredSettings settings, ServerVersion version) {
+        return Stream.of(values())
+                .filter(value -> settings.text(value.setting).equals(value.text) && !value.fact.isTrueFor(version))
+                .toList();
     }
 }

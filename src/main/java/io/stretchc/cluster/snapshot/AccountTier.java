@@ -120,6 +120,12 @@ public record AccountTier(
         return AccountUsage.of(1, stream.config().storage(), charge(stream.bytes(), streamReplicas), reserved);
     }
 
+    /** Returns the bytes that the other streams of this tier reserve in the storage of one of them. */
+    public long reservedBesides(StreamState stream) {
+        AccountUsage others = used.minus(presentUsage(stream));
+        return stream.config().isMemoryStorage() ? others.reservedMemory() : others.reservedFile();
+    }
+
     private long charge(long bytes, int streamReplicas) {
         return replicas == ANY_REPLICAS ? bytes * streamReplicas : bytes;
     }

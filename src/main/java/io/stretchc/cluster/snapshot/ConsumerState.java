@@ -51,8 +51,12 @@ public record ConsumerState(
     }
 
     ConsumerState redacted() {
-        return new ConsumerState(
-                name, durable, replicas, JsonRedaction.redact(json), members, live, created, raftGroup);
+        return withJson(JsonRedaction.redact(json));
+    }
+
+    /** Returns this consumer with another {@link #json}, and the same other components. */
+    public ConsumerState withJson(String newJson) {
+        return new ConsumerState(name, durable, replicas, newJson, members, live, created, raftGroup);
     }
 
     /** Creates a consumer that the meta leader lists, but whose configuration and replicas no server reports. */

@@ -78,7 +78,11 @@ public record StreamConfig(
 
     /** Returns this configuration without the values that look like secrets. */
     public StreamConfig redacted() {
-        return new StreamConfig(
-                replicas, placementCluster, placementTags, subjects, storage, retention, JsonRedaction.redact(json));
+        return withJson(JsonRedaction.redact(json));
+    }
+
+    /** Returns this configuration with another {@link #json}, and the same other components. */
+    public StreamConfig withJson(String newJson) {
+        return new StreamConfig(replicas, placementCluster, placementTags, subjects, storage, retention, newJson);
     }
 }

@@ -1,6 +1,7 @@
 package io.stretchc.compiler.check;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.stretchc.compiler.check.VersionedRules.Violation;
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Path;
 import io.stretchc.language.jetstream.ApiSetting;
@@ -14,10 +15,11 @@ import io.stretchc.language.topology.Age;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.release.KnownVersions;
-import io.stretchc.release.ServerFact;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -37,9 +39,6 @@ record ApiSettingChecks(String subject, DeclaredSettings settings, Path path, Di
     /** Fields of the API that a topology has under other keys, or that only the server sets. */
     private static final Set<String> RESERVED_FIELDS =
             Set.of("name", "num_replicas", "placement", "direct", "sourcing");
-
-    private static final Pattern RESERVED_SUBJECT =
-            Pattern.compile("(_R_|_GR_|\\$GR)\\..+|\\$JS\\.(API|ACK|FC|SNAPSHOT|EVENT|[^.]+\\.API)(\\..+)?");
 
     ApiSettingChecks(String subject, DeclaredSettings settings, Path path, Diagnostics diagnostics) {
         this(subject, settings, path, diagnostics, Code.ST101);
@@ -109,6 +108,10 @@ record ApiSettingChecks(String subject, DeclaredSettings settings, Path path, Di
                 %s""", subject, clause, fix);
     }
 
+    void reject(Violation violation) {
+        reject(violation.setting(), violation.clause(), violation.fix());
+    }
+
     void rejectSubject(String setting, String invalid) {
         reject(
                 setting,
@@ -127,34 +130,29 @@ record ApiSettingChecks(String subject, DeclaredSettings settings, Path path, Di
         }
     }
 
-    /** Checks a block with {@code src} and {@code dest}. Without a destination, it only filters. */
-    void checkTransform(String setting, JsonNode transform, ServerVersion version) {
+    /** Checks a block with {@code src} and {@code dest}, the latter with one of the {@link VersionedRules}. */
+    void checkTransform(String setting, JsonNode transform, Function<JsonNode, Optional<Violation>> rule) {
         String source = transform.path("src").asText(">");
-        String destination = transform.path("dest").asText();
-        if (!Subjects.isValid(source)) {
+        if (Subjects.isValid(source)) {
+            rule.apply(transform).ifPresent(this::reject);
+        } else {
             rejectSubject(setting, source);
-        } else if (!destination.isEmpty()) {
-            new SubjectTransform(source, destination)
-                    .findMappingError(version)
-                    .ifPresent(
-                            error -> reject(
-                                    setting,
-                                    Messages.format(
-                                            "`%s` cannot be transformed to `%s`, because %s",
-                                            source, destination, error),
-                                    "Use `{{wildcard(1)}}` for the token that matches the first `*`. End both subjects with `>`, or neither."));
         }
+    }
+
+    void checkTransform(String setting, JsonNode transform, ServerVersion version) {
+        checkTransform(setting, transform, block -> new VersionedRules(version).checkTransform(setting, block));
     }
 
     /** Checks the subject to which a setting makes nats-server send messages. */
     void checkDestination(String setting, String destination, ServerVersion version) {
-        if (ServerFact.RESERVED_DESTINATIONS.isTrueFor(version)
-                && RESERVED_SUBJECT.matcher(destination).matches()) {
-            diagnostics.add(Code.ST112, pathOf(setting), """
+        new VersionedRules(version)
+                .checkDestination(setting, destination)
+                .ifPresent(violation -> diagnostics.add(
+                        Code.ST112, pathOf(setting), """
                 %s cannot send messages to `%s`: nats-server %s reserves that subject.
 
-                Use a subject of your application in `%s`.""", subject, destination, version, setting);
-        }
+                %s""", subject, destination, version, violation.fix()));
     }
 
     /** nats-server limits texts in bytes, whereas the schema counts characters. */

@@ -16,14 +16,10 @@ import io.stretchc.language.topology.ConsumerSpec;
 import io.stretchc.language.topology.Presence;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.StreamSpec;
-import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.release.KnownVersions;
-import io.stretchc.release.ServerFact;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BiPredicate;
 
 /** Checks for settings of consumers that nats-server rejects or overrides, by themselves or on their stream. */
 final class ConsumerRules implements Rule {
@@ -44,10 +40,13 @@ final class ConsumerRules implements Rule {
                 checks.checkExtra(SettingTable.CONSUMER, version);
                 checks.checkMinimum("idle_heartbeat", "100ms");
                 checks.checkMinimum("max_expires", "1ms");
-                checkFilters(consumer, version, checks);
+                checkFilters(consumer, checks);
+                new VersionedRules(version)
+                        .checkConsumerValues(consumer.settings())
+                        .forEach(checks::reject);
                 checks.checkTextSizes();
                 checkBackoff(checks);
-                checkFlowControlAcks(version, checks);
+                checkFlowControlAcks(checks);
                 checkDelivery(stream, consumer, checks);
                 checks.checkDestination("deliver_subject", consumer.settings().text("deliver_subject"), version);
                 checkReplicas(stream, checks);
@@ -60,23 +59,15 @@ final class ConsumerRules implements Rule {
         });
     }
 
-    private static void checkFilters(ConsumerSpec consumer, ServerVersion version, ApiSettingChecks checks) {
+    private static void checkFilters(ConsumerSpec consumer, ApiSettingChecks checks) {
         List<String> filters = consumer.filters();
         if (filters.isEmpty() && consumer.settings().text("deliver_policy").equals("last_per_subject")) {
             checks.reject(
                     "deliver_policy", "`last_per_subject` requires a filter", "Set `filter_subject`, such as `>`.");
         }
-        List<String> listed = JsonText.texts(consumer.settings().get("filter_subjects"));
-        BiPredicate<String, String> conflicts =
-                ServerFact.CONSUMER_FILTERS_OVERLAP.isTrueFor(version) ? Subjects::covers : Subjects::overlap;
-        Subjects.findPair(listed, conflicts)
-                .ifPresent(pair -> checks.reject(
-                        "filter_subjects",
-                        Messages.format("its filters `%s` and `%s` overlap", pair.get(0), pair.get(1)),
-                        "Let each subject match only one filter."));
     }
 
-    private static void checkFlowControlAcks(ServerVersion version, ApiSettingChecks checks) {
+    private static void checkFlowControlAcks(ApiSettingChecks checks) {
         DeclaredSettings settings = checks.settings();
         if (!settings.text("ack_policy").equals("flow_control")) {
             return;
@@ -87,16 +78,6 @@ final class ConsumerRules implements Rule {
                     "`ack_policy: flow_control` requires a limit on pending acks",
                     "Remove `max_ack_pending`.");
         }
-        Duration heartbeat = Duration.ofNanos(settings.number("idle_heartbeat"));
-        Duration longest = ServerFact.FLOW_CONTROL_HEARTBEAT_VARIES.isTrueFor(version)
-                ? Duration.ofMinutes(1)
-                : Duration.ofSeconds(1);
-        if (heartbeat.toSeconds() < 1 || heartbeat.compareTo(longest) > 0) {
-            checks.reject(
-                    "idle_heartbeat",
-                    "this version does not allow that heartbeat with `ack_policy: flow_control`",
-                    "Remove `idle_heartbeat`, which then is `1s`.");
-        }
     }
 
     private static void checkBackoff(ApiSettingChecks checks) {
@@ -104,9 +85,6 @@ final class ConsumerRules implements Rule {
         JsonNode backoff = settings.get("backoff");
         if (backoff.isEmpty()) {
             return;
-        }
-        if (settings.isSet("max_deliver") && backoff.size() > settings.number("max_deliver")) {
-            checks.reject("backoff", "it has more delays than `max_deliver` allows deliveries", "Raise `max_deliver`.");
         }
         if (backoff.get(0).asLong() == 0) {
             checks.reject(

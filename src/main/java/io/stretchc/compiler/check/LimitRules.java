@@ -99,7 +99,7 @@ final class LimitRules implements Rule {
                         server.limits().maxConnections()));
     }
 
-    private static long maxPayload(ServerModel server) {
+    static long maxPayload(ServerModel server) {
         return bytesOrDefault(server.limits().maxPayload(), DEFAULT_MAX_PAYLOAD);
     }
 

@@ -11,6 +11,7 @@ import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.platform.text.StreamPath;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -41,19 +42,31 @@ final class OriginRules {
             checkOrigin(stream, mirror, checks);
             checkOverlap(Subjects::overlap, checks);
         }
-        var selections = new HashSet<List<Object>>();
         path.child("sources").forEachItem(stream.config().sources(), (source, sourcePath) -> {
             ApiSettingChecks checks = checksOf(source, sourcePath);
             checkOrigin(stream, source, checks);
             checkOverlap(Subjects::covers, checks);
-            if (!selections.add(selectionOf(source))) {
-                checks.asWarnings()
-                        .reject(
-                                "name",
-                                "an earlier source copies the same messages",
-                                "Remove one, or give them different filters.");
-            }
         });
+        for (int index : findRepeated(stream.config().sources())) {
+            checksOf(stream.config().sources().get(index), path.child("sources").at(index))
+                    .asWarnings()
+                    .reject(
+                            "name",
+                            "an earlier source copies the same messages",
+                            "Remove one, or give them different filters.");
+        }
+    }
+
+    /** Returns the indexes of the sources that nats-server cannot tell from an earlier one. */
+    static List<Integer> findRepeated(List<StreamSpec.Origin> sources) {
+        var selections = new HashSet<List<Object>>();
+        var repeated = new ArrayList<Integer>();
+        for (int i = 0; i < sources.size(); i++) {
+            if (!selections.add(selectionOf(sources.get(i)))) {
+                repeated.add(i);
+            }
+        }
+        return repeated;
     }
 
     private ApiSettingChecks checksOf(StreamSpec.Origin origin, Path path) {

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 final class StorageRules implements Rule {
     @Override
     public void check(ResolvedTopology topology, Diagnostics diagnostics) {
-        checkStreamsFitAccounts(topology.source(), diagnostics);
+        checkStreamsFitAccounts(topology, diagnostics);
         if (topology.membersUnclear(topology.backbone())) {
             return;
         }
@@ -164,21 +165,24 @@ final class StorageRules implements Rule {
      * max_bytes} reserves them in full, once per replica. A stream that no longer fits is rejected with 500/10047
      * (2.9.10, 2.12.15, 2.15.1); 2.10.27 can admit one more.
      */
-    private static void checkStreamsFitAccounts(Topology source, Diagnostics diagnostics) {
-        Path.ROOT.child("accounts").forEachItem(source.access().accounts(), (account, path) -> {
-            checkAccountLimit(source, account, "file", path.child("jetstream").child("max_file"), diagnostics);
-            checkAccountLimit(source, account, "memory", path.child("jetstream").child("max_memory"), diagnostics);
+    private static void checkStreamsFitAccounts(ResolvedTopology topology, Diagnostics diagnostics) {
+        Path.ROOT.child("accounts").forEachItem(topology.source().access().accounts(), (account, path) -> {
+            checkAccountLimit(topology, account, "file", path.child("jetstream").child("max_file"), diagnostics);
+            checkAccountLimit(
+                    topology, account, "memory", path.child("jetstream").child("max_memory"), diagnostics);
         });
     }
 
     private static void checkAccountLimit(
-            Topology source, AccountSpec account, String storage, Path path, Diagnostics diagnostics) {
+            ResolvedTopology topology, AccountSpec account, String storage, Path path, Diagnostics diagnostics) {
+        Topology source = topology.source();
         AccountSpec.JetStreamLimits limits = account.jetstream();
         Bytes limit = storage.equals("file") ? limits.maxFile() : limits.maxMemory();
         if (limit == null || limit.count() < 0) {
             return;
         }
         BigInteger reserved = BigInteger.ZERO;
+        var discarding = new ArrayList<StreamSpec>();
         for (Map.Entry<Path, StreamSpec> entry : source.streamsByPath().entrySet()) {
             StreamSpec stream = entry.getValue();
             if (!stream.account().equals(account.name())
@@ -195,6 +199,52 @@ final class StorageRules implements Rule {
                         storage (`max_bytes` times `replicas`), but its limit is %s bytes.
 
                         Raise the account's limit, or lower `max_bytes` of its streams.""", stream.qualifiedName(), reserved, storage, limit.count());
+                return;
+            }
+            if (maxBytes > 0 && !stream.config().settings().isSet("discard")) {
+                discarding.add(stream);
+            }
+        }
+        checkRoomForNextMessage(topology, discarding, limit.count() - reserved.longValue(), path, diagnostics);
+    }
+
+    /**
+     * A server checks the limit of the account before it discards old messages (2.15.4).
+     *
+     * @param discarding the streams of one account and storage that discard old messages at their {@code max_bytes}
+     * @param room what the limit leaves when all streams are full
+     */
+    private static void checkRoomForNextMessage(
+            ResolvedTopology topology, List<StreamSpec> discarding, long room, Path path, Diagnostics diagnostics) {
+        long maxPayload = topology.backbone().servers().stream()
+                .mapToLong(LimitRules::maxPayload)
+                .filter(bytes -> bytes > 0)
+                .max()
+                .orElse(Integer.MAX_VALUE);
+        for (StreamSpec stream : discarding) {
+            long largestMessage = LongStream.of(
+                            maxPayload,
+                            stream.config().maxBytes(),
+                            stream.config().settings().number("max_msg_size"))
+                    .filter(bytes -> bytes > 0)
+                    .min()
+                    .orElseThrow();
+            long needed = largestMessage * stream.replicas();
+            if (needed > room) {
+                diagnostics.add(
+                        Code.ST117,
+                        path,
+                        """
+                        Stream `%s` can reject writes instead of discarding old messages: once the streams of its account
+                        are full, `%s` leaves %s bytes, and the next message can need %s.
+
+                        Raise `%s` by at least %s bytes, or lower `max_bytes` of the streams.""",
+                        stream.qualifiedName(),
+                        path.segment(),
+                        room,
+                        needed,
+                        path.segment(),
+                        needed - room);
                 return;
             }
         }

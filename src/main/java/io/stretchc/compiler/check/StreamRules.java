@@ -98,21 +98,21 @@ final class StreamRules implements Rule {
             checks.checkTransform("subject_transform", settings.get("subject_transform"), version);
         }
         if (settings.isSet("republish")) {
-            checkRepublish(checks);
+            checkRepublish(version, checks);
             checks.checkDestination(
                     "republish", settings.get("republish").path("dest").asText(), version);
         }
     }
 
-    /** nats-server checks the names of functions only in other transforms, so some work here in earlier versions. */
-    private static void checkRepublish(ApiSettingChecks checks) {
+    private static void checkRepublish(ServerVersion version, ApiSettingChecks checks) {
         if (StreamUpdateRules.storesWhatItRepublishes(checks.settings()::get)) {
             checks.reject(
                     "republish",
                     "it would store the messages that it republishes",
                     "Republish to a subject outside the subjects of the stream.");
         } else {
-            checks.checkTransform("republish", checks.settings().get("republish"), KnownVersions.newest());
+            checks.checkTransform(
+                    "republish", checks.settings().get("republish"), new VersionedRules(version)::checkRepublish);
         }
     }
 

@@ -9,15 +9,13 @@ import io.stretchc.language.syntax.Diagnostics;
 import io.stretchc.language.syntax.Diagnostics.Link;
 import io.stretchc.language.topology.AccountName;
 import io.stretchc.language.topology.StreamSpec;
+import io.stretchc.release.KnownVersions;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
 /** Checks that subjects are well formed, and that no two streams of an account have overlapping subjects. */
 final class SubjectRules implements Rule {
-    private static final List<String> SERVER_PREFIXES = List.of("$JS", "$JSC", "$NRG", "$SYS");
-
     @Override
     public void check(ResolvedTopology topology, Diagnostics diagnostics) {
         checkSyntax(diagnostics);
@@ -39,10 +37,12 @@ final class SubjectRules implements Rule {
     }
 
     /**
-     * Reports subjects that nats-server allows only for streams with {@code no_ack} or with one replica (2.10 to 2.15).
+     * Reports subjects that nats-server allows only for streams with {@code no_ack} or with one replica. Older
+     * versions accept some of them, but such a stream would block the next upgrade.
      */
     private static void checkServerSubjects(StreamSpec stream, String subject, Path path, Diagnostics diagnostics) {
-        if (!stream.config().settings().isSet("no_ack") && overlapsServerSubjects(subject)) {
+        if (!stream.config().settings().isSet("no_ack")
+                && new VersionedRules(KnownVersions.newest()).reservesSubject(subject)) {
             diagnostics.add(
                     Code.ST102,
                     path,
@@ -60,14 +60,6 @@ final class SubjectRules implements Rule {
 
                     Narrow the subject, or set `replicas: 1`.""", stream.qualifiedName(), stream.replicas());
         }
-    }
-
-    static boolean overlapsServerSubjects(String subject) {
-        String[] tokens = subject.split("\\.", -1);
-        boolean startsWithWildcard = tokens[0].equals("*") && tokens.length > 1;
-        boolean hasServerPrefix = SERVER_PREFIXES.contains(tokens[0]) && tokens.length > 1;
-        boolean storable = subject.startsWith("$JS.EVENT.") || subject.startsWith("$SYS.ACCOUNT.");
-        return subject.equals(">") || startsWithWildcard || (hasServerPrefix && !storable);
     }
 
     private static void claimSubject(

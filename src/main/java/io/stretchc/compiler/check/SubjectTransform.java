@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -124,9 +125,22 @@ record SubjectTransform(String source, String destination) {
 
     /** Returns why nats-server rejects the destination of a mapping. */
     Optional<String> findMappingError(ServerVersion version) {
+        return findMappingError(version, call -> call.existsIn(version));
+    }
+
+    /** Like {@link #findMappingError}, where nats-server does not check the names of functions against its list. */
+    Optional<String> findEvaluationError(ServerVersion version) {
+        boolean hasSubstrings = ServerFact.LEFT_AND_RIGHT_EVALUATED.isTrueFor(version);
+        return findMappingError(
+                version,
+                call -> call.existsIn(version)
+                        || (hasSubstrings && call.writtenName().matches("[Ll]eft|[Rr]ight")));
+    }
+
+    private Optional<String> findMappingError(ServerVersion version, Predicate<Call> exists) {
         // The versions without mappings per cluster also require every wildcard to be used.
         boolean lacksWildcards = !ServerFact.MAPPINGS_PER_CLUSTER.isTrueFor(version) && dropsWildcard();
-        return findError(version)
+        return findError(version, exists)
                 .or(() -> lacksWildcards
                         ? Optional.of("nats-server " + version + " requires the destination to use every `*`")
                         : Optional.empty());
@@ -134,7 +148,7 @@ record SubjectTransform(String source, String destination) {
 
     /** Returns why nats-server rejects the local subject of an import. It must be able to reverse the transform. */
     Optional<String> findImportError(ServerVersion version) {
-        Optional<String> error = findError(version);
+        Optional<String> error = findError(version, call -> call.existsIn(version));
         if (error.isPresent()) {
             return error;
         }
@@ -145,7 +159,7 @@ record SubjectTransform(String source, String destination) {
         return dropsWildcard() ? Optional.of("an import must use every `*`") : Optional.empty();
     }
 
-    private Optional<String> findError(ServerVersion version) {
+    private Optional<String> findError(ServerVersion version, Predicate<Call> exists) {
         List<String> to = tokens(destination);
         if (to.contains("*")) {
             return Optional.of("the destination cannot contain `*`");
@@ -162,11 +176,11 @@ record SubjectTransform(String source, String destination) {
         // The versions without mappings per cluster evaluate functions only if the subject has wildcards.
         if (!ServerFact.MAPPINGS_PER_CLUSTER.isTrueFor(version)
                 && !Subjects.hasWildcard(source)
-                && calls().allMatch(call -> call.existsIn(version))) {
+                && calls().allMatch(exists)) {
             return Optional.empty();
         }
         for (Call call : calls().toList()) {
-            if (!call.existsIn(version)) {
+            if (!exists.test(call)) {
                 return Optional.of(
                         "nats-server " + version + " has no mapping function " + Messages.quote(call.writtenName()));
             }

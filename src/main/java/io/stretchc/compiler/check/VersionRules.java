@@ -120,10 +120,8 @@ final class VersionRules implements Rule {
 
     private static void checkConsumer(DeclaredSettings settings, Path path, VersionGate gate) {
         checkSettings(settings, SettingTable.CONSUMER, path, gate);
-        for (SettingValue value : SettingValue.values()) {
-            if (settings.text(value.setting()).equals(value.text())) {
-                gate.require(value.fact(), path.child(value.setting()), "The policy " + Messages.quote(value.text()));
-            }
+        for (SettingValue value : SettingValue.findUnsupported(settings, gate.declared())) {
+            gate.require(value.fact(), path.child(value.setting()), "The policy " + Messages.quote(value.text()));
         }
     }
 

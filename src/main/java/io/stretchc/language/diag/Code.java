@@ -117,6 +117,7 @@ public enum Code {
     ST114(WARNING, "Mirror or source lacks an import"),
     ST115(WARNING, "Mirror or source keeps what its origin removes"),
     ST116(HINT, "Duplicate window of a mirror does not last"),
+    ST117(WARNING, "Full streams leave no room in the account's storage limit"),
     MR101(ERROR, "Topology cannot be mirrored"),
     MR102(ERROR, "Stream or consumer cannot be promoted"),
 

@@ -6,6 +6,15 @@ import java.util.function.Function;
 
 /** A rule of nats-server between two settings of one stream or consumer. */
 public record SettingConstraint(Term first, Relation relation, Term second) {
+    public static final SettingConstraint SCHEDULES_DISCARD_OLD = excludes("discard: new", "allow_msg_schedules");
+
+    public static final SettingConstraint PRIORITIES_NEED_PULL = excludes("deliver_subject", "priority_policy");
+
+    public static final SettingConstraint PRIORITY_GROUPS_NEED_POLICY = requires("priority_groups", "priority_policy");
+
+    public static final SettingConstraint PRIORITY_TIMEOUT_NEEDS_POLICY =
+            requires("priority_timeout", "priority_policy");
+
     public static final List<SettingConstraint> OF_STREAMS = List.of(
             excludes("mirror", "subjects"),
             excludes("mirror", "sources"),
@@ -21,7 +30,7 @@ public record SettingConstraint(Term first, Relation relation, Term second) {
             excludes("retention: workqueue", "allow_msg_counter"),
             excludes("allow_msg_ttl", "allow_msg_counter"),
             excludes("allow_msg_schedules", "allow_msg_counter"),
-            excludes("discard: new", "allow_msg_schedules"),
+            SCHEDULES_DISCARD_OLD,
             excludes("sources", "allow_msg_schedules"),
             excludes("storage: memory", "persist_mode: async"),
             excludes("allow_atomic", "persist_mode: async"),
@@ -47,7 +56,7 @@ public record SettingConstraint(Term first, Relation relation, Term second) {
     public static final List<SettingConstraint> OF_CONSUMERS = List.of(
             excludes("filter_subject", "filter_subjects"),
             excludes("deliver_subject", "max_waiting"),
-            excludes("deliver_subject", "priority_policy"),
+            PRIORITIES_NEED_PULL,
             excludes("ack_policy: flow_control", "ack_wait"),
             excludes("ack_policy: flow_control", "backoff"),
             excludes("ack_policy: flow_control", "max_deliver"),
@@ -60,8 +69,8 @@ public record SettingConstraint(Term first, Relation relation, Term second) {
             requires("idle_heartbeat", "deliver_subject"),
             requires("flow_control", "idle_heartbeat"),
             requires("priority_policy", "priority_groups"),
-            requires("priority_groups", "priority_policy"),
-            requires("priority_timeout", "priority_policy"));
+            PRIORITY_GROUPS_NEED_POLICY,
+            PRIORITY_TIMEOUT_NEEDS_POLICY);
 
     /** How the first term of a constraint relates to the second. */
     public enum Relation {
@@ -102,5 +111,11 @@ public record SettingConstraint(Term first, Relation relation, Term second) {
     /** Returns whether a configuration, given as the value of each setting, breaks this rule. */
     public boolean isViolatedBy(Function<String, JsonNode> values) {
         return first.holds(values) && second.holds(values) == (relation == Relation.EXCLUDES);
+    }
+
+    /** States the rule in a clause. */
+    public String describe() {
+        String verb = relation == Relation.EXCLUDES ? "excludes" : "requires";
+        return "`" + first.format(first.setting()) + "` " + verb + " `" + second.format(second.setting()) + "`";
     }
 }

@@ -126,6 +126,8 @@ public final class ApplyFailure extends StretchcException {
         DRIVER_UNAVAILABLE,
         /** The driver predicts that a step would fail. */
         DRIVER_CANNOT_PERFORM_STEP,
+        /** A server would not load some of its streams or consumers after a restart. */
+        RESTART_WOULD_NOT_LOAD,
         /** A host that the plan touches did not pass the preflight check. */
         HOST_NOT_READY,
         /** The path of the journal is not a regular file. */

@@ -173,6 +173,10 @@ final class ApplySession {
     }
 
     /** Returns the calls for a snapshot, for a caller that restores no backup. */
+    LoadGuard loadGuard() {
+        return new LoadGuard(setup.topology(), PlanGoal.of(plan()));
+    }
+
     ActionCalls actionCalls(ClusterSnapshot snapshot) {
         return actionCalls(snapshot, () -> {});
     }

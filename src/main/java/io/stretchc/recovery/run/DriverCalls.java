@@ -5,7 +5,6 @@ import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.JetStreamApiError;
 import io.stretchc.cluster.observe.QueryFault;
-import io.stretchc.cluster.safety.RollbackSafety;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.language.topology.ServerName;
@@ -23,7 +22,6 @@ import io.stretchc.recovery.steps.StartServer;
 import io.stretchc.recovery.steps.StopServer;
 import io.stretchc.recovery.steps.UpgradeServer;
 import io.stretchc.release.ServerFact;
-import io.stretchc.release.Upgrades;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -99,22 +97,9 @@ record DriverCalls(Driver driver, Cluster cluster, ServerVersion version, Cluste
                 () -> invoke("reboot", action.server(), () -> driver.reboot(action)));
     }
 
-    /** Before each step of a rollback, applications may have begun to use what the older version lacks. */
     Call upgrade(UpgradeServer action) {
         ServerName server = action.server();
         String detail = "restart " + Messages.quote(server) + " with nats-server " + action.to();
-        List<String> unsupported = Upgrades.isUpgrade(action.to(), action.from())
-                ? RollbackSafety.findUnsupported(snapshot, action.to())
-                : List.of();
-        if (!unsupported.isEmpty()) {
-            return new Call(
-                    detail,
-                    NO_RETRY,
-                    () -> Reply.permanentFailure(
-                            Messages.format("""
-                    The server was not restarted, because nats-server %s does not support %s. Remove these settings, or
-                    return to %s with `--upgrade-to`.""", action.to(), RollbackSafety.summarize(unsupported), action.from())));
-        }
         return driverCall(detail, () -> invoke("upgrade", server, () -> driver.upgrade(action, isReachable(server))));
     }
 

@@ -54,6 +54,11 @@ public final class PlanGoal {
         return scenario.recovers();
     }
 
+    /** Returns whether the plan fails over, permanently or temporarily. */
+    boolean isFailover() {
+        return scenario.lost() != null;
+    }
+
     /** Returns the servers that the operator has declared permanently lost. */
     List<ServerName> findServersDeclaredLost(ClusterModel cluster) {
         if (!scenario.assumesPermanentLoss()) {

@@ -340,6 +340,7 @@ final class StepExecution {
         Optional<Call> call = step.action().accept(session.actionCalls(snapshot, this::recordSending));
         boolean hasItsEvidence = !conditions.hasPostconditions() && calls.hasSucceeded();
         if (call.isPresent() && !hasItsEvidence) {
+            session.loadGuard().stopIfRejected(step, snapshot);
             transitionTo(ExecutionState.CALLING);
             repairs.restartDelays();
             restartCheck.recordProcesses(snapshot);

@@ -76,6 +76,9 @@ final class LastReplicaRestarts {
         if (!inMemory.isEmpty()) {
             return Optional.of(Messages.format("that would delete the messages or consumer positions of %s", inMemory));
         }
+        if (!RestartRoom.loadsAllAfterRestart(context, server)) {
+            return Optional.of("it would then not load the streams and consumers that exceed a limit");
+        }
         return RestartRoom.remainsAfterRestart(context, server)
                 ? Optional.empty()
                 : Optional.of("its storage could then be full: set its `max_file_store` first");

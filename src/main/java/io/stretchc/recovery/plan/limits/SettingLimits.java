@@ -6,6 +6,7 @@ import io.stretchc.cluster.snapshot.JetStreamLimits;
 import io.stretchc.cluster.snapshot.ParsedConsumerConfig;
 import io.stretchc.cluster.snapshot.ParsedStreamConfig;
 import io.stretchc.cluster.snapshot.ServerLimits;
+import io.stretchc.cluster.snapshot.SettingCeilings;
 import io.stretchc.compiler.compile.StreamEdit;
 import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.platform.text.Messages;
@@ -16,7 +17,6 @@ import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ConsumerAction;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.recovery.steps.Trait;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -77,18 +77,11 @@ final class SettingLimits {
         ParsedStreamConfig config = ParsedStreamConfig.parse(after);
         AssetLimits limits = accounts.assetLimits(stream.account(), config.replicas());
         String subject = Messages.format("Stream `%s`", stream);
-        if (limits.requiresMaxBytes() && config.maxBytes() == 0) {
-            return Optional.of(refuseForAccount(subject, "it has no `max_bytes`, which the account requires"));
+        Optional<String> ofServers = SettingCeilings.explainExcess(config, servers.ofMetaLeader());
+        if (ofServers.isPresent()) {
+            return Optional.of(refuseForServers(subject, ofServers.get()));
         }
-        long maxWindow = servers.ofMetaLeader().maxDuplicateWindowNanos();
-        if (exceeds(config.duplicateWindowNanos(), maxWindow)) {
-            return Optional.of(refuseForServers(
-                    subject,
-                    Messages.format(
-                            "its `duplicate_window` exceeds the limit of %s s",
-                            Duration.ofNanos(maxWindow).toSeconds())));
-        }
-        return explainExcess("max_bytes", config.maxBytes(), limits.maxStreamBytes(config.storage()))
+        return SettingCeilings.explainExcess(config, limits)
                 .or(() -> reserve(
                         stream,
                         config,
@@ -116,10 +109,9 @@ final class SettingLimits {
         ParsedConsumerConfig changed = ParsedConsumerConfig.parse(StreamEdit.apply("{}", action.changes()));
         ServerLimits server = servers.ofMetaLeader();
         AssetLimits account = accounts.assetLimits(stream.account(), streamConfig.replicas());
-        return explainExcess("max_ack_pending", changed.maxAckPending(), server.maxAckPending())
-                .or(() -> explainExcess("max_batch", changed.maxBatch(), server.maxRequestBatch()))
+        return SettingCeilings.explainExcess(changed, server)
                 .map(excess -> refuseForServers(subject, excess))
-                .or(() -> explainExcess("max_ack_pending", changed.maxAckPending(), account.maxAckPending())
+                .or(() -> SettingCeilings.explainExcess(changed, account)
                         .map(excess -> refuseForAccount(subject, excess)))
                 .or(() -> action.createdConfig().flatMap(created -> countConsumer(subject, stream, streamConfig)));
     }
@@ -135,16 +127,6 @@ final class SettingLimits {
                         %s would be rejected: the stream would have %s consumers, and %s is %s.
 
                         Raise that limit, or delete unused consumers. Then run this command again.""", subject, count, limit.setting(), limit.count()));
-    }
-
-    private static boolean exceeds(long value, long limit) {
-        return limit > 0 && value > limit;
-    }
-
-    private static Optional<String> explainExcess(String setting, long value, long limit) {
-        return exceeds(value, limit)
-                ? Optional.of(Messages.format("its `%s` is %s, and the limit is %s", setting, value, limit))
-                : Optional.empty();
     }
 
     private static Refusal refuseForAccount(String subject, String excess) {

@@ -2,6 +2,7 @@ package io.stretchc.recovery.plan.limits;
 
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.warning.PlanWarning;
 import io.stretchc.recovery.plan.warning.UnderReplicatedWarning;
@@ -23,7 +24,11 @@ public final class StepLimits {
             return List.of();
         }
         List<Action> actions = steps.stream().map(Step::action).toList();
-        return findRejections(context, actions, new RestartStorage(context, actions).findRefusals());
+        var loads = new RestartLoads(context, actions);
+        List<Refusal> ofRestarts = Lists.concat(
+                new RestartStorage(context, actions).findRefusals(),
+                (scenario.changesTopology() ? loads.includingLaterRestarts() : loads).findRefusals());
+        return findRejections(context, actions, ofRestarts);
     }
 
     /** Announces the steps of a failover that a limit will reject, and that its planner could not avoid. */

@@ -1,7 +1,6 @@
 package io.stretchc.recovery.plan.maintenance;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.stretchc.cluster.safety.RollbackSafety;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.Setting;
@@ -35,7 +34,7 @@ record RollbackChecks(PlanningContext context, ServerVersion newest, ServerVersi
         if (!Rollbacks.isPossible(newest, target)) {
             return List.of(refuseDistance());
         }
-        return Stream.of(checkStreamsAndConsumers(), checkSourceSnapshots(), checkConnectedClusters())
+        return Stream.of(checkSourceSnapshots(), checkConnectedClusters())
                 .flatMap(Optional::stream)
                 .toList();
     }
@@ -60,17 +59,6 @@ record RollbackChecks(PlanningContext context, ServerVersion newest, ServerVersi
                 target,
                 furthest,
                 SuggestedCommands.plan("--upgrade-to", List.of(furthest)));
-    }
-
-    private Optional<Refusal> checkStreamsAndConsumers() {
-        List<String> unsupported = RollbackSafety.findUnsupported(context.snapshot(), target);
-        if (unsupported.isEmpty()) {
-            return Optional.empty();
-        }
-        return Optional.of(Refusal.ofLiteral(Reason.DOWNGRADE, """
-                A rollback would break what nats-server %s does not support: %s.
-
-                Remove these settings, or delete what has them, then run this command again.""", target, RollbackSafety.summarize(unsupported)));
     }
 
     private Optional<Refusal> checkSourceSnapshots() {
