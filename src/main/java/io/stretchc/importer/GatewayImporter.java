@@ -3,8 +3,10 @@ package io.stretchc.importer;
 import io.stretchc.compiler.conf.ConfBlock.UnresolvedVariable;
 import io.stretchc.compiler.conf.RemoteGateway;
 import io.stretchc.compiler.conf.UrlCredentials;
+import io.stretchc.compiler.resolve.FirstElection;
 import io.stretchc.compiler.resolve.HostPort;
 import io.stretchc.compiler.resolve.RouteAuthorization;
+import io.stretchc.language.topology.ServerVersion;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -29,6 +31,7 @@ final class GatewayImporter {
     private final Map<String, YamlMap> settingsByServer;
     private final SecretRegistry secrets;
     private final TlsImporter tlsImporter;
+    private final FirstElection election;
 
     /** The entries to declare for each cluster, in the order of its configuration. */
     private final Map<String, List<YamlMap>> entriesByCluster = new LinkedHashMap<>();
@@ -46,7 +49,9 @@ final class GatewayImporter {
             Map<String, List<ServerConf>> clusters,
             Map<String, YamlMap> settingsByServer,
             SecretRegistry secrets,
-            TlsImporter tlsImporter) {
+            TlsImporter tlsImporter,
+            ServerVersion version) {
+        election = new FirstElection(version);
         this.clusters = clusters;
         this.settingsByServer = settingsByServer;
         this.secrets = secrets;
@@ -116,10 +121,35 @@ final class GatewayImporter {
             YamlMap entry = remote.map(listed -> importRemote(listed, cluster, server))
                     .orElseGet(() -> newEntry(name, List.of()));
             if (remote.isEmpty() || name.equals(cluster) || !isDerived(remote.get(), entry, server)) {
+                remote.filter(listed -> mayGetRepeatedUrls(listed, cluster, server))
+                        .ifPresent(listed -> entry.computeIfAbsent("urls", key -> importUrls(listed)));
                 entries.add(entry);
             }
         }
         return entries;
+    }
+
+    /**
+     * The compiler would repeat addresses for the first election, which is over in a cluster that runs. Its servers
+     * cannot reload other URLs, so they keep theirs.
+     */
+    private boolean mayGetRepeatedUrls(RemoteGateway remote, String cluster, ServerConf server) {
+        if (server.isReported()
+                || remote.name().equals(cluster)
+                || remote.knownUrls().isEmpty()
+                || findUrlsVariable(remote, server) != null) {
+            return false;
+        }
+        List<RemoteGateway> others = server.gateways().stream()
+                .filter(other -> !other.name().equals(cluster))
+                .toList();
+        int listed = server.routes().size()
+                + others.stream().mapToInt(other -> other.urls().size()).sum();
+        long external = others.stream()
+                .filter(other -> !clusters.containsKey(other.name()))
+                .count();
+        int servers = clusters.values().stream().mapToInt(List::size).sum();
+        return FirstElection.expectedPeers(listed) < election.safeAddresses(servers, (int) external);
     }
 
     private static YamlMap newEntry(String name, List<String> hosts) {
@@ -129,7 +159,8 @@ final class GatewayImporter {
     }
 
     private YamlMap importRemote(RemoteGateway remote, String cluster, ServerConf server) {
-        List<String> hosts = ServerConf.addressesOf(remote.knownUrls());
+        List<String> hosts =
+                ServerConf.addressesOf(remote.knownUrls()).stream().distinct().toList();
         // Servers report their URLs in any order.
         YamlMap entry = newEntry(
                 remote.name(), server.isReported() ? hosts.stream().sorted().toList() : hosts);

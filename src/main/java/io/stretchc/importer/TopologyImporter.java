@@ -230,7 +230,7 @@ public final class TopologyImporter {
             ServerImporter importer = createServerImporter(hosts);
             members.forEach(server -> settingsByServer.put(server.name(), importer.importServer(server)));
         });
-        var gateways = new GatewayImporter(clusters, settingsByServer, secrets, tlsImporter);
+        var gateways = new GatewayImporter(clusters, settingsByServer, secrets, tlsImporter, version);
         addSecretIncludes(settingsByServer, gateways);
 
         YamlMap defaults = CommonSettings.extract(List.copyOf(settingsByServer.values()));

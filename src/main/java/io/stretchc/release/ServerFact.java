@@ -22,6 +22,8 @@ public enum ServerFact {
     UNKNOWN_VOTES_IGNORED,
     /** META.RESCUE lowers the quorum of the meta group, for 5 minutes at most. */
     META_RESCUE,
+    /** A new server expects one peer for the host name of a gateway, not one for each of its IP addresses. */
+    GATEWAY_NAMES_COUNT_ONCE,
 
     // Members
     /** The name of a removed server is admitted again 5 minutes after the removal. */

@@ -44,10 +44,8 @@ final class SuperCluster implements AutoCloseable {
         this.clusters = List.of(clusters);
         for (String cluster : clusters) {
             // A cluster rejects the gateways that it does not name, so other names partition it.
-            writeTopology(cluster, "", "other-", 1);
+            writeTopology(cluster, "", "other-");
             compile(cluster, "partitioned");
-            writeTopology(cluster, "", "", serversOf(cluster).size());
-            compile(cluster, "first-start");
             declare(cluster, "");
             compile(cluster, "out");
         }
@@ -65,18 +63,17 @@ final class SuperCluster implements AutoCloseable {
 
     /** The topology declares the gateway address of the first server of the other clusters, and no other. */
     void declare(String cluster, String streams) throws IOException {
-        writeTopology(cluster, streams, "", 1);
+        writeTopology(cluster, streams, "");
     }
 
-    private void writeTopology(String cluster, String streams, String gatewayPrefix, int hostsPerGateway)
-            throws IOException {
+    private void writeTopology(String cluster, String streams, String gatewayPrefix) throws IOException {
         List<String> servers = serversOf(cluster).stream()
                 .map(server -> "{ name: %s, ports: { client: %d, cluster: %d, gateway: %d } }"
                         .formatted(server, port(server), port(server) + 10, port(server) + 20))
                 .toList();
         List<String> gateways = clustersOtherThan(cluster).stream()
-                .map(other -> "{ name: %s, hosts: %s }"
-                        .formatted(gatewayPrefix + other, gatewayHostsOf(other).subList(0, hostsPerGateway)))
+                .map(other -> "{ name: %s, hosts: [\"127.0.0.1:%d\"] }"
+                        .formatted(gatewayPrefix + other, port(serversOf(other).get(0)) + 20))
                 .toList();
         String text = """
                 format: 1
@@ -96,32 +93,17 @@ final class SuperCluster implements AutoCloseable {
         Files.writeString(Path.of(topologyFile(cluster)), text);
     }
 
-    private List<String> gatewayHostsOf(String cluster) {
-        return serversOf(cluster).stream()
-                .map(server -> "\"127.0.0.1:%d\"".formatted(port(server) + 20))
-                .toList();
-    }
-
     private void compile(String cluster, String directory) {
         CommandRun run =
                 run("compile", cluster, "--out", home.resolve(directory).toString());
         assertThat(run.code()).as("%s", run).isZero();
     }
 
-    /**
-     * Forms the meta group with the addresses of all gateways, and then restarts the servers as declared. A new server
-     * takes its first quorum from the number of its addresses. With too few, each cluster elects its own meta leader, and
-     * the servers may never agree on their peers.
-     */
     void startAll() throws IOException, InterruptedException {
-        for (String cluster : clusters) {
-            boot(cluster, "first-start");
-        }
-        awaitAllPeers();
-        clusters.forEach(this::kill);
         for (String cluster : clusters) {
             start(cluster);
         }
+        awaitAllPeers();
     }
 
     RealCluster start(String cluster) throws IOException {

@@ -1,24 +1,29 @@
 package io.stretchc.compiler.check;
 
 import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.FirstElection;
+import io.stretchc.compiler.resolve.GatewayUrls;
+import io.stretchc.compiler.resolve.HostPort;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.diag.Code;
 import io.stretchc.language.diag.Path;
 import io.stretchc.language.syntax.Diagnostics;
+import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.text.Grouping;
 import io.stretchc.release.Quorum;
 import io.stretchc.release.ServerFact;
 import java.util.Comparator;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
- * Checks the number of routes, which also determines the first election. An empty server expects a meta group as large
- * as the number of its routes, its own included, plus the number of gateway addresses, and at least two (nats-server
- * 2.9 to 2.15). With too few routes, two parts of a new cluster could each elect a leader; with many gateway addresses,
- * no leader is elected before other clusters vote.
+ * Checks the number of routes, which also determines the {@link FirstElection}. With too few routes, two parts of a new
+ * cluster could each elect a leader; with many gateway addresses, no leader is elected before other clusters vote.
  */
 final class RouteRules implements Rule {
+    private static final Pattern IP_ADDRESS = Pattern.compile("[0-9.]+|.*:.*");
+
     @Override
     public void check(ResolvedTopology topology, Diagnostics diagnostics) {
         for (ClusterModel cluster : topology.clusters()) {
@@ -26,27 +31,28 @@ final class RouteRules implements Rule {
                 continue;
             }
             // The clusters of a super-cluster may expect different sizes of their one meta group.
-            List<Addresses> all = Grouping.byKey(cluster.servers(), ServerModel::cluster).stream()
-                    .map(servers -> Addresses.of(cluster, servers.get(0)))
+            List<ServerModel> firstServers = Grouping.byKey(cluster.servers(), ServerModel::cluster).stream()
+                    .map(servers -> servers.get(0))
+                    .toList();
+            List<Addresses> all = firstServers.stream()
+                    .map(server -> Addresses.of(cluster, server))
                     .sorted(Comparator.comparingInt(Addresses::expectedPeers))
                     .toList();
             checkSplitBrainAtFirstStart(cluster, all.get(0), diagnostics);
             checkFirstElectionPossible(cluster, all.get(all.size() - 1), diagnostics);
+            checkRepeatedNames(cluster, firstServers, diagnostics);
         }
     }
 
     /** The numbers of routes and of gateway addresses that the servers of one cluster list. */
     private record Addresses(String cluster, int routes, int gateways) {
         static Addresses of(ClusterModel backbone, ServerModel server) {
-            int gateways = backbone.gatewaysOf(server).stream()
-                    .filter(remote -> !remote.name().equals(server.cluster()))
-                    .mapToInt(remote -> remote.hosts().size())
-                    .sum();
+            int gateways = new GatewayUrls(backbone, server).count();
             return new Addresses(server.cluster(), backbone.routesOf(server).size(), gateways);
         }
 
         int expectedPeers() {
-            return Math.max(2, routes + gateways);
+            return FirstElection.expectedPeers(routes + gateways);
         }
     }
 
@@ -54,13 +60,13 @@ final class RouteRules implements Rule {
         int addresses = listed.gateways();
         int expectedPeers = listed.expectedPeers();
         int voters = cluster.voters().size();
-        int votesNeeded = votesForFirstLeader(cluster, expectedPeers);
+        var election = new FirstElection(cluster.version());
+        int votesNeeded = election.votesNeeded(expectedPeers);
         if (voters > 2 && !Quorum.isReached(votesNeeded, voters)) {
             String seeds = listed.routes() + " seed routes"
                     + (addresses == 0 ? "" : " and " + addresses + " gateway addresses");
             int quorum = Quorum.of(voters);
-            // With this many routes, a first leader needs the votes of more than half of the voters.
-            int safeRoutes = needsAllVotes(cluster) ? Quorum.of(voters) : voters / 2 * 2;
+            int safeRoutes = election.safeAddresses(voters, 0);
             Path path = cluster.path().child("routes");
             diagnostics.add(
                     Code.NW103,
@@ -90,7 +96,8 @@ final class RouteRules implements Rule {
         // Once a server has seen as many servers as it expects, it discounts those without JetStream (2.9 to 2.15).
         boolean corrected =
                 voters < cluster.servers().size() && cluster.servers().size() >= expectedPeers;
-        int votesNeeded = votesForFirstLeader(cluster, corrected ? Math.max(2, voters) : expectedPeers);
+        int votesNeeded = new FirstElection(cluster.version())
+                .votesNeeded(corrected ? FirstElection.expectedPeers(voters) : expectedPeers);
         if (addresses == 0 || voters == 0 || votesNeeded <= voters) {
             return;
         }
@@ -126,15 +133,21 @@ final class RouteRules implements Rule {
         }
     }
 
-    /**
-     * The number of votes for a first leader. Up to 2.11 more than half are enough; from 2.12.0 on the vote of an empty
-     * server counts only when every one of the expected members has voted.
-     */
-    private static int votesForFirstLeader(ClusterModel cluster, int expectedPeers) {
-        return needsAllVotes(cluster) ? expectedPeers : Quorum.of(expectedPeers);
-    }
+    /** A repeated name with several IP addresses could raise the expected peers beyond what all clusters have. */
+    private static void checkRepeatedNames(ClusterModel cluster, List<ServerModel> servers, Diagnostics diagnostics) {
+        ServerVersion version = cluster.version();
+        List<String> names = servers.stream()
+                .flatMap(server -> new GatewayUrls(cluster, server).repeatedAddresses().stream())
+                .map(HostPort::parseHost)
+                .filter(host -> !IP_ADDRESS.matcher(host).matches())
+                .distinct()
+                .toList();
+        if (!names.isEmpty() && (version == null || !ServerFact.GATEWAY_NAMES_COUNT_ONCE.isTrueFor(version))) {
+            diagnostics.add(Code.NW108, SuperClusterRules.pathOfGateways(diagnostics), """
+                    JetStream may never start if %s [resolves|resolve] to several IP addresses. The servers list such a name
+                    repeatedly, so that new clusters wait for each other, and this version expects a peer for each address.
 
-    private static boolean needsAllVotes(ClusterModel cluster) {
-        return cluster.version() != null && ServerFact.EMPTY_VOTES_NEED_ALL_MEMBERS.isTrueFor(cluster.version());
+                    If a name has one address for each server of its cluster, list it once under `urls`.""", names);
+        }
     }
 }

@@ -4,6 +4,7 @@ import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.conf.ConfBlock.UnresolvedVariable;
 import io.stretchc.compiler.conf.YamlText;
 import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.GatewayUrls;
 import io.stretchc.compiler.resolve.HostPort;
 import io.stretchc.compiler.resolve.RouteAuthorization;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -288,7 +289,8 @@ public final class HelmValues {
         };
         describe.accept(RouteAuthorization.routesVariable(first), cluster.routesOf(first));
         cluster.gatewaysOf(first)
-                .forEach(remote -> describe.accept(RouteAuthorization.urlsVariable(first, remote), remote.hosts()));
+                .forEach(remote -> describe.accept(
+                        RouteAuthorization.urlsVariable(first, remote), new GatewayUrls(cluster, first).of(remote)));
         return forms.toString();
     }
 

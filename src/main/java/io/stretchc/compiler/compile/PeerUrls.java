@@ -2,6 +2,7 @@ package io.stretchc.compiler.compile;
 
 import io.stretchc.compiler.conf.VariableText;
 import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.GatewayUrls;
 import io.stretchc.compiler.resolve.RouteAuthorization;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.GatewaySpec;
@@ -43,7 +44,10 @@ public record PeerUrls(String variable, List<String> addresses, Setting.Block au
             String variable = RouteAuthorization.variable(server, remote.name());
             List<ServerModel> listeners = cluster.serversOfCluster(remote.name());
             if (variable != null && remote.urls() == null && !listeners.isEmpty()) {
-                all.add(new PeerUrls(variable, remote.hosts(), authorizationOf(listeners.get(0), "gateway")));
+                all.add(new PeerUrls(
+                        variable,
+                        new GatewayUrls(cluster, server).of(remote),
+                        authorizationOf(listeners.get(0), "gateway")));
             }
         }
         return all;

@@ -1,6 +1,7 @@
 package io.stretchc.compiler.compile;
 
 import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.GatewayUrls;
 import io.stretchc.compiler.resolve.HostPort;
 import io.stretchc.compiler.resolve.LinkCredentials;
 import io.stretchc.compiler.resolve.Role;
@@ -86,9 +87,13 @@ final class ServerView {
         values.put("remotes", leafRemotes(server));
         GatewaySpec gateway = cluster.gateway();
         values.put("reject_unknown_cluster", gateway != null && gateway.rejectUnknownCluster());
+        var gatewayUrls = new GatewayUrls(cluster, server);
         List<GatewaySpec.Remote> others = cluster.gatewaysOf(server);
         values.put(
-                "gateways", others.stream().map(o -> remoteGateway(o, server)).toList());
+                "gateways",
+                others.stream()
+                        .map(o -> remoteGateway(o, gatewayUrls.of(o), server))
+                        .toList());
         var extra = ExtraWriter.forServer(SecondsWithUnit.in(server.extra(), cluster.version()), server);
         values.put("extra", extra.topLevel());
         LISTENER_BLOCKS.forEach(block -> {
@@ -176,18 +181,19 @@ final class ServerView {
         return addresses.stream().map(a -> ConfText.quoted(scheme + a)).toList();
     }
 
-    private static Map<String, Object> remoteGateway(GatewaySpec.Remote cluster, ServerModel server) {
+    private static Map<String, Object> remoteGateway(
+            GatewaySpec.Remote cluster, List<String> addresses, ServerModel server) {
         var values = new LinkedHashMap<String, Object>();
         putQuoted(values, "name", cluster.name());
         put(values, "variable", RouteAuthorization.urlsVariable(server, cluster));
-        values.put("form", RouteAuthorization.urlListTemplate(cluster.hosts()));
+        values.put("form", RouteAuthorization.urlListTemplate(addresses));
         values.put(
                 "urls",
                 cluster.urls() instanceof Setting.Sequence urls
                         ? urls.items().stream()
                                 .map(url -> ExtraWriter.format(url, server))
                                 .toList()
-                        : quotedUrls("nats://", cluster.hosts()));
+                        : quotedUrls("nats://", addresses));
         put(values, "tls", tlsValues(cluster.tls(), server, ClientVerification.NOT_CONFIGURABLE));
         return values;
     }

@@ -1,6 +1,7 @@
 package io.stretchc.compiler.conf;
 
 import io.stretchc.compiler.conf.ConfBlock.Location;
+import io.stretchc.compiler.resolve.GatewayUrls;
 import io.stretchc.platform.template.PackagedText;
 import io.stretchc.release.KnownSettings;
 import io.stretchc.release.KnownVersions;
@@ -192,7 +193,10 @@ public final class ConfNormalizer {
                 normalized = switch (name) {
                     case "server_tags" -> trim(text).toLowerCase(Locale.ROOT);
                     case "routes" -> withNatsScheme(trim(text), "nats-route://");
-                    case "urls" -> kind.equals("other") ? withNatsScheme(trim(text), "nats-gateway://") : trim(text);
+                    case "urls" ->
+                        kind.equals("other")
+                                ? GatewayUrls.withoutRepetition(withNatsScheme(trim(text), "nats-gateway://"))
+                                : trim(text);
                     case "operator" -> trimSetting(text, kind, name);
                     default -> text;
                 };

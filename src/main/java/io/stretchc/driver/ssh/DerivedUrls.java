@@ -1,6 +1,7 @@
 package io.stretchc.driver.ssh;
 
 import io.stretchc.compiler.compile.PeerUrls;
+import io.stretchc.compiler.resolve.GatewayUrls;
 import io.stretchc.driver.CompiledServer;
 import io.stretchc.platform.hash.Sha256;
 import java.util.List;
@@ -57,14 +58,16 @@ record DerivedUrls(SshHosts hosts, CompiledServer server) {
                 .isPresent();
     }
 
-    /** A server need not list the route to itself. */
+    /** A server need not list the route to itself. One that is installed needs no repeated URLs either. */
     private boolean hasSamePeers(PeerUrls urls, ServerInspection installed) {
         String own = server.model().routeAddress().toString();
         List<String> others = urls.addresses().stream()
                 .filter(address -> !address.equals(own))
                 .toList();
+        List<String> once =
+                urls.addresses().stream().map(GatewayUrls::withoutRepetition).toList();
         Optional<String> user = urls.findUser(this::readVariable);
-        return Stream.of(urls.addresses(), others)
+        return Stream.of(urls.addresses(), others, once)
                 .map(addresses -> digestOfPeers(user, addresses))
                 .anyMatch(digest -> digest.equals(installed.peerDigests().get(urls.variable())));
     }

@@ -130,10 +130,17 @@ public final class StartPlanner extends AbstractScenarioPlanner {
         originsFirst.forEach(
                 spec -> moveLeaderToPreferredSite(spec, context.topology().placementTags(spec)));
         List<ServerName> preferred = context.preferredLeaders(finalHosts());
-        if (preferred.size() < finalHosts().size() && !context.sharesMetaGroup()) {
+        if (preferred.size() < finalHosts().size() && !willShareMetaGroup()) {
             steps.cluster()
                     .moveMetaLeader(preferred, "lead-meta")
                     .addWithReason("The meta leader belongs in the preferred site.");
         }
+    }
+
+    /** Until servers run, the snapshot does not show that the topology has all clusters of a super-cluster. */
+    private boolean willShareMetaGroup() {
+        return context.cluster().isSuperCluster()
+                ? !context.cluster().externalGateways().isEmpty()
+                : context.sharesMetaGroup();
     }
 }
