@@ -14,7 +14,7 @@ sites:
       - { name: a_7, host: a7, ports: { gateway: 7222 } }
       - { name: a_8, host: a8, ports: { gateway: 7222 } }
       - { name: a_9, host: a9, ports: { gateway: 7222 } }
-gateway: { clusters: [{ name: OTHER, hosts: ["o1:7222", "o2:7222", "o3:7222"] }] }
+gateway: { clusters: [{ name: OTHER, hosts: ["o1:7222", "o2:7222", "o3:7222"], urls: ["nats://o1:7222", "nats://o2:7222", "nats://o3:7222"] }] }
 accounts:
   - { name: SYS, system: true, users: [{ user: sys, password: { env: SYS_PASSWORD } }] }
   - { name: APP }

@@ -73,7 +73,7 @@ final class FaultyCluster implements AutoCloseable {
 
     private final Shape shape;
     private final Path home;
-    private final String topology;
+    private String topology;
     private final RealCluster servers;
     private final TestClient client;
     private final SystemView system;
@@ -86,13 +86,7 @@ final class FaultyCluster implements AutoCloseable {
     FaultyCluster(Shape shape, Path home) throws IOException {
         this.shape = shape;
         this.home = home;
-        topology = TOPOLOGY.formatted(
-                shape.version(),
-                shape.serverKeys(),
-                IntStream.rangeClosed(1, shape.size())
-                        .mapToObj(this::declareServer)
-                        .collect(Collectors.joining(", ")),
-                shape.accountKeys());
+        topology = writeTopology(shape.accountKeys());
         Path compiled = CompiledTopologies.compileText("t.yaml", topology, home).resolve("FAULTY");
         serverEnvironment.putAll(RealServer.environmentWithoutStartRace(shape.version()));
         servers = RealCluster.boot(Binaries.of(shape.version()), compiled, home, serverEnvironment);
@@ -104,6 +98,16 @@ final class FaultyCluster implements AutoCloseable {
             servers.close();
             throw e;
         }
+    }
+
+    private String writeTopology(String accountKeys) {
+        return TOPOLOGY.formatted(
+                shape.version(),
+                shape.serverKeys(),
+                IntStream.rangeClosed(1, shape.size())
+                        .mapToObj(this::declareServer)
+                        .collect(Collectors.joining(", ")),
+                accountKeys);
     }
 
     /** The first three servers are {@code left}, and the last three {@code right}. */
@@ -129,6 +133,12 @@ final class FaultyCluster implements AutoCloseable {
 
     void declare(String streams) throws IOException {
         Files.writeString(home.resolve("t.yaml"), topology + "streams: [" + streams + "]\n");
+    }
+
+    /** Replaces the further keys of the account {@code APP}, and compiles the topology without streams. */
+    void declareAccountKeys(String keys) throws IOException {
+        topology = writeTopology(keys);
+        CompiledTopologies.compileText("t.yaml", topology, home);
     }
 
     void withholdAccountCredentials() {
@@ -277,6 +287,12 @@ final class FaultyCluster implements AutoCloseable {
         for (String server : stopped) {
             servers.start("servers/" + server + ".conf");
         }
+        servers.awaitMetaGroup(system, servers.names());
+    }
+
+    /** Restarts a server with its compiled file and the given version, without any check of stretchc. */
+    void restartByHand(String server, String version) throws IOException {
+        servers.upgrade(server, Binaries.of(version));
         servers.awaitMetaGroup(system, servers.names());
     }
 

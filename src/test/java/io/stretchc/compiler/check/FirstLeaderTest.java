@@ -1,5 +1,7 @@
 package io.stretchc.compiler.check;
 
+import java.util.stream.IntStream;
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.language.diag.Code;
@@ -48,10 +50,11 @@ class FirstLeaderTest {
         for (int i = 0; i < voters + others; i++) {
             servers.append("{ name: s_" + i + ", host: h" + i + ", jetstream: " + (i < voters) + " }, ");
         }
+        List<String> urls = IntStream.range(0, addresses).mapToObj(i -> "'nats://other:1/" + i + "'").toList();
         return """
                 cluster: { name: C, server_version: %s, routes: { mode: full_mesh } }
                 sites: [{ name: a, servers: [%s] }]
-                gateway: { clusters: [{ name: C, hosts: [own:1] }, { name: OTHER, hosts: %s }] }
-                """.formatted(version, servers, Collections.nCopies(addresses, "other:1"));
+                gateway: { clusters: [{ name: C, hosts: [own:1] }, { name: OTHER, hosts: %s, urls: %s }] }
+                """.formatted(version, servers, Collections.nCopies(addresses, "other:1"), urls);
     }
 }
