@@ -3,10 +3,8 @@ package io.stretchc.real;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,7 +12,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Streams and consumers of applications that a server does not load with another limit or version. */
 final class UnloadableIT {
     private static final int FIRST_PORT = 27_420;
-    private static final List<String> SERVERS = List.of("n1", "n2", "n3");
     private static final String LOW_LIMITS = "extra: { jetstream: { max_ack_pending: 200, max_bytes_required: true } }";
 
     @Test

@@ -1,11 +1,11 @@
 package io.stretchc.cluster.safety;
 
-import io.stretchc.Topologies;
-import io.stretchc.cluster.status.ClusterFixture;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.Topologies;
 import io.stretchc.cluster.safety.Rejection.Cause;
 import io.stretchc.cluster.snapshot.ServerLimits;
+import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
@@ -19,9 +19,6 @@ class LoadCheckTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            2.10.27 | 2.10.27 | 2.10.28 | "subjects":["*.events"]
-            2.10.27 | 2.11.1  | 2.11.2  | "subjects":["$NRG.x"]
-            2.10.16 | 2.10.14 | 2.10.17 | "subjects":[">"]
             2.12.15 | 2.12.0  | 2.11.17 | "subject_transform":{"src":"a.*","dest":"a.{{partition(3)}}.{{wildcard(1)}}"}
             2.12.15 | 2.12.0  | 2.11.17 | "republish":{"src":"a","dest":"b.{{random(3)}}"}
             2.12.15 | 2.12.0  | 2.11.17 | "sources":[{"name":"A","subject_transforms":[{"src":"a","dest":"{{random(3)}}"}]}]
@@ -53,6 +50,20 @@ class LoadCheckTest {
 
         assertThat(check(cluster, "", accepting, ServerLimits.NONE)).isEmpty();
         assertOnly(check(cluster, "", rejecting, ServerLimits.NONE), Cause.VERSION, "consumer `APP/foo/");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2.10.27, 2.11.1, 2.10.28, *.events", "2.10.27, 2.11.1, 2.11.2, $NRG.x", "2.10.16, 2.10.14, 2.10.17, >"
+    })
+    void subjectNeedsNoAckOnlyOnVersionsThatReserveIt(
+            String running, String accepting, String rejecting, String subject) {
+        ClusterFixture cluster = running(running, "");
+        cluster.stream("foo").subjects = List.of(subject);
+
+        assertThat(check(cluster, "", accepting, ServerLimits.NONE)).isEmpty();
+        assertOnly(check(cluster, "", rejecting, ServerLimits.NONE), Cause.VERSION, "stream `APP/foo`");
+        cluster.stream("foo").more = ",\"no_ack\":true";
+        assertThat(check(cluster, "", rejecting, ServerLimits.NONE)).isEmpty();
     }
 
     @Test

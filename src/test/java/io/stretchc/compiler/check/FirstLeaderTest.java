@@ -1,11 +1,11 @@
 package io.stretchc.compiler.check;
 
-import java.util.stream.IntStream;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.language.diag.Code;
 import java.util.Collections;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -50,7 +50,9 @@ class FirstLeaderTest {
         for (int i = 0; i < voters + others; i++) {
             servers.append("{ name: s_" + i + ", host: h" + i + ", jetstream: " + (i < voters) + " }, ");
         }
-        List<String> urls = IntStream.range(0, addresses).mapToObj(i -> "'nats://other:1/" + i + "'").toList();
+        List<String> urls = IntStream.range(0, addresses)
+                .mapToObj(i -> "'nats://other:1/" + i + "'")
+                .toList();
         return """
                 cluster: { name: C, server_version: %s, routes: { mode: full_mesh } }
                 sites: [{ name: a, servers: [%s] }]

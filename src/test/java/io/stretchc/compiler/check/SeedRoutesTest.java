@@ -36,7 +36,8 @@ class SeedRoutesTest {
 
     @Test
     void gatewayAddressesCountLikeRoutesTowardsExpectedPeers() {
-        String gateway = "gateway: { clusters: [{ name: OTHER, hosts: [a:1], urls: [nats://a:1, nats://b:1, nats://c:1] }, { name: C, hosts: [d:1] }] }";
+        String gateway =
+                "gateway: { clusters: [{ name: OTHER, hosts: [a:1], urls: [nats://a:1, nats://b:1, nats://c:1] }, { name: C, hosts: [d:1] }] }";
 
         assertThat(Findings.of(topology("2.11.17", 5, 2, gateway), Code.NW103)).isEmpty();
         assertThat(Findings.valuesOfOnly(topology("2.11.17", 9, 2, gateway), Code.NW103))

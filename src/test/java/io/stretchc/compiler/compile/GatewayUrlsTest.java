@@ -1,8 +1,8 @@
 package io.stretchc.compiler.compile;
 
-import io.stretchc.Topologies;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stretchc.Topologies;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.GatewayUrls;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -44,7 +44,8 @@ class GatewayUrlsTest {
     }
 
     private static List<String> urlsOfEast(String version, String sites, String gateways) {
-        ClusterModel cluster = Topologies.resolve("""
+        ClusterModel cluster =
+                Topologies.resolve("""
                 format: 1
                 cluster: { name: C, server_version: %s }
                 sites: [%s]
