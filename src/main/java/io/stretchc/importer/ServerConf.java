@@ -6,6 +6,7 @@ import io.stretchc.compiler.conf.ConfBlock.Location;
 import io.stretchc.compiler.conf.ConfBlock.UnresolvedVariable;
 import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.conf.ConfNormalizer;
+import io.stretchc.compiler.conf.Fingerprints;
 import io.stretchc.compiler.conf.InputLimit;
 import io.stretchc.compiler.conf.RemoteGateway;
 import io.stretchc.compiler.resolve.HostPort;
@@ -33,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param hostNames the names by which its deployment makes it reachable
  * @param traits what else is known about the server
  * @param gateways its remote gateways, as they are written
+ * @param fingerprints those in its files
  */
 public record ServerConf(
         String file,
@@ -43,7 +45,8 @@ public record ServerConf(
         @Nullable String digest,
         List<String> hostNames,
         Set<Trait> traits,
-        List<RemoteGateway> gateways) {
+        List<RemoteGateway> gateways,
+        Fingerprints fingerprints) {
     /** A fact about a server that its settings do not show. */
     public enum Trait {
         /** It runs in Kubernetes, where secrets come from the environment and not from files. */
@@ -64,19 +67,32 @@ public record ServerConf(
 
     /** Creates a configuration with an unknown version and digest. */
     public ServerConf(String file, String name, boolean named, ConfBlock meaning) {
-        this(file, name, named, meaning, null, null, List.of(), Set.of(), RemoteGateway.listIn(meaning));
+        this(
+                file,
+                name,
+                named,
+                meaning,
+                null,
+                null,
+                List.of(),
+                Set.of(),
+                RemoteGateway.listIn(meaning),
+                Fingerprints.NONE);
     }
 
     public ServerConf withVersion(@Nullable ServerVersion version) {
-        return new ServerConf(file, name, hasExplicitName, settings, version, digest, hostNames, traits, gateways);
+        return new ServerConf(
+                file, name, hasExplicitName, settings, version, digest, hostNames, traits, gateways, fingerprints);
     }
 
     public ServerConf withDigest(@Nullable String newDigest) {
-        return new ServerConf(file, name, hasExplicitName, settings, version, newDigest, hostNames, traits, gateways);
+        return new ServerConf(
+                file, name, hasExplicitName, settings, version, newDigest, hostNames, traits, gateways, fingerprints);
     }
 
     public ServerConf withSettings(ConfBlock newSettings) {
-        return new ServerConf(file, name, hasExplicitName, newSettings, version, digest, hostNames, traits, gateways);
+        return new ServerConf(
+                file, name, hasExplicitName, newSettings, version, digest, hostNames, traits, gateways, fingerprints);
     }
 
     /** Normalizes a configuration. A server without {@code server_name} is named after its file. */
@@ -97,7 +113,8 @@ public record ServerConf(
                 null,
                 List.of(),
                 Set.of(),
-                RemoteGateway.listIn(conf));
+                RemoteGateway.listIn(conf),
+                Fingerprints.of(conf));
     }
 
     /** Normalizes the configuration of a deployed server, to which its command line has been applied. */
@@ -114,7 +131,8 @@ public record ServerConf(
                 null,
                 identity.hostNames(),
                 isPod ? Set.of(Trait.POD) : Set.of(),
-                named.gateways);
+                named.gateways,
+                named.fingerprints);
     }
 
     /** Wraps the settings that a server reported. They contain no users, permissions, secrets or certificate files. */
@@ -153,7 +171,8 @@ public record ServerConf(
                         null,
                         List.of(),
                         newTraits,
-                        gateways))
+                        gateways,
+                        fingerprints))
                 .toList();
     }
 

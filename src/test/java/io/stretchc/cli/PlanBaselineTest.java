@@ -6,6 +6,7 @@ import io.stretchc.Topologies;
 import io.stretchc.cluster.codec.SnapshotCodec;
 import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.compiler.compile.ConfigDigest;
+import io.stretchc.compiler.conf.Fingerprints;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.golden.GoldenFile;
 import java.io.IOException;
@@ -83,9 +84,10 @@ class PlanBaselineTest {
     }
 
     @Test
-    void withoutDigestsThePlanSaysWhatWasNotChecked() throws IOException {
+    void withoutDigestsAndFingerprintsInTheSnapshotThePlanSaysWhatWasNotChecked() throws IOException {
         ClusterFixture cluster = running("before");
         servers().forEach(server -> cluster.server(server).digest = null);
+        servers().forEach(server -> cluster.server(server).fingerprints = null);
 
         Invocation plan = plan(cluster, "--from", after);
 
@@ -150,6 +152,10 @@ class PlanBaselineTest {
                             Files.readString(compiled.resolve("servers/" + server + ".conf")),
                             Files.readString(compiled.resolve("accounts.conf")))
                     .orElseThrow();
+            cluster.server(server).fingerprints = Fingerprints.inTexts(
+                            Files.readString(compiled.resolve("servers/" + server + ".conf")),
+                            Files.readString(compiled.resolve("accounts.conf")))
+                    .tags();
         }
         return cluster;
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.Topologies;
 import io.stretchc.compiler.compile.ConfigCompiler;
+import io.stretchc.compiler.conf.Fingerprints;
 import io.stretchc.language.topology.ServerName;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -43,7 +44,8 @@ class PodDigestsTest {
         assertThat(PodDigests.of(
                         Topologies.resolve(SHOP).backbone(),
                         new ConfigCompiler(Topologies.templates()),
-                        passwords::get))
+                        passwords::get,
+                        server -> Fingerprints.NONE))
                 .hasSize(6)
                 .containsEntry(
                         new ServerName("paris-0"),
@@ -58,7 +60,8 @@ class PodDigestsTest {
         assertThat(PodDigests.of(
                         Topologies.resolve(Topologies.STRETCH).backbone(),
                         new ConfigCompiler(Topologies.templates()),
-                        variable -> "x"))
+                        variable -> "x",
+                        server -> Fingerprints.NONE))
                 .isEmpty();
     }
 }

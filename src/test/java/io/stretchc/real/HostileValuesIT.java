@@ -12,6 +12,7 @@ import io.nats.client.ErrorListener;
 import io.nats.client.Nats;
 import io.nats.client.Options;
 import io.nats.client.Subscription;
+import io.stretchc.compiler.conf.Fingerprints;
 import io.stretchc.language.topology.Tag;
 import java.io.IOException;
 import java.net.URI;
@@ -132,7 +133,7 @@ final class HostileValuesIT {
     }
 
     private static void assertVarz(JsonNode varz, String store, List<String> origins) {
-        assertThat(texts(varz.path("tags")))
+        assertThat(Fingerprints.otherTags(texts(varz.path("tags"))))
                 .endsWith(tags().toArray(String[]::new))
                 .contains(PREFIX + "h_1");
         assertThat(varz.path("http_base_path").asText()).isEqualTo(BASE_PATH);

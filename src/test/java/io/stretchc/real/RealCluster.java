@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.nats.client.Options;
+import io.stretchc.compiler.conf.Fingerprints;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.release.ServerFact;
 import java.io.IOException;
@@ -218,7 +219,7 @@ final class RealCluster implements AutoCloseable {
         for (JsonNode reply : view.requestAll("$SYS.REQ.SERVER.PING.VARZ", "{}")) {
             var list = new ArrayList<String>();
             reply.path("data").path("tags").forEach(t -> list.add(t.asText()));
-            tags.put(reply.path("server").path("name").asText(), list);
+            tags.put(reply.path("server").path("name").asText(), Fingerprints.otherTags(list));
         }
         return tags;
     }

@@ -7,12 +7,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.stretchc.cluster.host.ServerLocation;
+import io.stretchc.compiler.conf.Fingerprints;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.driver.Capability;
 import io.stretchc.driver.ServerRuntime;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
+import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.process.ProcessRunner;
 import io.stretchc.recovery.run.Driver.CopyProgress;
 import io.stretchc.recovery.run.Driver.Outcome;
@@ -307,6 +309,9 @@ abstract class ServerRuntimeContract {
                 .out();
         try {
             JsonNode value = new ObjectMapper().readTree(response).path(name);
+            if (name.equals("tags")) {
+                value = new ObjectMapper().valueToTree(Fingerprints.otherTags(JsonText.texts(value)));
+            }
             return value.isArray() ? value.toString() : value.asText();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -5,6 +5,7 @@ import io.stretchc.application.session.Resources;
 import io.stretchc.application.session.TopologyLoader;
 import io.stretchc.compiler.compile.ConfigCompiler;
 import io.stretchc.compiler.compile.TagsLine;
+import io.stretchc.compiler.conf.Fingerprints;
 import io.stretchc.compiler.files.FileChange;
 import io.stretchc.compiler.files.OutputDirectory;
 import io.stretchc.compiler.files.OutputException;
@@ -17,22 +18,20 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Checks that the compiled files which a plan deploys match the topology. */
-final class CompiledFiles {
-    private CompiledFiles() {}
-
+/**
+ * The compiled files that a plan deploys.
+ *
+ * @param differences how those in the directory differ from the topology
+ */
+record CompiledFiles(OutputDirectory directory, List<FileChange> differences) {
     /**
-     * Finds a compiled file that is older than the topology. A server would load it without any error, and the change
-     * would silently not happen.
+     * Compares the files of some servers with the topology.
      *
      * @param out the directory of the compiled files
      * @param file the topology file
      * @param servers the servers that get a new configuration
      */
-    static Optional<Path> findOutdated(Console console, String out, String file, Set<ServerName> servers) {
-        if (servers.isEmpty()) {
-            return Optional.empty();
-        }
+    static CompiledFiles read(Console console, String out, String file, Set<ServerName> servers) {
         ClusterModel cluster = TopologyLoader.read(console, file, null).backbone();
         var compiler = new ConfigCompiler(Resources.templates());
         var texts = new TreeMap<String, String>();
@@ -40,23 +39,45 @@ final class CompiledFiles {
                         compiler.servers(cluster, m -> servers.contains(m.name())).stream(),
                         Stream.of(compiler.accounts(cluster)))
                 .forEach(f -> texts.put(f.path().substring(cluster.directory().length() + 1), f.text()));
-        Path root = Path.of(out).resolve(cluster.directory());
+        var directory = new OutputDirectory(
+                Path.of(out).resolve(cluster.directory()),
+                String.valueOf(Path.of(file).getFileName()));
         try {
-            return new OutputDirectory(root, String.valueOf(Path.of(file).getFileName()))
-                    .findPartialChanges(texts).stream()
-                            .filter(c ->
-                                    c.kind() == FileChange.Kind.CHANGE && c.affectsSettings() && !differsOnlyInTags(c))
-                            .map(c -> root.resolve(c.path()))
-                            .findFirst();
+            return new CompiledFiles(
+                    directory,
+                    directory.findPartialChanges(texts).stream()
+                            .filter(change -> change.kind() == FileChange.Kind.CHANGE && change.affectsSettings())
+                            .toList());
         } catch (OutputException e) {
-            return Optional.empty(); // the driver reports an unreadable file when it needs it
+            return new CompiledFiles(directory, List.of()); // the driver reports an unreadable file when it needs it
+        }
+    }
+
+    /**
+     * Finds a file that is older than the topology. A server would load it without any error, and the change would
+     * silently not happen.
+     */
+    Optional<Path> findOutdated() {
+        return differences.stream()
+                .filter(change -> !FileChange.hasSameSettings(
+                        change.before(), Fingerprints.inText(change.before()).restrict(withCurrentTags(change))))
+                .map(change -> directory.root().resolve(change.path()))
+                .findFirst();
+    }
+
+    /** Adds the fingerprints to the files that lack them. No file may be outdated. */
+    void addFingerprints() throws OutputException {
+        var texts = new TreeMap<String, String>();
+        differences.stream()
+                .filter(change -> Fingerprints.inText(change.before()).isEmpty())
+                .forEach(change -> texts.put(change.path(), withCurrentTags(change)));
+        if (!texts.isEmpty()) {
+            directory.apply(directory.findPartialChanges(texts));
         }
     }
 
     /** Plans write temporary tags into the compiled files, so other tags do not make a file outdated. */
-    private static boolean differsOnlyInTags(FileChange change) {
-        Optional<String> before = TagsLine.withTags(change.before(), List.of());
-        Optional<String> after = TagsLine.withTags(change.after(), List.of());
-        return before.isPresent() && after.isPresent() && FileChange.hasSameSettings(before.get(), after.get());
+    private static String withCurrentTags(FileChange change) {
+        return TagsLine.withTagsOf(change.after(), change.before());
     }
 }

@@ -42,8 +42,7 @@ record ConfigurationDrift(
     private boolean runsTarget(ServerName server, LiveMatch match) {
         boolean looksLikeTarget = !match.differsOnlyByDigest()
                 && match.reportedDifferences().stream().allMatch(ConfigurationDrift::isTags);
-        return match.verdict() == LiveMatch.Verdict.CONFIRMED
-                || (looksLikeTarget && configuredEarlier.contains(server));
+        return match.isProven() || (looksLikeTarget && configuredEarlier.contains(server));
     }
 
     private static boolean isTags(SettingChange change) {

@@ -11,6 +11,7 @@ import io.stretchc.binary.BinaryFinder;
 import io.stretchc.binary.ServerBinary;
 import io.stretchc.binary.WantedVersion;
 import io.stretchc.cluster.status.DisplayedArgument;
+import io.stretchc.compiler.files.OutputException;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -113,7 +114,11 @@ record DriverFactory(
         Set<ServerName> servers = plan.steps().stream()
                 .flatMap(s -> Stream.ofNullable(s.action().retaggedServer()))
                 .collect(Collectors.toSet());
-        Optional<Path> outdatedFile = CompiledFiles.findOutdated(console, options.out(), file, servers);
+        if (servers.isEmpty()) {
+            return;
+        }
+        CompiledFiles files = CompiledFiles.read(console, options.out(), file, servers);
+        Optional<Path> outdatedFile = files.findOutdated();
         if (outdatedFile.isPresent()) {
             refuseOrWarn(
                     Reason.COMPILED_FILES_OUTDATED,
@@ -125,6 +130,15 @@ record DriverFactory(
 
                     Compile it, then run this command again: stretchc compile %s --out %s""",
                             outdatedFile.get(), DisplayedArgument.quote(file), DisplayedArgument.quote(options.out())));
+        } else if (!options.dryRun()) {
+            try {
+                files.addFingerprints();
+            } catch (OutputException e) {
+                throw ApplyFailure.refused(
+                        Reason.COMPILED_FILES_OUTDATED,
+                        "cannot add fingerprints to the compiled files\n\n%s",
+                        e.getMessage());
+            }
         }
     }
 

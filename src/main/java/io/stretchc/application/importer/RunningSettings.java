@@ -58,11 +58,25 @@ public final class RunningSettings {
                     .collect(Collectors.toSet());
             return new ConfigComparison(
                     ExpectedDigests.of(topology, snapshot, console, s -> true),
+                    ExpectedDigests.fingerprintsOf(topology, s -> true),
                     findDifferences(topology, reachable::contains, running, console),
-                    !files.isEmpty());
+                    !files.isEmpty() && running.stream().noneMatch(file -> isNotLoaded(file, snapshot)));
         } catch (ConfException e) {
             throw new CommandExitException(ExitCode.INVALID, e.getMessage());
         }
+    }
+
+    /** Returns whether a server's digest or fingerprints show that it runs something else than a file. */
+    private static boolean isNotLoaded(ServerConf file, ClusterSnapshot snapshot) {
+        ServerState.Live live = snapshot.server(new ServerName(file.name()))
+                .map(ServerState::live)
+                .orElse(null);
+        if (live == null) {
+            return false;
+        }
+        return (live.configDigest() != null && file.digest() != null)
+                ? !live.configDigest().equals(file.digest())
+                : live.fingerprints() != null && !live.loadedFiles().equals(file.fingerprints());
     }
 
     /**
@@ -92,8 +106,14 @@ public final class RunningSettings {
             SortedMap<String, String> digests = Tag.areEquivalent(server.tags(), model.tags())
                     ? ExpectedDigests.of(topology, snapshot, console, model::equals)
                     : Collections.emptySortedMap();
-            return new ConfigComparison(digests, Map.of(name, names), /* coversAllSettings= */ false)
-                    .describeDifference(model, server);
+            var comparison = new ConfigComparison(
+                    digests,
+                    ExpectedDigests.fingerprintsOf(topology, model::equals),
+                    Map.of(name, names),
+                    /* coversAllSettings= */ false);
+            return comparison
+                    .describeDifference(model, server)
+                    .or(() -> comparison.describeMissingFingerprints(model, server));
         } catch (ConfException e) {
             return Optional.empty(); // a configuration file of the lab is missing
         }

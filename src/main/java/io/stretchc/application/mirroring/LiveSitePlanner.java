@@ -10,6 +10,7 @@ import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.LiveHosts;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.MirroredFile;
+import io.stretchc.application.session.MissingReply;
 import io.stretchc.application.session.WriteDenial;
 import io.stretchc.cluster.codec.SnapshotCodec;
 import io.stretchc.cluster.host.HostInventory;
@@ -39,6 +40,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -46,10 +48,21 @@ import java.util.function.Function;
  *
  * @param goals creates the goal of a site from its console and its creator of plans
  * @param responding the sites that are known to run. Their stores may be relative to another working directory
+ * @param missingReplies receives the replies that a site's plan had to do without
  */
 record LiveSitePlanner(
-        Console console, Connection connection, MirroredFile file, SiteGoal goals, Set<SiteName> responding)
+        Console console,
+        Connection connection,
+        MirroredFile file,
+        SiteGoal goals,
+        Set<SiteName> responding,
+        Consumer<MissingReply> missingReplies)
         implements SitePlanner {
+    /** Creates the planner for a running plan, whose steps check their own replies. */
+    LiveSitePlanner(
+            Console console, Connection connection, MirroredFile file, SiteGoal goals, Set<SiteName> responding) {
+        this(console, connection, file, goals, responding, missing -> {});
+    }
 
     @Override
     public Downtime inspect(SiteName site) {
@@ -139,7 +152,7 @@ record LiveSitePlanner(
                         /* isAppliedNext= */ false,
                         siteConnection));
         try {
-            return creator.planOnly(goals.create(siteConsole, creator));
+            return creator.planOnly(goals.create(siteConsole, creator), missingReplies);
         } finally {
             notices.toString()
                     .lines()

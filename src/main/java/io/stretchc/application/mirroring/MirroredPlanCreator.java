@@ -5,6 +5,7 @@ import io.stretchc.application.plan.PlanRequest;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.MirroredFile;
+import io.stretchc.application.session.MissingReply;
 import io.stretchc.application.session.PlanFile;
 import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.status.DisplayedArgument;
@@ -23,6 +24,7 @@ import io.stretchc.render.TextPlan;
 import io.stretchc.render.mirroring.MirroredPlanView;
 import io.stretchc.render.mirroring.TextMirroredPlan;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Runs {@code stretchc plan} for mirrored clusters. */
@@ -54,6 +56,7 @@ public record MirroredPlanCreator(Console console, PlanRequest request, Mirrored
         try (var connections = new SiteConnections(console, request.connection(), file.topology(), "")) {
             console.showActivity("Querying the clusters");
             MirroredState state = connections.observeAfterElections(observed);
+            var missingReplies = new ArrayList<MissingReply>();
             var input = new MirroredPlanner.Input(
                     file.topology(),
                     file.source(),
@@ -64,9 +67,15 @@ public record MirroredPlanCreator(Console console, PlanRequest request, Mirrored
                             request.connection(),
                             file,
                             goal,
-                            state.sites().keySet()),
+                            state.sites().keySet(),
+                            missingReplies::add),
                     console.clock());
             MirroredPlanResult result = planning.run(input);
+            if (result instanceof MirroredPlanResult.Planned planned
+                    && planned.plan().isEmpty()
+                    && !missingReplies.isEmpty()) {
+                throw missingReplies.get(0).toFault();
+            }
             return result instanceof MirroredPlanResult.Refused refused
                     ? output.reportRefusal(new PlanResult.Refused(refused.reasons()))
                     : report(((MirroredPlanResult.Planned) result).plan(), output);

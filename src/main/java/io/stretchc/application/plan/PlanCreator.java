@@ -6,6 +6,7 @@ import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.LiveHosts;
 import io.stretchc.application.session.LiveTopology;
+import io.stretchc.application.session.MissingReply;
 import io.stretchc.application.session.PlanFile;
 import io.stretchc.application.session.PlanFileHistory;
 import io.stretchc.application.session.RequiredCredentials;
@@ -47,6 +48,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -223,6 +225,10 @@ public final class PlanCreator {
                     ClusterPlanning.LostServersRunException {
         Outcome outcome = withDenialPreserved().plan(goal, technique, backups);
         if (outcome.result() instanceof PlanResult.NothingToDo nothing) {
+            Optional<MissingReply> missing = outcome.findMissingReply();
+            if (missing.isPresent()) {
+                throw missing.get().toFault();
+            }
             return reportNothingToDo(nothing, outcome.input());
         }
         if (outcome.result() instanceof PlanResult.Refused refused) {
@@ -243,10 +249,16 @@ public final class PlanCreator {
         return new PlanCreator(preserving, request, verifier);
     }
 
-    /** Creates the plan for a goal without writing it, for a plan of mirrored clusters to contain. */
-    public PlanResult planOnly(Goal goal) throws QueryFault {
+    /**
+     * Creates the plan for a goal without writing it, for a plan of mirrored clusters to contain.
+     *
+     * @param missingReplies receives a reply that the observation lacks
+     */
+    public PlanResult planOnly(Goal goal, Consumer<MissingReply> missingReplies) throws QueryFault {
         try {
-            return plan(goal, null, null).result();
+            Outcome outcome = plan(goal, null, null);
+            outcome.findMissingReply().ifPresent(missingReplies);
+            return outcome.result();
         } catch (UnsafePlanException bug) {
             PlannerBugReport.lines(bug).forEach(console::say);
             throw new CommandExitException(ExitCode.BUG, null);
@@ -261,7 +273,11 @@ public final class PlanCreator {
                 console, verifier, change, RecommendationPresenter.Answers.NONE, commandArguments());
     }
 
-    private record Outcome(LiveTopology topology, PlanInput input, PlanResult result) {}
+    private record Outcome(LiveTopology topology, PlanInput input, PlanResult result) {
+        Optional<MissingReply> findMissingReply() {
+            return MissingReply.find(topology, input.snapshot());
+        }
+    }
 
     private Outcome plan(Goal goal, @Nullable Technique technique, @Nullable String backups)
             throws QueryFault, CredentialsException, BackupException, ClusterPlanning.LostServersRunException {

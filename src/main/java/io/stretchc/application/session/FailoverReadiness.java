@@ -44,10 +44,11 @@ public record FailoverReadiness(LiveHosts hosts) {
                 });
         if (findings.isEmpty()) {
             findings.add(new Finding(
-                    Invariant.IV408,
-                    "cluster",
-                    Verdict.UNKNOWN,
-                    "The topology has no failover: it needs two sites and `server_version`."));
+                            Invariant.IV408,
+                            "cluster",
+                            Verdict.UNKNOWN,
+                            "The topology has no failover: it needs two sites and `server_version`.")
+                    .asInconclusive());
         }
         return findings;
     }

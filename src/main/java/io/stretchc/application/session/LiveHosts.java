@@ -289,6 +289,23 @@ public final class LiveHosts implements AutoCloseable {
         }
     }
 
+    /** Describes the hosts of running servers that could not be inspected, as a clause; empty if there is none. */
+    Optional<String> describeUninspected(ClusterSnapshot snapshot) {
+        HostInventory inventory = inventory();
+        var unreachable = new TreeMap<>(inventory.unreachable());
+        unreachable
+                .keySet()
+                .retainAll(topology.backbone().servers().stream()
+                        .map(ServerLocation::of)
+                        .filter(server -> snapshot.server(server.server()).isPresent() && !inventory.isLost(server))
+                        .map(ServerLocation::host)
+                        .toList());
+        return unreachable.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        Messages.format("the files and secrets on %s could not be inspected", unreachable.keySet()));
+    }
+
     private boolean hasOnlyLostServers(String host, HostInventory inventory, List<ServerName> down) {
         List<ServerLocation> servers = topology.backbone().servers().stream()
                 .map(ServerLocation::of)

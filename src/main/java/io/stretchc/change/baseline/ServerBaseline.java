@@ -23,6 +23,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -38,10 +39,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>The target topology, if the server's digest confirms it. The server needs no change.
- *   <li>{@code --from}, if the digest confirms that.
+ *   <li>{@code --from}, if the digest or the fingerprints confirm that.
+ *   <li>The target topology, if the fingerprints confirm it.
  *   <li>An earlier Git revision of {@code --from}, if the server last loaded its configuration while that revision was
  *       current, and reports nothing that contradicts it. This finds unapplied commits even without a digest.
- *   <li>{@code --from}, if the server reports nothing that contradicts it.
+ *   <li>{@code --from}, if the server reports nothing that contradicts it. That proves nothing, so the server at least
+ *       reloads.
  *   <li>What the server reports. If only its digest differs, the setting is unknown and the server restarts.
  * </ol>
  */
@@ -51,6 +54,7 @@ final class ServerBaseline {
     private final ResolvedTopology target;
     private final Map<ServerName, LiveMatch> againstTarget;
     private final SortedSet<ServerName> confirmed = new TreeSet<>();
+    private final SortedSet<ServerName> inspected = new TreeSet<>();
     private final SortedSet<ServerName> contradicting = new TreeSet<>();
     private final SortedMap<String, List<ServerName>> onEarlierRevision = new TreeMap<>();
     private final Map<String, Optional<Candidate>> candidatesByRevision = new HashMap<>();
@@ -65,7 +69,7 @@ final class ServerBaseline {
         this.target = target;
         this.againstTarget = LiveMatch.of(comparison, snapshot, target);
         againstTarget.forEach((server, match) -> {
-            if (match.verdict() == Verdict.CONFIRMED) {
+            if (match.isProven()) {
                 confirmed.add(server);
             }
         });
@@ -107,19 +111,27 @@ final class ServerBaseline {
         if (claimed == null) {
             return declared; // the server has joined since, and restarts with its configuration
         }
-        if (claimed.verdict() == Verdict.CONFIRMED) {
+        if (claimed.isProven()) {
             confirmed.add(server);
             return declared;
         }
+        if (live.isProven()) {
+            return live.difference();
+        }
         Optional<ServerChange> fromEarlier = findChangeFromEarlierRevision(declared, revisions);
         if (fromEarlier.isPresent()) {
-            return fromEarlier.get();
+            return orReload(fromEarlier.get(), live);
         }
         if (!contradicts(claimed)) {
-            return declared;
+            return orReload(declared, live);
         }
         contradicting.add(server);
-        return contradicts(live) ? live.addTo(declared) : declared;
+        return contradicts(live) ? live.addTo(declared) : orReload(declared, live);
+    }
+
+    /** A server that nothing identifies may not stay unchanged. */
+    private static ServerChange orReload(ServerChange change, LiveMatch live) {
+        return live.verdict() == Verdict.UNCONFIRMED ? live.addTo(change) : change;
     }
 
     private Optional<ServerChange> findChangeFromEarlierRevision(ServerChange declared, TopologyRevisions revisions) {
@@ -136,7 +148,7 @@ final class ServerBaseline {
         if (match == null || contradicts(match) || change == null || change.equals(declared)) {
             return Optional.empty();
         }
-        if (match.verdict() != Verdict.CONFIRMED && change.effect().compareTo(declared.effect()) < 0) {
+        if (!match.isProven() && change.effect().compareTo(declared.effect()) < 0) {
             return Optional.empty(); // a load time alone is too weak a reason to plan less
         }
         onEarlierRevision
@@ -167,13 +179,10 @@ final class ServerBaseline {
     /** Returns the changes of all servers, given the configuration files that {@code --from} names. */
     List<ServerChange> changesFromFiles(
             PreviousConfiguration.ConfigurationFiles from, List<ServerChange> declaredChanges) {
-        var digests = new HashMap<String, String>();
-        from.files().stream()
-                .filter(file -> file.digest() != null)
-                .forEach(file -> digests.put(file.name(), file.digest()));
+        Map<String, ServerConf> byName = indexByName(from.files());
         var changes = new ArrayList<ServerChange>();
         for (ServerChange declared : declaredChanges) {
-            changes.add(correctByDigest(declared, digests.get(declared.name().text())));
+            changes.add(correctByFile(declared, byName.get(declared.name().text())));
         }
         noteMismatches(from.name());
         return changes;
@@ -187,22 +196,28 @@ final class ServerBaseline {
      */
     List<ServerChange> changesFromHosts(
             List<ServerConf> files, Map<ServerName, ServerChange> ofFiles, List<ServerChange> reported) {
-        var digests = new HashMap<String, @Nullable String>();
-        files.forEach(file -> digests.put(file.name(), file.digest()));
+        Map<String, ServerConf> byName = indexByName(files);
         var changes = new ArrayList<ServerChange>();
         for (ServerChange change : reported) {
             ServerChange ofFile = ofFiles.get(change.name());
             if (ofFile == null) {
                 changes.add(change);
             } else {
-                changes.add(correctByDigest(ofFile, digests.get(change.name().text())));
+                changes.add(correctByFile(ofFile, byName.get(change.name().text())));
                 confirmed.add(change.name());
+                inspected.add(change.name());
             }
         }
         return changes;
     }
 
-    private ServerChange correctByDigest(ServerChange declared, @Nullable String fileDigest) {
+    private static Map<String, ServerConf> indexByName(List<ServerConf> files) {
+        var byName = new HashMap<String, ServerConf>();
+        files.forEach(file -> byName.put(file.name(), file));
+        return byName;
+    }
+
+    private ServerChange correctByFile(ServerChange declared, @Nullable ServerConf file) {
         ServerName server = declared.name();
         LiveMatch live = againstTarget.get(server);
         if (live == null) {
@@ -213,15 +228,17 @@ final class ServerBaseline {
         }
         Optional<String> runningDigest =
                 snapshot.server(server).map(state -> state.live().configDigest());
-        if (runningDigest.isEmpty() || fileDigest == null) {
-            return live.differsOnlyByDigest() ? declared : live.addTo(declared);
-        }
-        if (runningDigest.get().equals(fileDigest)) {
-            confirmed.add(server);
-            return declared;
+        if (runningDigest.isPresent() && file != null && file.digest() != null) {
+            if (runningDigest.get().equals(file.digest())) {
+                confirmed.add(server);
+                return declared;
+            }
+        } else if (file == null || snapshot.loadedFilesOf(server).equals(file.fingerprints())) {
+            boolean isExplained = declared.effect() != Effect.NONE || !contradicts(live);
+            return isExplained ? live.addReportedTo(declared) : live.addTo(declared);
         }
         contradicting.add(server);
-        return contradicts(live) ? live.addTo(declared) : declared;
+        return contradicts(live) ? live.addTo(declared) : orReload(declared, live);
     }
 
     private boolean contradicts(LiveMatch match) {
@@ -253,20 +270,30 @@ final class ServerBaseline {
 
     /** Names the servers that stay unchanged although only a part of their configuration could be compared. */
     Optional<String> describeUnchecked(Collection<ServerChange> changes) {
-        List<ServerState> servers = changes.stream()
-                .filter(change -> change.effect() == Effect.NONE && !confirmed.contains(change.name()))
-                .flatMap(change -> snapshot.server(change.name()).stream())
+        List<ServerName> unchanged = changes.stream()
+                .filter(change -> change.effect() == Effect.NONE && againstTarget.containsKey(change.name()))
+                .map(ServerChange::name)
                 .toList();
-        if (servers.isEmpty()) {
-            return Optional.empty();
+        List<ServerName> names =
+                unchanged.stream().filter(name -> !confirmed.contains(name)).toList();
+        if (names.isEmpty()) {
+            return describeUncheckedSecrets(unchanged);
         }
-        boolean hasDigests = servers.stream().allMatch(server -> server.live().configDigest() != null);
-        String cause = hasDigests
-                ? "Comparing the configuration digest needs all of its variables and included files."
-                : "nats-server reports a configuration digest only from version 2.11.";
-        List<ServerName> names = servers.stream().map(ServerState::name).toList();
+        String cause = target.source().acceptsOtherConfigurations()
+                ? "The topology accepts other configurations (IV108)."
+                : "The snapshot does not show which files they have loaded.";
         return Optional.of(Messages.format("""
                 Not checked on %s: users, permissions, secrets and other settings that servers do not report. %s""", names, cause));
+    }
+
+    private Optional<String> describeUncheckedSecrets(List<ServerName> unchanged) {
+        List<ServerName> names = unchanged.stream()
+                .filter(name -> !inspected.contains(name)
+                        && Objects.requireNonNull(againstTarget.get(name)).verdict() == Verdict.IDENTIFIED)
+                .toList();
+        return names.isEmpty() ? Optional.empty() : Optional.of(Messages.format("""
+                        Not checked on %s: the values of secrets, and manual edits of the compiled files that
+                        [it has|they have] loaded.""", names));
     }
 
     /** Returns what these servers run now, which {@code apply} checks before it replaces their configurations. */

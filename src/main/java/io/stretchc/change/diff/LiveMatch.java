@@ -23,13 +23,18 @@ import org.jspecify.annotations.Nullable;
  * @param difference the change that would give the server that configuration, as far as the server reports it
  */
 public record LiveMatch(Verdict verdict, ServerChange difference) {
+    /** The kind of change that only says that an unknown difference may be the encryption key. */
+    private static final String UNVERIFIED_KEY = "jetstream.encryption_unverified";
+
     /** What the reports of a server prove. */
     public enum Verdict {
         /** Its digest is that of the compiled configuration. */
         CONFIRMED,
-        /** The settings that it reports match, but it has no digest, or the compiled one cannot be computed here. */
+        /** Its fingerprints and the settings that it reports match. The digest is missing, or cannot be computed here. */
+        IDENTIFIED,
+        /** The settings that it reports match, and nothing is known of the others. */
         UNCONFIRMED,
-        /** Its digest or a setting that it reports differs. */
+        /** Its digest, a fingerprint or a setting that it reports differs. */
         CONTRADICTED
     }
 
@@ -40,25 +45,41 @@ public record LiveMatch(Verdict verdict, ServerChange difference) {
                 topologyComparison, snapshot, RunningStandbys.withStandInsAsServers(topology, snapshot), null);
         var matches = new TreeMap<ServerName, LiveMatch>();
         for (ServerChange change : comparison.servers()) {
-            if (change.effect() == Effect.NONE) {
-                Verdict verdict = comparison.isPartial(change.name()) ? Verdict.UNCONFIRMED : Verdict.CONFIRMED;
-                matches.put(change.name(), new LiveMatch(verdict, change));
-            } else if (change.effect() != Effect.NEW && change.effect() != Effect.GONE) {
-                matches.put(change.name(), new LiveMatch(Verdict.CONTRADICTED, change));
+            if (change.effect() != Effect.NEW && change.effect() != Effect.GONE) {
+                matches.put(change.name(), new LiveMatch(verdictOn(change, comparison), change));
             }
         }
         return matches;
+    }
+
+    private static Verdict verdictOn(ServerChange change, SnapshotComparison comparison) {
+        if (!change.settings().stream().allMatch(UnreportedChanges.UNIDENTIFIED::equals)) {
+            return Verdict.CONTRADICTED;
+        }
+        if (comparison.isPartial(change.name())) {
+            return Verdict.UNCONFIRMED;
+        }
+        return comparison.isIdentified(change.name()) ? Verdict.IDENTIFIED : Verdict.CONFIRMED;
+    }
+
+    /** Returns whether the digest or the fingerprints show that the server has loaded the compiled configuration. */
+    public boolean isProven() {
+        return verdict == Verdict.CONFIRMED || verdict == Verdict.IDENTIFIED;
     }
 
     /** Returns the differences in the settings that the server reports. */
     public List<SettingChange> reportedDifferences() {
         return difference.settings().stream()
                 .map(ClassifiedChange::change)
-                .filter(change -> !change.kind().equals(SnapshotComparison.DIGEST))
+                .filter(change -> !isUnreported(change))
                 .toList();
     }
 
-    /** Returns whether the digest differs although every reported setting matches. */
+    private static boolean isUnreported(SettingChange change) {
+        return change.kind().equals(SnapshotComparison.DIGEST) || change.kind().equals(UNVERIFIED_KEY);
+    }
+
+    /** Returns whether the digest or a fingerprint differs although every reported setting matches. */
     public boolean differsOnlyByDigest() {
         return verdict == Verdict.CONTRADICTED && reportedDifferences().isEmpty();
     }
@@ -68,7 +89,22 @@ public record LiveMatch(Verdict verdict, ServerChange difference) {
         if (difference.effect() == Effect.IMPOSSIBLE) {
             return difference;
         }
+        if (verdict == Verdict.UNCONFIRMED && declared.effect() != Effect.NONE) {
+            return declared; // The server loads its fingerprints with that change.
+        }
         return declared.withSettings(difference.settings());
+    }
+
+    /** Like {@link #addTo}, for a change of files that explains a different digest or fingerprint. */
+    public ServerChange addReportedTo(ServerChange declared) {
+        if (verdict != Verdict.CONTRADICTED || difference.effect() == Effect.IMPOSSIBLE) {
+            return addTo(declared);
+        }
+        return differsOnlyByDigest()
+                ? declared
+                : declared.withSettings(difference.settings().stream()
+                        .filter(setting -> !isUnreported(setting.change()))
+                        .toList());
     }
 
     /** Returns whether a server runs a compiled configuration, with the {@link ClaimLimit} of the Kubernetes driver. */

@@ -9,6 +9,7 @@ import io.stretchc.compiler.compile.PeerUrls;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.StreamRequest;
 import io.stretchc.compiler.conf.ConfBlock;
+import io.stretchc.compiler.conf.Fingerprints;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
@@ -25,13 +26,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the servers in a snapshot with a topology. A snapshot has the digest of each configuration and the settings
- * that the server reported. If only the digest differs, the changed setting is unknown, and the server must restart.
+ * Compares the servers in a snapshot with a topology. A snapshot has the settings that each server reported, the
+ * {@link Fingerprints} of its files, and from 2.11 on a digest. If only the digest differs, the changed setting is unknown,
+ * and the server must restart. Where the digest cannot tell, the fingerprints do; a server without them must reload.
  */
 final class SnapshotComparison {
     /** The name of the change that stands for a different digest. */
@@ -42,6 +46,7 @@ final class SnapshotComparison {
     private final ResolvedTopology after;
     private final @Nullable ServerVersion declaredVersion;
     private final List<ServerName> partiallyCompared = new ArrayList<>();
+    private final Set<ServerName> identified = new TreeSet<>();
     private final List<Warning> variableWarnings = new ArrayList<>();
     private @Nullable Map<ServerName, String> podDigests;
 
@@ -88,13 +93,15 @@ final class SnapshotComparison {
             }
             String text = Objects.requireNonNull(texts.get(server.name()));
             TargetConfiguration compiled = TargetConfiguration.parse(readers.readerOf(server), cluster, server, text);
-            var source = new Source(text, accounts, readers.environmentOf(server));
+            Fingerprints loaded = state.live().loadedFiles();
+            var source = new Source(loaded.restrict(text), loaded.restrict(accounts), readers.environmentOf(server));
             var settings = new ArrayList<ClassifiedChange>();
             // A driver derives the URLs of routes and gateways. An operator's own may differ, so they only confirm.
-            var derived = new Source(text, accounts, PeerUrls.addTo(comparison.environment(), cluster, server));
+            var derived = new Source(
+                    source.text(), source.accounts(), PeerUrls.addTo(comparison.environment(), cluster, server));
             boolean hasDerivedUrls = !PeerUrls.of(cluster, server).isEmpty();
             if (!isConfirmedByDigest(state, source) && !(hasDerivedUrls && isConfirmedByDigest(state, derived))) {
-                settings.addAll(compareSettings(state, compiled, source));
+                settings.addAll(compareSettings(state, compiled, source, Fingerprints.inTexts(text, accounts)));
             }
             findVersionChange(state).ifPresent(settings::add);
             changes.add(ServerChange.ofSettings(server.name(), cluster.name(), settings, List.of()));
@@ -158,7 +165,8 @@ final class SnapshotComparison {
     }
 
     /** Returns the changes of the reported settings or, if there are none, what else explains a different digest. */
-    private List<ClassifiedChange> compareSettings(ServerState state, TargetConfiguration compiled, Source source) {
+    private List<ClassifiedChange> compareSettings(
+            ServerState state, TargetConfiguration compiled, Source source, Fingerprints fingerprints) {
         ServerConf reported = reportedConfiguration(state, compiled.settings());
         ReloadClassifier classifier = compiled.classifierFor(reported, state.version(), comparison.reloads());
         var changes = new ArrayList<>(compiled.changesFrom(reported, RouteLists.Match.SUBSET));
@@ -172,7 +180,7 @@ final class SnapshotComparison {
         String digest = source.digest();
         List<String> routes = missingRoutes(reported, compiled.settings());
         if (runningDigest == null || digest == null || !settings.isEmpty()) {
-            partiallyCompared.add(state.name());
+            addUnreported(state, compiled, fingerprints, settings);
         } else if (runningDigest.equals(
                 source.withText(withoutRoutes(routes, source.text())).digest())) {
             SettingChange change = SettingChange.changed("cluster.routes", "", String.join(", ", routes));
@@ -187,6 +195,29 @@ final class SnapshotComparison {
         return settings;
     }
 
+    /** Adds to the changes of the reported settings what the fingerprints show about the others. */
+    private void addUnreported(
+            ServerState state,
+            TargetConfiguration compiled,
+            Fingerprints fingerprints,
+            List<ClassifiedChange> settings) {
+        Fingerprints loaded = state.live().loadedFiles();
+        if (loaded.identify(fingerprints) && state.live().settings() != null) {
+            identified.add(state.name());
+            return;
+        }
+        partiallyCompared.add(state.name());
+        settings.addAll(UnreportedChanges.of(state, fingerprints, compiled.settings()));
+        if (loaded.partsDifferingFrom(fingerprints).contains(Fingerprints.Part.SERVER)) {
+            EncryptionChanges.unverified(compiled.settings()).ifPresent(settings::add);
+        }
+        if (settings.isEmpty()
+                && state.live().lacksFingerprints(fingerprints)
+                && !after.source().acceptsOtherConfigurations()) {
+            settings.add(UnreportedChanges.UNIDENTIFIED);
+        }
+    }
+
     /** Rendering the chart takes seconds with thousands of accounts, so it waits until a digest needs explaining. */
     private boolean isDigestOfChart(ServerName server, String runningDigest) {
         if (after.source().lifecycle().kind() == Lifecycle.Kind.SSH) {
@@ -197,7 +228,11 @@ final class SnapshotComparison {
             List<ServerModel> standIns = cluster.servers().stream()
                     .filter(other -> other.role() == Role.STAND_IN)
                     .toList();
-            podDigests = PodDigests.of(cluster.without(standIns), comparison.compiler(), comparison.environment());
+            podDigests = PodDigests.of(
+                    cluster.without(standIns),
+                    comparison.compiler(),
+                    comparison.environment(),
+                    snapshot::loadedFilesOf);
         }
         return runningDigest.equals(podDigests.get(server));
     }
@@ -237,6 +272,11 @@ final class SnapshotComparison {
     /** Returns whether only the reported settings of a server were compared. Call it after {@link #servers}. */
     boolean isPartial(ServerName server) {
         return partiallyCompared.contains(server);
+    }
+
+    /** Returns whether fingerprints took the place of a server's digest. Call it after {@link #servers}. */
+    boolean isIdentified(ServerName server) {
+        return identified.contains(server);
     }
 
     /** Returns the warnings about what could not be compared. Call it after {@link #servers}. */

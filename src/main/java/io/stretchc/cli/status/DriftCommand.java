@@ -9,8 +9,10 @@ import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.LiveHosts;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.MirroredFile;
+import io.stretchc.application.session.MissingReply;
 import io.stretchc.change.baseline.ChangePlanner;
 import io.stretchc.change.diff.ChangeReview;
+import io.stretchc.change.diff.IncompleteComparison;
 import io.stretchc.change.diff.ServerChange;
 import io.stretchc.change.diff.TopologyComparison;
 import io.stretchc.change.diff.TopologyDiff;
@@ -152,7 +154,18 @@ public final class DriftCommand extends AbstractCommand {
         TopologyDiff diff = declared.hosts()
                 .map(hosts -> addHostDifferences(console, reported, hosts, snapshot, desired))
                 .orElse(reported);
+        Optional<MissingReply> missing = MissingReply.find(declared, snapshot).or(() -> findUncompared(diff, desired));
+        if (missing.isPresent() && unreachable.isEmpty() && !diff.hasDifferences()) {
+            throw missing.get().toFault();
+        }
         return new Drift(diff, unreachable);
+    }
+
+    private static Optional<MissingReply> findUncompared(TopologyDiff diff, ResolvedTopology desired) {
+        boolean isPartial = diff.warnings().stream().anyMatch(IncompleteComparison.PartlyCompared.class::isInstance);
+        return isPartial && !desired.source().acceptsOtherConfigurations()
+                ? Optional.of(new MissingReply("the snapshot does not show which files the servers have loaded"))
+                : Optional.empty();
     }
 
     private ExitCode report(Console console, LiveTopology loaded, ClusterSnapshot snapshot) throws QueryFault {

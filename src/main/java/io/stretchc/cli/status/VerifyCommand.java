@@ -2,6 +2,8 @@ package io.stretchc.cli.status;
 
 import io.stretchc.application.importer.RunningSettings;
 import io.stretchc.application.mirroring.MirroredSource;
+import io.stretchc.application.plan.Comparisons;
+import io.stretchc.application.plan.ConfigChangeGoal;
 import io.stretchc.application.plan.RecommendationPresenter;
 import io.stretchc.application.session.CommandExitException;
 import io.stretchc.application.session.Console;
@@ -10,6 +12,7 @@ import io.stretchc.application.session.FailoverReadiness;
 import io.stretchc.application.session.LiveSource;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.MirroredFile;
+import io.stretchc.change.diff.ServerChange;
 import io.stretchc.cli.common.AbstractCommand;
 import io.stretchc.cli.common.ViewFormat;
 import io.stretchc.cluster.observe.QueryFault;
@@ -24,6 +27,8 @@ import io.stretchc.cluster.status.ReplacementResolver;
 import io.stretchc.cluster.status.StatusReader;
 import io.stretchc.cluster.status.Survey;
 import io.stretchc.cluster.status.Verdict;
+import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.nats.CredentialsException;
@@ -33,7 +38,9 @@ import io.stretchc.recovery.mirroring.MirroringStatus;
 import io.stretchc.render.status.VerifyView;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -50,7 +57,7 @@ import picocli.CommandLine.Parameters;
         name = "verify",
         description = {
             "Run all health checks on a cluster, and print PASS, FAIL or UNKNOWN for each.",
-            "Makes no changes. Exits with code 3 if a check fails."
+            "Makes no changes. Exits with code 3 if a check fails, or lacks a reply."
         },
         footerHeading = AbstractCommand.EXAMPLES,
         footer = {
@@ -79,10 +86,10 @@ public final class VerifyCommand extends AbstractCommand {
             names = "--config",
             paramLabel = "FILE",
             description = "A running server's configuration file, or a directory of them, to compare with the"
-                    + " topology. Repeatable. By default, only the settings that servers report are compared.")
+                    + " topology. Repeatable. By default, digests, fingerprints and reported settings are compared.")
     private List<String> configFiles = List.of();
 
-    @Option(names = "--strict", description = "Also exit with code 3 if a result is UNKNOWN.")
+    @Option(names = "--strict", description = "Exit with code 3 for any UNKNOWN, even if no reply is missing.")
     private boolean strict;
 
     @Option(
@@ -168,7 +175,8 @@ public final class VerifyCommand extends AbstractCommand {
         Survey survey = source.survey(console, loaded, live);
         ClusterSnapshot snapshot = survey.snapshot();
         LiveTopology declared = loaded.withRunningGenerations(snapshot);
-        ConfigComparison configurations = RunningSettings.of(declared, snapshot, configFiles, console);
+        ConfigComparison configurations = RunningSettings.of(declared, snapshot, configFiles, console)
+                .withUncompiledChanges(findChangesSinceApply(console, declared, snapshot));
         ClusterSnapshot previous = null;
         for (int observations = 1; ; observations++) {
             LiveTopology current = declared.withCurrentNames(snapshot);
@@ -201,6 +209,27 @@ public final class VerifyCommand extends AbstractCommand {
         }
     }
 
+    /** A lab's files are those of the topology that was last applied to it, so they lack the edits since then. */
+    private static Map<ServerModel, List<String>> findChangesSinceApply(
+            Console console, LiveTopology declared, ClusterSnapshot snapshot) {
+        ResolvedTopology applied = ConfigChangeGoal.readAppliedTopology(console, declared);
+        if (applied == null) {
+            return Map.of();
+        }
+        ResolvedTopology desired = declared.withCurrentNames(snapshot).topology();
+        var changes = new LinkedHashMap<ServerModel, List<String>>();
+        for (ServerChange change : Comparisons.of(console)
+                .servers(ReplacementResolver.of(applied, snapshot).topology(), desired)) {
+            List<String> settings = Stream.concat(change.settings().stream(), change.accountSettings().stream())
+                    .map(setting -> setting.change().name())
+                    .toList();
+            if (!settings.isEmpty()) {
+                desired.backbone().server(change.name()).ifPresent(server -> changes.put(server, settings));
+            }
+        }
+        return changes;
+    }
+
     /** Only the planner can tell servers that a failover removed from those that are new in the topology. */
     private static List<ServerName> findRemovedServers(
             Console console, LiveTopology declared, CheckContext context, String arguments) {
@@ -230,7 +259,9 @@ public final class VerifyCommand extends AbstractCommand {
 
     private boolean fails(VerifyView view) {
         boolean isAllowed = allowsFailover && view.failsOnlyByFailover();
-        return (view.count(Verdict.BROKEN) > 0 && !isAllowed) || (strict && view.count(Verdict.UNKNOWN) > 0);
+        return (view.count(Verdict.BROKEN) > 0 && !isAllowed)
+                || view.lacksEvidence()
+                || (strict && view.count(Verdict.UNKNOWN) > 0);
     }
 
     private static boolean hasTransientViolation(List<Finding> findings) {

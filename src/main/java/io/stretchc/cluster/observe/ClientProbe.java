@@ -159,6 +159,7 @@ public record ClientProbe(
                         live.links(),
                         Objects.requireNonNullElse(live.limits(), ServerLimits.NONE)
                                 .withClients(usage),
-                        live.health()));
+                        live.health(),
+                        live.fingerprints()));
     }
 }

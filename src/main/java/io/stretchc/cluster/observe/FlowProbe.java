@@ -9,6 +9,7 @@ import io.stretchc.cluster.snapshot.StreamState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,12 +50,14 @@ public record FlowProbe(ClusterQuery system, Map<String, ClusterQuery> accounts,
             StreamState stream,
             List<CopyWatch> copies,
             @Nullable QueueWatch queue) {
-        StreamState conclude() {
+        StreamState conclude(Set<Watch> lackingReply) {
             if (copies.isEmpty() && queue == null) {
                 return stream;
             }
             var flow = new MessageFlow(
-                    copies.stream().map(CopyWatch::conclude).toList(), queue == null ? null : queue.conclude());
+                    copies.stream().map(CopyWatch::conclude).toList(),
+                    queue == null ? null : queue.conclude(),
+                    Stream.concat(copies.stream(), Stream.ofNullable(queue)).anyMatch(lackingReply::contains));
             return stream.with(
                     stream.members(), stream.consumers(), stream.live().withFlow(flow));
         }
@@ -110,24 +113,27 @@ public record FlowProbe(ClusterQuery system, Map<String, ClusterQuery> accounts,
                 .filter(watched -> origins.contains(watched.stream()))
                 .flatMap(watched -> Stream.ofNullable(watched.queue()))
                 .forEach(QueueWatch::markAsCopied);
-        watch(snapshot, open);
+        Set<Watch> lackingReply = watch(snapshot, open);
         return snapshot.with(
                 snapshot.servers(),
                 snapshot.meta(),
-                streams.stream().map(WatchedStream::conclude).toList());
+                streams.stream().map(watched -> watched.conclude(lackingReply)).toList());
     }
 
-    private void watch(ClusterSnapshot snapshot, List<Watch> watches) throws QueryFault {
-
-        List<Watch> open = watches.isEmpty() ? watches : runRound(snapshot, watches);
+    /** Returns the watches whose last round lacked a reply. */
+    private Set<Watch> watch(ClusterSnapshot snapshot, List<Watch> watches) throws QueryFault {
+        var lackingReply = new HashSet<Watch>();
+        List<Watch> open = watches.isEmpty() ? watches : runRound(snapshot, watches, lackingReply);
         for (int i = 0; i < PAUSES.size() && !open.isEmpty(); i++) {
             system.pause(PAUSES.get(i));
-            open = runRound(snapshot, open);
+            open = runRound(snapshot, open, lackingReply);
         }
+        return lackingReply;
     }
 
-    /** Returns the watches that need another round. */
-    private List<Watch> runRound(ClusterSnapshot snapshot, List<Watch> watches) throws QueryFault {
+    /** Returns the watches that need another round, and updates the set of those that lack a reply. */
+    private List<Watch> runRound(ClusterSnapshot snapshot, List<Watch> watches, Set<Watch> lackingReply)
+            throws QueryFault {
         Detail detail = watches.stream()
                 .map(Watch::detail)
                 .max(Comparator.naturalOrder())
@@ -135,6 +141,10 @@ public record FlowProbe(ClusterQuery system, Map<String, ClusterQuery> accounts,
         List<StreamState> streams =
                 watches.stream().flatMap(watch -> watch.streams().stream()).toList();
         StreamReadings readings = StreamReadings.read(system, timeouts, snapshot, streams, detail);
+        watches.forEach(lackingReply::remove);
+        watches.stream()
+                .filter(watch -> watch.streams().stream().anyMatch(readings::lacksReplyOn))
+                .forEach(lackingReply::add);
         var tasks = new ArrayList<Callable<Watch>>();
         watches.forEach(watch -> tasks.add(() -> {
             watch.observe(readings);

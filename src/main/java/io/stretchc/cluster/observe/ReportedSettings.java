@@ -6,7 +6,10 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.stretchc.compiler.compile.JsonRedaction;
+import io.stretchc.compiler.conf.ConfNormalizer;
+import io.stretchc.compiler.conf.Fingerprints;
 import io.stretchc.compiler.resolve.HostPort;
+import io.stretchc.platform.json.JsonText;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -63,7 +66,8 @@ record ReportedSettings(JsonNode varz, ObjectNode settings) {
 
     private ObjectNode translate() {
         copyAll(varz, settings, UNCHANGED);
-        copySetting(varz, "tags", settings, "server_tags");
+        Fingerprints.otherTags(JsonText.texts(varz.path("tags")))
+                .forEach(tag -> settings.withArray("server_tags").add(tag));
         addClientAddress();
         addDuration(varz, settings, "ping_interval");
         addDuration(varz, settings, "write_deadline");
@@ -114,7 +118,7 @@ record ReportedSettings(JsonNode varz, ObjectNode settings) {
     /** Adds a size limit if it is a round number. Other values are defaults that the server derived from free space. */
     private static void addSize(JsonNode limit, ObjectNode to, String name) {
         long bytes = limit.asLong();
-        if (bytes > 0 && (bytes % 1_000_000 == 0 || bytes % (1 << 20) == 0)) {
+        if (ConfNormalizer.isRoundSize(bytes)) {
             to.put(name, bytes);
         }
     }

@@ -8,6 +8,8 @@ import io.stretchc.cluster.snapshot.ServerState.JetStream;
 import io.stretchc.cluster.snapshot.ServerState.Links;
 import io.stretchc.cluster.snapshot.ServerState.MetaLog;
 import io.stretchc.cluster.snapshot.ServerState.Usage;
+import io.stretchc.compiler.conf.Fingerprints;
+import io.stretchc.platform.json.JsonText;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -69,8 +71,16 @@ record ServerReplies(
                 accounts == null ? null : ReportedSettings.of(varz, accounts),
                 links(),
                 limits(data.path("limits")),
-                null);
+                null,
+                fingerprints());
         return new ServerReport(identity.with(jetStreamState(), live), meta, ReportedSettings.isOperatorMode(varz));
+    }
+
+    /** Those of VARZ belong to its load time; the server may have reloaded since the ping. */
+    private @Nullable List<String> fingerprints() {
+        return varz.has("server_name")
+                ? Fingerprints.among(JsonText.texts(varz.path("tags"))).tags()
+                : identity.live().fingerprints();
     }
 
     private @Nullable ServerLimits limits(JsonNode jetStreamLimits) {

@@ -5,6 +5,7 @@ import io.stretchc.cluster.observe.ClusterQuery.Reply;
 import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.ServerState.Usage;
+import io.stretchc.compiler.conf.Fingerprints;
 import io.stretchc.language.topology.Age;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
@@ -42,6 +43,7 @@ final class ServerReplyParser {
         }
         String start = statistics.path("start").textValue();
         var live = new ServerState.Live(id, start, null, null, null, Usage.NONE, null, parseLinks(server, statistics));
+        List<String> tags = JsonText.texts(server.path("tags"));
         return Optional.of(new ServerState(
                 name,
                 name.peerId(),
@@ -49,9 +51,9 @@ final class ServerReplyParser {
                 expected.normalizeCluster(name, server.path("cluster").asText("")),
                 server.path("domain").textValue(),
                 expected.sites().get(name),
-                JsonText.texts(server.path("tags")),
+                Fingerprints.otherTags(tags),
                 ServerState.JetStream.UNKNOWN,
-                live));
+                live.with(Fingerprints.among(tags))));
     }
 
     /** Servers list their routes by name (2.9 to 2.15); VARZ only has their number. */

@@ -16,6 +16,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
@@ -25,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 /** The replies of servers to one round of JSZ requests about some streams. Thread-safe. */
 final class StreamReadings {
     private final Map<Group, List<Report>> reports = new ConcurrentHashMap<>();
+
+    private final Set<Request> unanswered = ConcurrentHashMap.newKeySet();
 
     private record Report(
             ServerName server, JsonNode stream, @Nullable Instant time) {
@@ -91,6 +94,9 @@ final class StreamReadings {
     }
 
     private void add(Request request, JsonNode jsz) {
+        if (jsz.isMissingNode()) {
+            unanswered.add(request);
+        }
         Instant time = StreamReading.parseTime(jsz.path("now")).orElse(null);
         for (JsonNode stream : jsz.at("/account_details/0/stream_detail")) {
             List<Report> wanted =
@@ -99,6 +105,13 @@ final class StreamReadings {
                 wanted.add(new Report(request.server().name(), stream, time));
             }
         }
+    }
+
+    /** Returns whether a server with a replica of the stream did not reply. */
+    boolean lacksReplyOn(StreamState stream) {
+        return unanswered.stream()
+                .anyMatch(request -> request.account().equals(stream.account())
+                        && stream.hasMember(request.server().name()));
     }
 
     /** Returns the report of the leader; empty unless exactly one server claims to be that. */

@@ -1,6 +1,7 @@
 package io.stretchc.cluster.snapshot;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.stretchc.compiler.conf.Fingerprints;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -306,6 +307,11 @@ public record ClusterSnapshot(
     private static Optional<ServerName> findName(Member member, Collection<ServerName> candidates) {
         return Optional.ofNullable(member.name())
                 .or(() -> candidates.stream().filter(member::is).findFirst());
+    }
+
+    /** Returns the fingerprints that a server has reported; none if it did not respond. */
+    public Fingerprints loadedFilesOf(ServerName name) {
+        return server(name).map(server -> server.live().loadedFiles()).orElse(Fingerprints.NONE);
     }
 
     /** Finds a server that responded. */

@@ -12,7 +12,16 @@ import org.jspecify.annotations.Nullable;
  * @param copies one entry for the mirror, or for each source
  * @param strandedMessages a lower bound of the messages of a work queue that none of its consumers will receive; null
  *     for other streams, and if the queue or one of its consumers could not be read
+ * @param lacksReply whether a server with a replica of the stream or of its origin did not reply when they were last read
  */
 public record MessageFlow(
         @JsonProperty("copies") @Stored(optional = true) List<OriginProgress> copies,
-        @JsonProperty("stranded_messages") @Nullable Long strandedMessages) {}
+        @JsonProperty("stranded_messages") @Nullable Long strandedMessages,
+
+        @JsonProperty("lacks_reply") @Stored(optional = true)
+        boolean lacksReply) {
+    /** Creates a flow for which all replies have arrived. */
+    public MessageFlow(List<OriginProgress> copies, @Nullable Long strandedMessages) {
+        this(copies, strandedMessages, /* lacksReply= */ false);
+    }
+}

@@ -2,6 +2,7 @@ package io.stretchc.cluster.snapshot;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.stretchc.compiler.conf.Fingerprints;
 import io.stretchc.compiler.resolve.HostPort;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
@@ -126,6 +127,7 @@ public record ServerState(
      * @param links its connections; null if it was not reached through the cluster
      * @param limits null if it reported none
      * @param health null if it was not requested
+     * @param fingerprints its tags that are {@link Fingerprints}; null if the snapshot does not record them
      */
     public record Live(
             @JsonProperty("id") String id,
@@ -140,7 +142,8 @@ public record ServerState(
 
             @JsonProperty("links") @Nullable Links links,
             @JsonProperty("limits") @Nullable ServerLimits limits,
-            @JsonProperty("health") @Nullable ServerHealth health) {
+            @JsonProperty("health") @Nullable ServerHealth health,
+            @JsonProperty("fingerprints") @Nullable List<String> fingerprints) {
 
         /** Creates the state of a server that has reported neither limits nor its health. */
         public Live(
@@ -152,7 +155,7 @@ public record ServerState(
                 Usage usage,
                 @Nullable String settings,
                 @Nullable Links links) {
-            this(id, started, configDigest, configLoadTime, meta, usage, settings, links, null, null);
+            this(id, started, configDigest, configLoadTime, meta, usage, settings, links, null, null, null);
         }
         /** Creates the state of a server whose limits, settings and connections are unknown. */
         public Live(
@@ -166,15 +169,76 @@ public record ServerState(
         }
 
         public Live withLinks(Links newLinks) {
-            return new Live(id, started, configDigest, configLoadTime, meta, usage, settings, newLinks);
+            return new Live(
+                    id,
+                    started,
+                    configDigest,
+                    configLoadTime,
+                    meta,
+                    usage,
+                    settings,
+                    newLinks,
+                    null,
+                    null,
+                    fingerprints);
         }
 
         public Live with(MetaView view) {
-            return new Live(id, started, configDigest, configLoadTime, view, usage, settings, links, limits, health);
+            return new Live(
+                    id,
+                    started,
+                    configDigest,
+                    configLoadTime,
+                    view,
+                    usage,
+                    settings,
+                    links,
+                    limits,
+                    health,
+                    fingerprints);
         }
 
         Live with(ServerHealth result) {
-            return new Live(id, started, configDigest, configLoadTime, meta, usage, settings, links, limits, result);
+            return new Live(
+                    id,
+                    started,
+                    configDigest,
+                    configLoadTime,
+                    meta,
+                    usage,
+                    settings,
+                    links,
+                    limits,
+                    result,
+                    fingerprints);
+        }
+
+        public Live with(Fingerprints reported) {
+            return new Live(
+                    id,
+                    started,
+                    configDigest,
+                    configLoadTime,
+                    meta,
+                    usage,
+                    settings,
+                    links,
+                    limits,
+                    health,
+                    reported.tags());
+        }
+
+        /** Returns whether the server was seen to run a file without fingerprints, and no other that differs. */
+        public boolean lacksFingerprints(Fingerprints compiled) {
+            return fingerprints != null
+                    && !compiled.isEmpty()
+                    && !loadedFiles().identify(compiled)
+                    && loadedFiles().partsDifferingFrom(compiled).isEmpty();
+        }
+
+        /** Returns the fingerprints of the files that the server has loaded, as far as they are known. */
+        public Fingerprints loadedFiles() {
+            return fingerprints == null ? Fingerprints.NONE : new Fingerprints(fingerprints);
         }
     }
 

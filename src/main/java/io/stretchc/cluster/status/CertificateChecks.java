@@ -41,7 +41,7 @@ final class CertificateChecks {
         if (!withoutSettings.isEmpty()) {
             findings.addUnknown(IV403, SERVERS, "%s did not report [its|their] TLS settings.", withoutSettings);
         }
-        describeUnknownExpiry(context).ifPresent(text -> findings.addUnknown(IV403, SERVERS, "%s", text));
+        describeUnknownExpiry(context).ifPresent(text -> findings.addInconclusive(IV403, SERVERS, "%s", text));
         reportNotChecked(context, findings);
     }
 

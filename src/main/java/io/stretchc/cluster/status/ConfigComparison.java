@@ -1,15 +1,19 @@
 package io.stretchc.cluster.status;
 
 import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.compiler.conf.Fingerprints;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,13 +21,17 @@ import org.jspecify.annotations.Nullable;
  *
  * @param digests the digests of the compiled configurations, by path below the cluster's directory; without those that
  *     could not be computed
+ * @param fingerprints those of the compiled configurations, by the same paths
  * @param differences for each server that was compared, the settings that differ from its compiled configuration
  * @param coversAllSettings whether all settings were compared, or only those that servers report
  */
 public record ConfigComparison(
-        SortedMap<String, String> digests, Map<ServerName, List<String>> differences, boolean coversAllSettings) {
+        SortedMap<String, String> digests,
+        Map<String, Fingerprints> fingerprints,
+        Map<ServerName, List<String>> differences,
+        boolean coversAllSettings) {
     public static final ConfigComparison UNKNOWN =
-            new ConfigComparison(new TreeMap<>(), Map.of(), /* coversAllSettings= */ false);
+            new ConfigComparison(new TreeMap<>(), Map.of(), Map.of(), /* coversAllSettings= */ false);
     private static final int SHORT_DIGEST_LENGTH = "sha256:".length() + 12;
 
     /**
@@ -32,8 +40,30 @@ public record ConfigComparison(
      */
     @Nullable
     String compiledDigest(ServerModel server) {
-        String own = digests.get(server.configPath());
-        return own == null ? digests.get(Role.REPLACEMENT.directory() + "/" + server.name() + ".conf") : own;
+        return find(digests, server);
+    }
+
+    Fingerprints compiledFingerprints(ServerModel server) {
+        return Objects.requireNonNullElse(find(fingerprints, server), Fingerprints.NONE);
+    }
+
+    private static <T> @Nullable T find(Map<String, T> byPath, ServerModel server) {
+        T own = byPath.get(server.configPath());
+        return own == null ? byPath.get(replacementPathOf(server)) : own;
+    }
+
+    /** Returns whether a server reports the digest of its compiled configuration. */
+    boolean hasCompiledDigest(ServerModel model, ServerState server) {
+        String digest = server.live().configDigest();
+        return digest != null && digest.equals(compiledDigest(model));
+    }
+
+    /** Says that a server does not run the compiled files, if it lacks their fingerprints and their digest. */
+    public Optional<String> describeMissingFingerprints(ServerModel model, ServerState server) {
+        return !hasCompiledDigest(model, server) && server.live().lacksFingerprints(compiledFingerprints(model))
+                ? Optional.of(Messages.format(
+                        "It does not report the fingerprints of `%s` and `accounts.conf`.", model.configPath()))
+                : Optional.empty();
     }
 
     /**
@@ -43,13 +73,22 @@ public record ConfigComparison(
         String runningDigest = server.live().configDigest();
         String expectedDigest = compiledDigest(model);
         List<String> differingSettings = differences.get(server.name());
-        if (runningDigest != null && runningDigest.equals(expectedDigest)) {
+        if (hasCompiledDigest(model, server)) {
             return Optional.empty();
         }
         if (differingSettings != null && !differingSettings.isEmpty()) {
             return Optional.of(Messages.format(
                     "These settings differ from the compiled configuration `%s`: %s.",
                     model.configPath(), differingSettings));
+        }
+        List<String> otherFiles = server.live().loadedFiles().partsDifferingFrom(compiledFingerprints(model)).stream()
+                .map(part -> part == Fingerprints.Part.SERVER ? model.configPath() : "accounts.conf")
+                .distinct()
+                .toList();
+        if (!otherFiles.isEmpty()) {
+            return Optional.of(Messages.format(
+                    "The server has loaded another version of %s than the one that the topology compiles to.",
+                    otherFiles));
         }
         if (runningDigest == null || expectedDigest == null || (coversAllSettings && differingSettings != null)) {
             return Optional.empty();
@@ -61,6 +100,27 @@ public record ConfigComparison(
         return Optional.of(Messages.format(
                 "The running configuration has digest %s, but the compiled one has %s (`%s`).%s",
                 abbreviate(runningDigest), abbreviate(expectedDigest), model.configPath(), hint));
+    }
+
+    /** Adds the settings that differ between the topology and the one from which the compared files were made. */
+    public ConfigComparison withUncompiledChanges(Map<ServerModel, List<String>> changes) {
+        var validDigests = new TreeMap<>(digests);
+        var all = new HashMap<>(differences);
+        changes.forEach((server, settings) -> {
+            validDigests.remove(server.configPath());
+            validDigests.remove(replacementPathOf(server));
+            all.merge(
+                    server.name(),
+                    settings,
+                    (known, added) -> Stream.concat(known.stream(), added.stream())
+                            .distinct()
+                            .toList());
+        });
+        return new ConfigComparison(validDigests, fingerprints, all, coversAllSettings);
+    }
+
+    private static String replacementPathOf(ServerModel server) {
+        return Role.REPLACEMENT.directory() + "/" + server.name() + ".conf";
     }
 
     /** Returns whether the tags are the only setting of a server that is known to differ. */

@@ -35,13 +35,17 @@ record Coverage(CheckContext context) {
 
     /** Returns yes if the snapshot would show a violation of the invariant, and otherwise what it lacks. */
     CheckResult evidenceFor(Invariant invariant) {
+        return evidenceFor(invariant, ofStreams(invariant));
+    }
+
+    private CheckResult evidenceFor(Invariant invariant, CheckResult ofStreams) {
         var evidence = new Evidence(context.snapshot());
         CheckResult serverReports =
                 evidence.ofPings().and(evidence.ofRunningServers()).and(evidence.ofMetaGroup());
         return switch (inputOf(invariant)) {
             case PINGS -> evidence.ofPings();
             case SERVER_REPORTS -> invariant == Invariant.IV409 ? serverReports.and(ofAccounts()) : serverReports;
-            case STREAMS -> serverReports.and(ofStreams(invariant)).and(ofListings());
+            case STREAMS -> serverReports.and(ofStreams).and(ofListings());
         };
     }
 
@@ -52,6 +56,20 @@ record Coverage(CheckContext context) {
     CheckResult ofRepliesNeededForHealth() {
         boolean needsSettings = !context.declaredCluster().tls().blocks().isEmpty() || isInOperatorMode();
         return ofListings().and(ofAccounts()).and(needsSettings ? ofSettings() : CheckResult.YES);
+    }
+
+    /** Returns whether the connected servers have reported their streams, settings and accounts. */
+    CheckResult ofRepliesNeededForComparison() {
+        return new Evidence(context.snapshot())
+                .ofConnectedServers()
+                .and(ofSettings())
+                .and(ofAccounts())
+                .and(ofListings());
+    }
+
+    /** Returns whether an invariant is unknown only for the state of some streams, which other checks report. */
+    boolean hasRepliesFor(Invariant invariant) {
+        return evidenceFor(invariant, CheckResult.YES).unknownReason().isEmpty();
     }
 
     /** Returns what a passed check does not cover, because it is down or needs credentials. */

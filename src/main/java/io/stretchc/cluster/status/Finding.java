@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param evidence a sentence with names and numbers
  * @param problem the same defect as {@code status} reports it; null if it reports none, or only its cause
  * @param notChecked what an invariant that holds does not cover, as noun phrases
+ * @param isInconclusive whether the verdict is unknown although no reply is missing
  */
 public record Finding(
         Invariant invariant,
@@ -19,7 +20,8 @@ public record Finding(
         Verdict verdict,
         String evidence,
         @Nullable Problem problem,
-        List<String> notChecked)
+        List<String> notChecked,
+        boolean isInconclusive)
         implements Issue, Comparable<Finding> {
     private static final Comparator<Finding> ORDER = Comparator.comparing(Finding::verdict)
             .thenComparing(Finding::invariant)
@@ -45,12 +47,22 @@ public record Finding(
 
     /** Creates a finding that leaves nothing out. */
     public Finding(Invariant invariant, Subject about, Verdict verdict, String evidence, @Nullable Problem problem) {
-        this(invariant, about, verdict, evidence, problem, List.of());
+        this(invariant, about, verdict, evidence, problem, List.of(), /* isInconclusive= */ false);
     }
 
     /** Creates a finding about servers, hosts or the whole cluster. */
     public Finding(Invariant invariant, String subject, Verdict verdict, String evidence) {
         this(invariant, Subject.of(subject), verdict, evidence, null);
+    }
+
+    /** Marks an unknown verdict that no missing reply has caused: the check does not apply, or the replies do not decide it. */
+    public Finding asInconclusive() {
+        return new Finding(invariant, about, verdict, evidence, problem, notChecked, /* isInconclusive= */ true);
+    }
+
+    /** Returns whether the verdict is unknown because something was not seen. That fails {@code verify}. */
+    public boolean lacksEvidence() {
+        return verdict == Verdict.UNKNOWN && !isInconclusive;
     }
 
     @Override

@@ -153,7 +153,7 @@ record FindingCollector(
         findings.add(new Finding(invariant, context.subject(stream), Verdict.BROKEN, text(text, values), null));
     }
 
-    /** Reports that the observation does not suffice for a verdict. */
+    /** Reports that the observation does not suffice for a verdict, which fails {@code verify}. */
     @FormatMethod
     void addUnknown(Invariant invariant, String subject, @FormatString String text, @Nullable Object... values) {
         findings.add(new Finding(invariant, subject, Verdict.UNKNOWN, text(text, values)));
@@ -163,6 +163,18 @@ record FindingCollector(
     void addUnknown(
             Invariant invariant, Finding.Subject subject, @FormatString String text, @Nullable Object... values) {
         findings.add(new Finding(invariant, subject, Verdict.UNKNOWN, text(text, values), null));
+    }
+
+    /** Reports an unknown verdict that no missing reply has caused; see {@link Finding#asInconclusive}. */
+    @FormatMethod
+    void addInconclusive(Invariant invariant, String subject, @FormatString String text, @Nullable Object... values) {
+        addInconclusive(invariant, Finding.Subject.of(subject), text, values);
+    }
+
+    @FormatMethod
+    void addInconclusive(
+            Invariant invariant, Finding.Subject subject, @FormatString String text, @Nullable Object... values) {
+        findings.add(new Finding(invariant, subject, Verdict.UNKNOWN, text(text, values), null).asInconclusive());
     }
 
     /** Names something that a check cannot cover with these credentials, on this version or from this machine. */
@@ -175,7 +187,7 @@ record FindingCollector(
     @FormatMethod
     void addUnconfirmed(
             Invariant invariant, Finding.Subject subject, @FormatString String text, @Nullable Object... values) {
-        var finding = new Finding(invariant, subject, Verdict.UNKNOWN, text(text, values), null);
+        Finding finding = new Finding(invariant, subject, Verdict.UNKNOWN, text(text, values), null).asInconclusive();
         findings.add(finding);
         unconfirmed.add(finding);
     }

@@ -29,14 +29,24 @@ final class FlowChecks {
                     kind -> findings.addStreamProblem(IV211, kind, stream, List.of(), "%s", copy.evidence());
             switch (copy.state()) {
                 case CURRENT, CATCHING_UP -> {}
-                case UNKNOWN, RECONNECTING ->
-                    findings.addUnknown(IV211, context.subject(stream), "%s", copy.evidence());
+                case UNKNOWN, RECONNECTING -> addUndecided(IV211, context, stream, copy.evidence(), findings);
                 case FALLING_BEHIND -> report.accept(LAGS_ORIGIN);
                 case STALLED -> report.accept(COPYING_STALLED);
                 case DISCONNECTED -> report.accept(kindOfDisconnection(context, stream, copy.reported()));
                 case AHEAD -> report.accept(AHEAD_OF_ORIGIN);
                 case ORIGIN_REPLACED -> report.accept(ProblemKind.ORIGIN_REPLACED);
             }
+        }
+    }
+
+    /** Load and the version can leave the flow unknown although every server has replied. */
+    private static void addUndecided(
+            Invariant invariant, CheckContext context, StreamState stream, String evidence, FindingCollector findings) {
+        MessageFlow flow = stream.live().flow();
+        if (flow != null && flow.lacksReply()) {
+            findings.addUnknown(invariant, context.subject(stream), "%s A server did not reply.", evidence);
+        } else {
+            findings.addInconclusive(invariant, context.subject(stream), "%s", evidence);
         }
     }
 
@@ -66,11 +76,12 @@ final class FlowChecks {
                 String remedy = hasOneMember ? " If the lag does not fall within 5 minutes" + scaleUpRemedy : "";
                 findings.addStreamProblem(IV211, LAGS_ORIGIN, stream, List.of(), "%s%s", text, remedy);
             } else {
-                findings.addUnknown(
+                addUndecided(
                         IV211,
-                        context.subject(stream),
-                        "%s",
-                        OriginProgress.notCompared(origin).evidence());
+                        context,
+                        stream,
+                        OriginProgress.notCompared(origin).evidence(),
+                        findings);
             }
         }
     }
@@ -126,10 +137,12 @@ final class FlowChecks {
         MessageFlow flow = stream.live().flow();
         Long stranded = flow == null ? null : flow.strandedMessages();
         if (stranded == null) {
-            findings.addUnknown(
+            addUndecided(
                     Invariant.IV410,
-                    context.subject(stream),
-                    "The messages of the work queue could not be matched with its consumers.");
+                    context,
+                    stream,
+                    "The messages of the work queue could not be matched with its consumers.",
+                    findings);
         } else if (stranded > 0 && stream.consumers().stream().anyMatch(ConsumerState::durable)) {
             findings.addStreamProblem(Invariant.IV410, ProblemKind.MESSAGES_STRANDED, stream, List.of(), """
                     No consumer will receive at least %s [message|messages] of the work queue: no filter matches, the

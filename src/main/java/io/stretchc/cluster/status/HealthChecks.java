@@ -120,7 +120,8 @@ public final class HealthChecks {
         var coverage = new Coverage(context);
         Optional<String> lack = coverage.evidenceFor(invariant).unknownReason();
         if (lack.isPresent()) {
-            return new Finding(invariant, "cluster", Verdict.UNKNOWN, lack.get() + ".");
+            var unknown = new Finding(invariant, "cluster", Verdict.UNKNOWN, lack.get() + ".");
+            return coverage.hasRepliesFor(invariant) ? unknown.asInconclusive() : unknown;
         }
         String checked = Messages.formatCount(context.membership().responding().size(), "server") + " and "
                 + Messages.formatCount(context.snapshot().streams().size(), "stream") + " checked.";
@@ -129,13 +130,26 @@ public final class HealthChecks {
                         reported.notChecked().getOrDefault(invariant, List.of()).stream())
                 .distinct()
                 .toList();
-        return new Finding(invariant, Finding.Subject.of("cluster"), Verdict.HOLDS, checked, null, notChecked);
+        return new Finding(
+                invariant,
+                Finding.Subject.of("cluster"),
+                Verdict.HOLDS,
+                checked,
+                null,
+                notChecked,
+                /* isInconclusive= */ false);
     }
 
     /** Returns whether the snapshot shows something that is a violation if a second one shows the stream to be idle. */
     public static boolean needsSecondSnapshot(ResolvedTopology topology, ClusterSnapshot snapshot) {
         var context = new CheckContext(topology, snapshot, null, null, ConfigComparison.UNKNOWN);
         return !findUnconfirmed(context).isEmpty();
+    }
+
+    /** Describes a reply of the running servers that a comparison with the topology needs, and that did not arrive. */
+    public static Optional<String> findMissingReply(ResolvedTopology topology, ClusterSnapshot snapshot) {
+        var context = new CheckContext(topology, snapshot, null, null, ConfigComparison.UNKNOWN);
+        return new Coverage(context).ofRepliesNeededForComparison().unknownReason();
     }
 
     /** Returns the unknown verdicts that further snapshots can decide. */

@@ -114,7 +114,7 @@ final class ServerChecks {
                     ReachabilityText.describeUnsupportedVersion(unsupported));
         }
         if (declared == null) {
-            findings.addUnknown(IV107, SERVERS, "The topology declares no nats-server version.");
+            findings.addInconclusive(IV107, SERVERS, "The topology declares no nats-server version.");
             return;
         }
         List<ServerState> others = context.membership().responding().stream()
@@ -236,15 +236,17 @@ final class ServerChecks {
 
     /**
      * Compares the running configurations with the compiled ones. Servers report a digest of their configuration from
-     * nats-server 2.11 on. Without a digest of both configurations, the known settings are compared instead.
+     * nats-server 2.11 on. Without a digest of both configurations, fingerprints and the known settings are compared.
      */
     static void checkConfigurations(CheckContext context, FindingCollector findings) {
         ConfigComparison comparison = context.configurations();
         var unknown = new ArrayList<ServerName>();
+        var unidentified = new ArrayList<ServerName>();
+        var unrecorded = new ArrayList<ServerName>();
+        var withoutDigest = new ArrayList<ServerName>();
         for (ServerState server : context.membership().responding()) {
             ServerModel model = context.membership().declarationOf(server).orElse(null);
-            String runningDigest = server.live().configDigest();
-            if (model == null || (runningDigest != null && runningDigest.equals(comparison.compiledDigest(model)))) {
+            if (model == null || comparison.hasCompiledDigest(model, server)) {
                 continue;
             }
             Optional<String> difference = comparison.describeDifference(model, server);
@@ -253,7 +255,27 @@ final class ServerChecks {
                         IV108, SETTINGS_DIFFER, subject(server), List.of(server.name()), "%s", difference.get());
             } else if (!comparison.differences().containsKey(server.name())) {
                 unknown.add(server.name());
+            } else if (server.live().loadedFiles().identify(comparison.compiledFingerprints(model))) {
+                withoutDigest.add(server.name());
+            } else if (!comparison.coversAllSettings()) {
+                (server.live().fingerprints() == null ? unrecorded : unidentified).add(server.name());
+            } else if (server.live().configDigest() == null) {
+                findings.addNotChecked(IV108, "whether servers without a digest have loaded the files of `--config`");
             }
+        }
+        if (!withoutDigest.isEmpty() && !comparison.coversAllSettings()) {
+            findings.addNotChecked(
+                    IV108, "the values of secrets, and manual edits of compiled files, on %s", withoutDigest);
+        }
+        if (!unidentified.isEmpty()) {
+            findings.addUnknown(IV108, SERVERS, """
+                    Users, permissions and other settings may differ on %s, which [does|do] not report the fingerprints
+                    of compiled files. Run `stretchc plan` and `stretchc apply` to reload [it|them], or pass
+                    [its|their] files with `--config`.""", unidentified);
+        }
+        if (!unrecorded.isEmpty()) {
+            findings.addUnknown(
+                    IV108, SERVERS, "The snapshot does not show which files %s [has|have] loaded.", unrecorded);
         }
         if (!unknown.isEmpty()) {
             findings.addUnknown(IV108, SERVERS, "%s did not report [its|their] settings.", unknown);

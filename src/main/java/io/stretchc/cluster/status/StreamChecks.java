@@ -250,7 +250,7 @@ final class StreamChecks {
                 members,
                 replicas,
                 cause);
-        findings.addUnknown(IV209, context.subject(stream), "Cannot be checked without a stream leader.");
+        findings.addInconclusive(IV209, context.subject(stream), "Cannot be checked without a stream leader.");
         List<Member> unreachable = stream.members().stream()
                 .filter(context.membership()::isDownOrJetStreamDisabled)
                 .toList();

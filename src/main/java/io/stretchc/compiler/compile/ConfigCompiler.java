@@ -40,7 +40,11 @@ public record ConfigCompiler(Templates templates) {
         Template template = templates.server();
         return cluster.all()
                 .filter(wanted)
-                .map(s -> new ConfigFile(cluster.directory() + "/" + s.configPath(), template.render(view.of(s))))
+                .map(s -> new ConfigFile(
+                        cluster.directory() + "/" + s.configPath(),
+                        FingerprintWriter.addToServer(
+                                template.render(view.of(s)),
+                                s.site() == null ? "" : accounts.getOrDefault(s.site(), ""))))
                 .toList();
     }
 
@@ -70,7 +74,7 @@ public record ConfigCompiler(Templates templates) {
     }
 
     private String renderAccounts(Access access) {
-        return templates.accounts().render(AccountsView.of(access));
+        return FingerprintWriter.addToAccounts(templates.accounts().render(AccountsView.of(access)));
     }
 
     /**

@@ -2,6 +2,7 @@ package io.stretchc.compiler.compile;
 
 import io.stretchc.compiler.conf.ConfBlock;
 import io.stretchc.compiler.conf.ConfBlock.UnresolvedVariable;
+import io.stretchc.compiler.conf.Fingerprints;
 import io.stretchc.compiler.conf.YamlText;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.GatewayUrls;
@@ -84,6 +85,7 @@ public final class HelmValues {
         String accounts = compiler.accounts(cluster).text();
         var releases = new LinkedHashMap<String, Map<Integer, ConfBlock>>();
         var firstServers = new LinkedHashMap<String, ServerModel>();
+        var fingerprints = new LinkedHashMap<String, List<String>>();
         var obstacles = new ArrayList<String>();
         for (ServerModel server : cluster.servers()) {
             Matcher pod = POD_SERVER_NAME.matcher(server.name().text());
@@ -99,6 +101,9 @@ public final class HelmValues {
             String text = compiler.servers(cluster, server::equals).get(0).text();
             Pattern name = Pattern.compile("(?<![A-Za-z0-9-])" + Pattern.quote(pod.group()) + "(?![A-Za-z0-9-])");
             var conf = (ConfBlock) withPodName(SettingChanges.read(text, accounts), name);
+            fingerprints
+                    .computeIfAbsent(pod.group(1), r -> new ArrayList<>())
+                    .addAll(Fingerprints.inTexts(text, accounts).tags());
             splitListen(conf);
             LISTENERS.forEach(listener -> splitListen(conf.block(listener)));
             releases.computeIfAbsent(pod.group(1), r -> new TreeMap<>()).put(Integer.valueOf(pod.group(2)), conf);
@@ -123,6 +128,8 @@ public final class HelmValues {
                         + " must have the same ports and volume, but they differ in " + Messages.quoteAll(differing)
                         + ". Use one value for all of them.");
             }
+            // A variable for each pod would change the pod template, and so restart the pods for every change.
+            new Fingerprints(fingerprints.getOrDefault(release, List.of())).addTo(common);
             if (obstacles.isEmpty()) {
                 files.add(new ConfigFile(
                         cluster.directory() + "/helm/" + release + ".yaml",

@@ -6,6 +6,7 @@ import io.stretchc.compiler.conf.ConfBlock.UnresolvedVariable;
 import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.conf.ConfNormalizer;
 import io.stretchc.compiler.conf.ConfReader;
+import io.stretchc.compiler.conf.Fingerprints;
 import io.stretchc.platform.text.Secrets;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,14 +34,17 @@ public final class SettingChanges {
     private SettingChanges() {}
 
     /**
-     * Parses a compiled configuration, leaving its environment variables unresolved.
+     * Parses a compiled configuration, leaving its environment variables unresolved, and out its fingerprints.
      *
      * @param server the text of the configuration
      * @param accounts the text that it includes as {@code accounts.conf}
      */
     public static ConfBlock read(String server, String accounts) {
         try {
-            return ConfReader.forCompiled(accounts, variable -> null).read("", server);
+            ConfBlock settings =
+                    ConfReader.forCompiled(accounts, variable -> null).read("", server);
+            Fingerprints.NONE.restrict(settings);
+            return settings;
         } catch (ConfException e) {
             throw new IllegalArgumentException("not a compiled configuration", e);
         }

@@ -22,6 +22,15 @@ public final class TagsLine {
                 : Optional.empty();
     }
 
+    /** Returns a compiled configuration with the tags of another one; unchanged if either has no line for them. */
+    public static String withTagsOf(String configuration, String other) {
+        Matcher own = NAME_AND_TAGS.matcher(configuration);
+        Matcher theirs = NAME_AND_TAGS.matcher(other);
+        return own.find() && theirs.find() && theirs.group(2) != null
+                ? configuration.substring(0, own.end(1)) + theirs.group(2) + configuration.substring(own.end())
+                : configuration;
+    }
+
     /** Returns a configuration that includes another one, with a last line that overrides the included tags. */
     public static String overrideTags(String configuration, List<String> tags) {
         return configuration.replaceAll("(?m)^server_tags: .*\\n", "") + "server_tags: " + ConfText.quoted(tags) + "\n";

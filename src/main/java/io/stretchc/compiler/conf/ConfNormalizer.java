@@ -75,6 +75,11 @@ public final class ConfNormalizer {
         return ConfNumbers.normalizeDuration(nanos / 1e9);
     }
 
+    /** Returns whether a size is one that somebody chose, and not a default that a server derived from free space. */
+    public static boolean isRoundSize(long bytes) {
+        return bytes > 0 && (bytes % 1_000_000 == 0 || bytes % (1 << 20) == 0);
+    }
+
     private static ConfBlock normalizeBlock(ConfBlock raw, String kind) {
         var block = new ConfBlock();
         boolean hasKnownNames = SYNONYMS.containsKey(kind) || KnownSettings.isBlockListed(kind);
@@ -85,6 +90,9 @@ public final class ConfNormalizer {
                     : hasKnownNames && lowerCase.equals(written);
             if ((hasKnownNames || kind.equals("accounts")) && raw.isReferenced(written) && !isSetting) {
                 return; // It only defines a variable.
+            }
+            if (Fingerprints.isSetting(written, value)) {
+                return;
             }
             String name = SYNONYMS.getOrDefault(kind, Map.of())
                     .getOrDefault(lowerCase, KnownSettings.canonicalName(kind, lowerCase));

@@ -35,7 +35,7 @@ public final class ConflictingSettings {
         var writtenByName = new HashMap<String, String>();
         block.forEach((written, value) -> {
             String name = KnownSettings.canonicalName(kind, written.toLowerCase(Locale.ROOT));
-            if (!KnownSettings.has(kind, name, KnownVersions.newest())) {
+            if (!KnownSettings.has(kind, name, KnownVersions.newest()) || Fingerprints.isSetting(written, value)) {
                 return;
             }
             String other = writtenByName.put(name, written);

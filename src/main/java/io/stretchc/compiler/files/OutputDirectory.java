@@ -1,5 +1,6 @@
 package io.stretchc.compiler.files;
 
+import io.stretchc.compiler.conf.Fingerprints;
 import io.stretchc.compiler.files.OutputException.Obstacle;
 import io.stretchc.language.diag.Code;
 import io.stretchc.platform.hash.Sha256;
@@ -48,10 +49,11 @@ public record OutputDirectory(Path root, String topology) {
     /**
      * Finds the changes after which the directory holds exactly these compiled files.
      *
-     * @param files the text of every file of the topology, by its path below the root
+     * @param compiled the text of every file of the topology, by its path below the root
      */
-    public List<FileChange> findChanges(SortedMap<String, String> files) throws OutputException {
+    public List<FileChange> findChanges(SortedMap<String, String> compiled) throws OutputException {
         requireCreatable();
+        SortedMap<String, String> files = withoutNewFingerprints(compiled);
         Manifest previous = readManifest();
         List<FileChange> changes = findWrites(files, previous);
         for (Map.Entry<String, String> listed : previous.files().entrySet()) {
@@ -71,6 +73,22 @@ public record OutputDirectory(Path root, String topology) {
                 Manifest.of(topology, digests).toJson(),
                 changes);
         return changes;
+    }
+
+    /**
+     * Leaves out the fingerprints that existing configurations lack, so that an upgrade of stretchc alone changes no
+     * deployed setting. {@code apply} adds them to the files that it deploys.
+     */
+    private SortedMap<String, String> withoutNewFingerprints(SortedMap<String, String> compiled) {
+        var files = new TreeMap<>(compiled);
+        files.replaceAll((path, text) -> {
+            String before = path.endsWith(".conf") ? readQuietly(path) : null;
+            boolean lacksThem = before != null
+                    && before.startsWith(GENERATED_HEADER)
+                    && Fingerprints.inText(before).isEmpty();
+            return lacksThem ? Fingerprints.NONE.restrict(text) : text;
+        });
+        return files;
     }
 
     /**

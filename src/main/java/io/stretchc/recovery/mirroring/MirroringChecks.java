@@ -46,10 +46,11 @@ public record MirroringChecks(MirroringStatus status, MirroredState state) {
         }
         if (status.has(Kind.NO_ROLES, Kind.PRIMARY_UNREACHABLE, Kind.STANDBY_UNREACHABLE, Kind.NO_STANDBY)) {
             return List.of(new Finding(
-                    invariant,
-                    SITES,
-                    Verdict.UNKNOWN,
-                    "This check needs a reachable primary and a reachable standby."));
+                            invariant,
+                            SITES,
+                            Verdict.UNKNOWN,
+                            "This check needs a reachable primary and a reachable standby.")
+                    .asInconclusive());
         }
         List<Finding> unknown = status.problemsOf(Kind.NOT_COMPARED).stream()
                 .filter(problem -> problem.stream() != null)

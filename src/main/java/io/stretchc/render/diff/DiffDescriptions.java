@@ -2,6 +2,7 @@ package io.stretchc.render.diff;
 
 import io.stretchc.change.diff.ChangeReview;
 import io.stretchc.change.diff.ConsumerChange;
+import io.stretchc.change.diff.IncompleteComparison;
 import io.stretchc.change.diff.LifecycleChange;
 import io.stretchc.change.diff.PermissionChange;
 import io.stretchc.change.diff.ServerChange;
@@ -58,9 +59,12 @@ final class DiffDescriptions {
         }
     }
 
-    static String describeNoChange(DiffBaseline baseline) {
+    static String describeNoChange(TopologyDiff diff, DiffBaseline baseline) {
         return switch (baseline) {
-            case LIVE_CLUSTER -> "The cluster matches the topology.";
+            case LIVE_CLUSTER ->
+                diff.warnings().stream().anyMatch(IncompleteComparison.PartlyCompared.class::isInstance)
+                        ? "No differences were found. Users, permissions and other settings that servers do not report were not compared."
+                        : "The cluster matches the topology.";
             case OTHER_TOPOLOGY -> "No changes to servers, accounts or streams.";
         };
     }

@@ -51,7 +51,7 @@ public final class MarkdownDiff {
         String legend = baseline == DiffBaseline.LIVE_CLUSTER ? paragraph(DiffDescriptions.DRIFT_LEGEND) : "";
         String body = diff.needsReview()
                 ? legend + new MarkdownDiff(diff, review, topologyFile).renderChanges()
-                : "\n" + DiffDescriptions.describeNoChange(baseline) + "\n"
+                : "\n" + DiffDescriptions.describeNoChange(diff, baseline) + "\n"
                         + section("Warnings", renderList(diff.configurationProblems()));
         String undeclared = DiffDescriptions.describeUndeclared(diff)
                 .map(MarkdownDiff::paragraph)

@@ -21,7 +21,7 @@ public final class TextDiff {
         String cluster = Messages.sanitize(diff.cluster());
         var text = new TextLines();
         if (!diff.needsReview()) {
-            text.add(cluster + ": " + DiffDescriptions.describeNoChange(baseline) + "\n");
+            text.add(cluster + ": " + DiffDescriptions.describeNoChange(diff, baseline) + "\n");
             DiffDescriptions.describeUndeclared(diff).ifPresent(streams -> text.add("\n" + streams + "\n"));
             diff.configurationProblems().forEach(warning -> text.add("\nWarning: " + warning + "\n"));
             return screen.wrapLines(text.toString());

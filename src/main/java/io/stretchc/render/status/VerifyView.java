@@ -98,9 +98,14 @@ public record VerifyView(
                                         || finding.problem().kind() != ProblemKind.DRAINED));
     }
 
+    /** Returns whether a check has no verdict because something was not seen. */
+    public boolean lacksEvidence() {
+        return findings.stream().anyMatch(Finding::lacksEvidence);
+    }
+
     private static boolean isAccepted(Finding finding, ResolvedTopology topology) {
         return finding.invariant() == Invariant.IV108
-                && finding.verdict() == Verdict.BROKEN
+                && finding.verdict() != Verdict.HOLDS
                 && topology.source().acceptsOtherConfigurations();
     }
 
@@ -207,6 +212,9 @@ public record VerifyView(
                 describeExpected(),
                 countInvariants(Verdict.UNKNOWN),
                 accepted == 0 ? "" : ", " + accepted + " accepted in the topology");
+        if (lacksEvidence() && count(Verdict.BROKEN) == 0) {
+            text.addLine("Not verified: the unknown checks lack replies or settings.");
+        }
         return screen.wrapLines(text.toString());
     }
 

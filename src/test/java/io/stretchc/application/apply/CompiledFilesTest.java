@@ -8,6 +8,7 @@ import io.stretchc.application.session.Console;
 import io.stretchc.application.session.LocalClusters;
 import io.stretchc.application.session.Terminal;
 import io.stretchc.cli.Main;
+import io.stretchc.compiler.files.OutputException;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
@@ -83,6 +84,22 @@ class CompiledFilesTest {
     void anUncompiledUserMakesTheAccountsFileOutdated() throws IOException {
         editFile("stretch.yaml", "user: [a-z0-9]+", "user: another");
         assertThat(outdated()).hasValue(work.resolve("STRETCH/accounts.conf"));
+    }
+
+    @Test
+    void filesWithoutFingerprintsAreCurrentAndGetThemWithTheirTemporaryTags() throws IOException, OutputException {
+        Path accounts = work.resolve("STRETCH/accounts.conf");
+        Path server = work.resolve("STRETCH/servers/us_1.conf");
+        editFile("STRETCH/servers/us_1.conf", "server_tags: \\[.*]", "server_tags: [\"!jetstream\"]");
+        List<String> complete = List.of(Files.readString(accounts), Files.readString(server));
+        editFile("STRETCH/accounts.conf", "Server_TAGS: .*\\n", "");
+        editFile("STRETCH/servers/us_1.conf", "Server_Tags: .*\\n", "");
+        assertThat(outdated()).isEmpty();
+
+        files().addFingerprints();
+
+        assertThat(List.of(Files.readString(accounts), Files.readString(server)))
+                .isEqualTo(complete);
     }
 
     private void editFile(String file, String what, String to) throws IOException {
@@ -172,8 +189,11 @@ class CompiledFilesTest {
     }
 
     private Optional<Path> outdated() {
-        return CompiledFiles.findOutdated(
-                console(), work.toString(), topology.toString(), Set.of(new ServerName("us_1")));
+        return files().findOutdated();
+    }
+
+    private CompiledFiles files() {
+        return CompiledFiles.read(console(), work.toString(), topology.toString(), Set.of(new ServerName("us_1")));
     }
 
     private ApplyOptions options() {

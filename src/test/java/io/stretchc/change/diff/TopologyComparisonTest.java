@@ -20,6 +20,7 @@ import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.SettingChanges;
 import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.conf.ConfReader;
+import io.stretchc.compiler.conf.Fingerprints;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.importer.ServerConf;
@@ -375,14 +376,15 @@ class TopologyComparisonTest {
                             s.tags(),
                             s.jetstream(),
                             new ServerState.Live(
-                                    s.live().id(),
-                                    s.live().started(),
-                                    digest,
-                                    null,
-                                    s.live().meta(),
-                                    ServerState.Usage.NONE,
-                                    reportedSettings(text, accounts),
-                                    null));
+                                            s.live().id(),
+                                            s.live().started(),
+                                            digest,
+                                            null,
+                                            s.live().meta(),
+                                            ServerState.Usage.NONE,
+                                            reportedSettings(text, accounts),
+                                            null)
+                                    .with(Fingerprints.inTexts(text, accounts)));
                 })
                 .toList();
         return new ClusterSnapshot(

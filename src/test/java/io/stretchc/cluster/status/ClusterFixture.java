@@ -86,6 +86,7 @@ public final class ClusterFixture {
         public String version = "2.10.27";
         public JetStream jetstream = JetStream.ENABLED;
         public @Nullable String digest;
+        public @Nullable List<String> fingerprints;
         public @Nullable String configured = "2026-01-01T00:00:00Z";
         public @Nullable String settings;
         /** Set if it belongs to another cluster that shares the meta group. */
@@ -388,7 +389,8 @@ public final class ClusterFixture {
                         s.settings,
                         s.links,
                         s.limits,
-                        s.health));
+                        s.health,
+                        s.fingerprints));
     }
 
     /** A name in parentheses is a peer id without a known name. */

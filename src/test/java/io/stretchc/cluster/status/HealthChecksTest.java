@@ -609,7 +609,7 @@ final class HealthChecksTest {
                 world.snapshot(),
                 null,
                 null,
-                new ConfigComparison(digests, Map.of(), /* coversAllSettings= */ false)));
+                new ConfigComparison(digests, Map.of(), Map.of(), /* coversAllSettings= */ false)));
 
         assertViolated(
                 findings,
@@ -631,11 +631,12 @@ final class HealthChecksTest {
         ClusterFixture world = ClusterFixture.healthy();
         var differences = new HashMap<ServerName, List<String>>();
         ClusterFixture.TOPOLOGY.backbone().servers().forEach(s -> differences.put(s.name(), List.of()));
-        var same = new ConfigComparison(new TreeMap<>(), Map.copyOf(differences), /* coversAllSettings= */ false);
+        var same = new ConfigComparison(
+                new TreeMap<>(), Map.of(), Map.copyOf(differences), /* coversAllSettings= */ false);
         differences.put(new ServerName("us_1"), List.of("max_payload", "cluster.pool_size"));
-        var other = new ConfigComparison(new TreeMap<>(), differences, /* coversAllSettings= */ true);
+        var other = new ConfigComparison(new TreeMap<>(), Map.of(), differences, /* coversAllSettings= */ true);
 
-        assertThat(invariants(evaluate(world, same), Verdict.HOLDS)).contains(Invariant.IV108);
+        assertThat(invariants(evaluate(world, same), Verdict.UNKNOWN)).contains(Invariant.IV108);
         assertThat(invariants(evaluate(world, other), Verdict.BROKEN)).containsExactly(Invariant.IV108);
         assertViolated(
                 evaluate(world, other),

@@ -20,7 +20,7 @@ class DiffRenderingTest {
     /** GitHub refuses longer comments. */
     private static final int MAX_COMMENT_LENGTH = 65_536;
 
-    private static final String CLUSTER_MATCHES = DiffDescriptions.describeNoChange(DiffBaseline.LIVE_CLUSTER);
+    private static final String CLUSTER_MATCHES = "The cluster matches the topology.";
 
     @Test
     void jsonDiffMatchesItsSchema() throws IOException {

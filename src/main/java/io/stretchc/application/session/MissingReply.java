@@ -1,0 +1,27 @@
+package io.stretchc.application.session;
+
+import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.status.HealthChecks;
+import java.util.Optional;
+
+/**
+ * A reply of a server or host without which no command may say that a cluster matches its topology. It stops nothing
+ * else, so that it cannot block a failover. A server that is down owes no reply.
+ *
+ * @param cause what is missing, as a clause
+ */
+public record MissingReply(String cause) {
+    public static Optional<MissingReply> find(LiveTopology topology, ClusterSnapshot snapshot) {
+        return HealthChecks.findMissingReply(topology.withCurrentNames(snapshot).topology(), snapshot)
+                .or(() -> topology.hosts().flatMap(hosts -> hosts.describeUninspected(snapshot)))
+                .map(MissingReply::new);
+    }
+
+    /** Returns the failure of a command that has found no difference. */
+    public QueryFault toFault() {
+        return QueryFault.lost("cannot tell whether the cluster matches the topology\n\n"
+                + "No difference was found, but " + cause + ".\n\n"
+                + "Check the permissions of your credentials and the network, then run this command again.");
+    }
+}

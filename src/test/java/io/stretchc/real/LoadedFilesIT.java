@@ -1,0 +1,184 @@
+package io.stretchc.real;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.compiler.conf.Fingerprints;
+import io.stretchc.driver.process.Processes;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * {@code plan}, {@code drift} and {@code verify} know which files a server has loaded, although no digest can be compared:
+ * 2.10 has none, and one password is in a variable that only the servers have.
+ */
+final class LoadedFilesIT {
+    private static final String PASSWORD = "loaded-files";
+    private static final String LEAKED = ", { user: leaked, password: { env: PW } }";
+    private static final List<String> FILES =
+            List.of("accounts.conf", "servers/n1.conf", "servers/n2.conf", "servers/n3.conf");
+    private static final String TOPOLOGY = """
+            format: 1
+            cluster: { name: C, server_version: %s }
+            defaults: { listen: 127.0.0.1, host: 127.0.0.1, store_dir: "%s/{server}" }
+            lifecycle: { kind: process }
+            sites:
+              - name: main
+                servers:
+                  - { name: n1, ports: { client: 27651, cluster: 27661 } }
+                  - { name: n2, ports: { client: 27652, cluster: 27662 } }
+                  - { name: n3, ports: { client: 27653, cluster: 27663 } }
+            accounts:
+              - { name: SYS, system: true, users: [{ user: sys, password: { env: PW }, context: { name: sys } }] }
+              - { name: APP, users: [{ user: billing, password: { env: BILLING_PW } }%s] }
+            """;
+
+    private final Map<String, String> environment = new TreeMap<>(System.getenv());
+
+    @TempDir
+    private Path home = Path.of("");
+
+    private Path out = Path.of("");
+
+    @AfterEach
+    void stopServers() {
+        Processes.killBelow(home);
+    }
+
+    @Test
+    void changesAreFoundOnAVersionWithoutADigest() throws Exception {
+        findsChanges("2.10.27");
+    }
+
+    @Test
+    @Tag("slow")
+    void changesAreFoundWithoutAVariable() throws Exception {
+        findsChanges("2.15.4");
+    }
+
+    private void findsChanges(String version) throws Exception {
+        out = CompiledTopologies.compileText("t.yaml", TOPOLOGY.formatted(version, home, LEAKED), home);
+        for (String file : FILES) {
+            edit(out.resolve("C").resolve(file), Fingerprints.NONE::restrict);
+        }
+        environment.putAll(Map.of(
+                "PW",
+                PASSWORD,
+                "BILLING_PW",
+                PASSWORD,
+                "STRETCHC_STATE",
+                home.resolve("state").toString()));
+        try (RealCluster servers =
+                        RealCluster.boot(Binaries.of(version), out.resolve("C"), home, Map.copyOf(environment));
+                SystemView view = SystemView.connect(RealCluster.clientOptions("nats://127.0.0.1:27651")
+                        .userInfo("sys", PASSWORD)
+                        .build())) {
+            servers.awaitMetaGroup(view, servers.names());
+            environment.remove("BILLING_PW");
+            List<String> processes = serverIds();
+
+            // Files without fingerprints take one reload, and nobody has to compile them again.
+            assertThat(run("compile", "--check", "--out", out.toString()).code())
+                    .isZero();
+            assertDiffersUntilApplied();
+
+            assertThat(admits("leaked")).isTrue();
+            edit(home.resolve("t.yaml"), text -> text.replace(LEAKED, ""));
+            compile();
+            assertDiffersUntilApplied();
+            assertThat(admits("leaked")).isFalse();
+            assertThat(admits("billing")).isTrue();
+
+            assertThat(serverIds()).as("no server has restarted").isEqualTo(processes);
+        }
+    }
+
+    private void assertDiffersUntilApplied() {
+        assertThat(exitCodes()).containsExactly(3, 3, 3);
+        apply();
+        await().untilAsserted(() -> assertThat(exitCodes()).containsExactly(0, 0, 0));
+    }
+
+    private void apply() {
+        CommandRun applied = CommandRun.run(
+                environment,
+                "apply",
+                home.resolve("plan.yaml").toString(),
+                "--yes",
+                "--topology",
+                home.resolve("t.yaml").toString(),
+                "--out",
+                out.toString());
+        assertThat(applied.code()).as("%s", applied).isZero();
+    }
+
+    private void compile() {
+        assertThat(run("compile", "--out", out.toString()).code()).isZero();
+    }
+
+    /** Returns those of {@code plan}, {@code drift} and {@code verify}. */
+    private List<Integer> exitCodes() {
+        return List.of(
+                run(
+                                "plan",
+                                "--detailed-exitcode",
+                                "-o",
+                                home.resolve("plan.yaml").toString())
+                        .code(),
+                run("drift").code(),
+                run("verify").code());
+    }
+
+    private List<String> serverIds() throws IOException {
+        return run("observe").snapshot().servers().stream()
+                .map(ServerState::live)
+                .map(ServerState.Live::id)
+                .toList();
+    }
+
+    /** Returns whether any server accepts a user. The client library would wait for a timeout after a rejection. */
+    private static boolean admits(String user) throws IOException {
+        String login = "CONNECT {\"verbose\":true,\"user\":\"%s\",\"pass\":\"%s\"}\r\n".formatted(user, PASSWORD);
+        var answers = new ArrayList<String>();
+        for (int port = 27651; port <= 27653; port++) {
+            try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+                var lines = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
+                assertThat(lines.readLine()).startsWith("INFO ");
+                socket.getOutputStream().write(login.getBytes(UTF_8));
+                answers.add(lines.readLine());
+            }
+        }
+        assertThat(answers).isSubsetOf("+OK", "-ERR 'Authorization Violation'");
+        return answers.contains("+OK");
+    }
+
+    private CommandRun run(String command, String... options) {
+        return CommandRun.run(
+                environment,
+                Stream.concat(Stream.of(command, home.resolve("t.yaml").toString()), Stream.of(options))
+                        .toArray(String[]::new));
+    }
+
+    private static void edit(Path file, UnaryOperator<String> change) throws IOException {
+        String before = Files.readString(file);
+        assertThat(change.apply(before)).isNotEqualTo(before);
+        Files.writeString(file, change.apply(before));
+    }
+}
