@@ -209,7 +209,9 @@ public enum ServerFact {
     /** A server loads a stream whose {@code max_bytes} or {@code max_consumers} exceeds what is left of the limits of its account. */
     STREAMS_LOAD_BEYOND_QUOTAS,
     /** A server loads more consumers of a stream than {@code max_consumers} allows. */
-    CONSUMERS_LOAD_BEYOND_LIMIT;
+    CONSUMERS_LOAD_BEYOND_LIMIT,
+    /** HEALTHZ has the error with which a server has failed to load a stream or consumer. */
+    LOAD_ERRORS_REPORTED;
 
     private final String statement;
     private final String evidence;

@@ -5,13 +5,19 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Streams and consumers of applications that a server does not load with another limit or version. */
 final class UnloadableIT {
     private static final int FIRST_PORT = 27_420;
+    private static final List<String> SERVERS = List.of("n1", "n2", "n3");
     private static final String LOW_LIMITS = "extra: { jetstream: { max_ack_pending: 200, max_bytes_required: true } }";
 
     @Test
@@ -48,6 +54,90 @@ final class UnloadableIT {
             assertThat(cluster.findUnreadable("EVENTS", 1)).isEmpty();
             await().until(() -> cluster.publish("shop.events", 10));
         }
+    }
+
+    @Test
+    @Tag("slow")
+    void raisedLimitBringsBackWhatServersHaveNotLoaded(@TempDir Path home) throws Exception {
+        raiseLimitAgain("2.15.4", SERVERS, home);
+    }
+
+    @ParameterizedTest
+    @Tag("long")
+    @CsvSource({"2.15.4, 1", "2.15.4, 2", "2.11.17, 3", "2.10.27, 1", "2.10.27, 3"})
+    void raisedLimitBringsThemBackFromEveryState(String version, int restarted, @TempDir Path home) throws Exception {
+        raiseLimitAgain(version, SERVERS.subList(0, restarted), home);
+    }
+
+    private static void raiseLimitAgain(String version, List<String> restarted, Path home) throws Exception {
+        try (var cluster = new FaultyCluster(new FaultyCluster.Shape(version, 3, FIRST_PORT), home)) {
+            cluster.createStream("ORDERS", "subjects: [orders], num_replicas: 3, max_bytes: 100000");
+            cluster.createStream("EVENTS", "subjects: [events], num_replicas: 3");
+            cluster.createStream("AUDIT", "subjects: [audit], num_replicas: 1");
+            cluster.createConsumer("ORDERS", "billing", "");
+            cluster.createConsumer("ORDERS", "shipping", "num_replicas: 1");
+            consumeFirstOfTwo(cluster, "billing", "shipping");
+            await().until(() -> cluster.publish("events", 10));
+            await().until(() -> cluster.publish("audit", 10));
+            awaitEstablished();
+            cluster.declareAccountKeys(LOW_LIMITS);
+            for (String server : restarted) {
+                cluster.restartByHand(server, version);
+            }
+
+            assertStatusAdvisesGoingBack(cluster, "APP/EVENTS", "billing");
+
+            cluster.declareAccountKeys("");
+            cluster.declare("""
+                    { name: EVENTS, account: APP, subjects: [events], replicas: 3 },
+                    { name: ORDERS, account: APP, subjects: [orders], replicas: 3, max_bytes: 100000,
+                      consumers: [{ name: billing }] }""".replace('\n', ' '));
+            planAndApply(cluster, "--restart");
+
+            assertSecondIsNext(cluster, "billing");
+            assertSecondIsNext(cluster, "shipping");
+            assertThat(cluster.findUnreadable("EVENTS", 1)).isEmpty();
+            assertThat(cluster.findUnreadable("AUDIT", 1)).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @Tag("long")
+    @ValueSource(ints = {1, 3})
+    void previousVersionBringsBackWhatAnUpgradeHasTakenOffline(int upgraded, @TempDir Path home) throws Exception {
+        try (var cluster = new FaultyCluster(new FaultyCluster.Shape("2.10.27", 3, FIRST_PORT), home)) {
+            cluster.createStream("EVENTS", "subjects: ['*.events'], num_replicas: 3");
+            cluster.createStream("AUDIT", "subjects: ['*.audit'], num_replicas: 1");
+            await().until(() -> cluster.publish("shop.events", 10));
+            await().until(() -> cluster.publish("shop.audit", 10));
+            awaitEstablished();
+            String holder = cluster.peersOf("AUDIT").get(0);
+            for (String server : upgraded == 1 ? List.of(holder) : SERVERS) {
+                cluster.restartByHand(server, "2.11.17");
+            }
+
+            assertStatusAdvisesGoingBack(
+                    cluster, "APP/AUDIT", "not loaded stream `APP/EVENTS`", "--upgrade-to 2.10.27");
+
+            planAndApply(cluster, "--upgrade-to", "2.10.27");
+
+            assertThat(cluster.findUnreadable("EVENTS", 1)).isEmpty();
+            assertThat(cluster.findUnreadable("AUDIT", 1)).isEmpty();
+        }
+    }
+
+    /** The meta leader deletes a stream or consumer that a server rejects within five seconds of its creation. */
+    private static void awaitEstablished() {
+        Instant established = Instant.now().plusSeconds(5);
+        await().until(() -> Instant.now().isAfter(established));
+    }
+
+    private static void assertStatusAdvisesGoingBack(FaultyCluster cluster, String... named) {
+        await().untilAsserted(() -> assertThat(cluster.query("status").out().replaceAll("\\s+", " "))
+                .contains(named)
+                .containsAnyOf("go back", "return to the previous version or limit")
+                .doesNotContain(" rm ", "must be deleted", "from a backup"));
+        assertThat(cluster.query("verify").code()).isEqualTo(3);
     }
 
     private static void consumeFirstOfTwo(FaultyCluster cluster, String... consumers) {

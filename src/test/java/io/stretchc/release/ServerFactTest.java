@@ -112,6 +112,7 @@ class ServerFactTest {
         DELAY_FOR_EVERY_DELIVERY     2.10.22 | 2.10.23
         STREAMS_LOAD_BEYOND_QUOTAS   2.12.4 | 2.12.5
         CONSUMERS_LOAD_BEYOND_LIMIT  2.12.7 | 2.12.8
+        LOAD_ERRORS_REPORTED         2.12.8 | 2.12.9 -- 2.13.99 | 2.14.0 -- 2.14.0 | 2.14.1
         """;
 
     @Test

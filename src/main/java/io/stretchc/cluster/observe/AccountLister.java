@@ -5,11 +5,13 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.stretchc.cluster.observe.JetStreamList.ListingException;
 import io.stretchc.cluster.snapshot.Gap;
 import io.stretchc.cluster.snapshot.MetaGroup;
+import io.stretchc.language.jetstream.ApiValues;
 import io.stretchc.platform.json.JsonText;
 import io.stretchc.platform.system.Threads;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.release.Quorum;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -32,6 +34,8 @@ import org.jspecify.annotations.Nullable;
  * that have no replica on a reachable server.
  */
 final class AccountLister {
+    private static final Duration CONSUMER_CREATION_TIME = Duration.ofSeconds(10);
+
     /** High enough to ask about thousands of streams within seconds, however far away the meta leader is. */
     private static final int PARALLEL_REQUESTS = 32;
 
@@ -263,7 +267,19 @@ final class AccountLister {
 
     private boolean isResponding(ClusterQuery account, String consumerPath) throws QueryFault {
         ClusterQuery.Reply reply = account.ask("$JS.API.CONSUMER.INFO." + consumerPath, "", confirmationTimeout);
-        return reply instanceof ClusterQuery.Reply.Answer && reply.error().isEmpty();
+        return reply instanceof ClusterQuery.Reply.Answer && reply.error().isEmpty() && !isOnlyAssigned(reply.tree());
+    }
+
+    /**
+     * A server that does not run its replica of a consumer answers from the assignment, without a Raft group (2.10.27,
+     * 2.12.15). That is normal only while it creates the consumer.
+     */
+    private static boolean isOnlyAssigned(JsonNode info) {
+        Optional<Instant> now = ApiValues.parseTime(info.path("ts").asText());
+        return !info.has("cluster")
+                && ApiValues.parseTime(info.path("created").asText())
+                        .flatMap(created -> now.filter(created.plus(CONSUMER_CREATION_TIME)::isBefore))
+                        .isPresent();
     }
 
     private SortedMap<String, SortedSet<String>> listConsumers(

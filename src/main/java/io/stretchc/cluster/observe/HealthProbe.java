@@ -26,6 +26,9 @@ record HealthProbe(ClusterQuery system, Timeouts timeouts) {
     private static final Pattern WRITE_ERROR =
             Pattern.compile("' is not current: (stream|consumer|node) write error: ");
 
+    /** Nor has it one for a replica that the server has failed to load (2.12.15, 2.15.4). */
+    private static final Pattern LOAD_ERROR = Pattern.compile("' is not current: (stream|consumer) assignment error: ");
+
     /** Without a meta leader, servers check nothing else, and an outage must not be prolonged. */
     ClusterSnapshot probe(ClusterSnapshot snapshot) throws QueryFault {
         if (snapshot.meta().live().leader() == null && !snapshot.hasNoMetaGroup()) {
@@ -54,7 +57,7 @@ record HealthProbe(ClusterQuery system, Timeouts timeouts) {
         return new ServerHealth(
                 health.answered(),
                 health.errors().stream()
-                        .filter(error -> error.stopped() || error.isAboutServer())
+                        .filter(error -> error.stopped() || error.unloaded() || error.isAboutServer())
                         .toList());
     }
 
@@ -99,6 +102,7 @@ record HealthProbe(ClusterQuery system, Timeouts timeouts) {
                 error.path("stream").asText(""),
                 error.path("consumer").asText(""),
                 text,
-                WRITE_ERROR.matcher(text).find());
+                WRITE_ERROR.matcher(text).find(),
+                LOAD_ERROR.matcher(text).find());
     }
 }

@@ -112,6 +112,12 @@ public final class ParsedStreamConfig {
         return !maxAge().isZero() || allowsMessageTtl();
     }
 
+    /** Returns whether a limit of its size or age removes stored messages. */
+    public boolean removesMessagesByItself() {
+        boolean discardsAtSize = !discardsNew() && (maxMessages() > 0 || maxBytes() > 0);
+        return discardsAtSize || expiresMessages() || canExpireInteriorMessages();
+    }
+
     public boolean allowsRollups() {
         return fields.path("allow_rollup_hdrs").asBoolean();
     }

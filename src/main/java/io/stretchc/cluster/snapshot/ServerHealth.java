@@ -50,6 +50,7 @@ public record ServerHealth(
      *
      * @param text the server's own description
      * @param stopped whether the replica has stopped after a write error. It stays so until its server restarts
+     * @param unloaded whether the server has failed to load or create the replica
      */
     public record Failure(
             @JsonProperty("account") @Stored(optional = true)
@@ -63,7 +64,15 @@ public record ServerHealth(
             @JsonProperty("text") String text,
 
             @JsonProperty("stopped") @Stored(optional = true)
-            boolean stopped) {
+            boolean stopped,
+
+            @JsonProperty("unloaded") @Stored(optional = true)
+            boolean unloaded) {
+
+        /** Creates an error that is not about loading a replica. */
+        public Failure(String account, String stream, String consumer, String text, boolean stopped) {
+            this(account, stream, consumer, text, stopped, /* unloaded= */ false);
+        }
 
         public boolean isAbout(StreamState state) {
             return account.equals(state.account()) && stream.equals(state.name());

@@ -5,6 +5,7 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.cluster.snapshot.UnloadedReplicas;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -31,7 +32,8 @@ public record CheckContext(
         @Nullable ClusterSnapshot baseline,
         ConfigComparison configurations,
         MembershipView membership,
-        DeclaredStreamIndex declaredStreams) {
+        DeclaredStreamIndex declaredStreams,
+        UnloadedReplicas unloaded) {
     /** Derives the census, the membership and the declared streams. */
     public CheckContext(
             ResolvedTopology topology,
@@ -47,7 +49,8 @@ public record CheckContext(
                 baseline,
                 configurations,
                 new MembershipView(topology.backbone(), snapshot.withMemberNames(topology.everyName())),
-                new DeclaredStreamIndex(topology));
+                new DeclaredStreamIndex(topology),
+                new UnloadedReplicas(snapshot.withMemberNames(topology.everyName())));
     }
 
     ClusterModel declaredCluster() {

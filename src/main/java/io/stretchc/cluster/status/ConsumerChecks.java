@@ -34,12 +34,16 @@ final class ConsumerChecks {
         List<ConsumerState> lost = findLost(context, stream);
         if (!lost.isEmpty()) {
             List<String> names = lost.stream().map(ConsumerState::name).toList();
+            String suspicion = lost.stream().anyMatch(c -> context.unloaded().isSuspected(stream, c))
+                    ? " " + LoadFailures.IF_SUSPECTED
+                    : "";
             findings.addStreamProblem(IV210, CONSUMER_UNAVAILABLE, stream, List.of(), """
                 No server runs a replica of %s, although all replicas of the stream are up. [This consumer
-                delivers|These consumers deliver] no messages.""", names);
+                delivers|These consumers deliver] no messages.%s""", names, suspicion);
         }
         List<ConsumerState> durables = stream.consumers().stream()
                 .filter(c -> c.mayBeDurable() && !lost.contains(c))
+                .filter(c -> c.live() != null || !isUnloaded(context, stream, c))
                 .toList();
         List<ConsumerState> withoutQuorum = durables.stream()
                 .filter(c -> c.live() == null && c.hasLostQuorum(context.membership()::isAlive))
@@ -60,8 +64,13 @@ final class ConsumerChecks {
                 && context.membership().partiallyObserved(stream.members()).isEmpty()
                 && stream.members().stream().allMatch(context.membership()::isAlive);
         return stream.consumers().stream()
-                .filter(consumer -> isComplete && consumer.isListedOnly())
+                .filter(consumer -> isComplete && consumer.isListedOnly() && !isUnloaded(context, stream, consumer))
                 .toList();
+    }
+
+    /** {@link LoadFailures} reports these. */
+    private static boolean isUnloaded(CheckContext context, StreamState stream, ConsumerState consumer) {
+        return !context.unloaded().serversOf(stream, consumer.name()).isEmpty();
     }
 
     /** Returns whether a consumer is beyond its deliveries or its stream. Under load, it can seem to be the latter. */
@@ -187,7 +196,7 @@ final class ConsumerChecks {
     }
 
     /**
-     * Checks whether the stream's limits removed messages before the consumer read them. Filtered consumers may not
+     * Checks whether messages were removed before the consumer read them. Filtered consumers may not
      * have wanted them, and are skipped. The comparison uses the replica on the consumer's leader, because other
      * servers were queried at other moments.
      */
@@ -202,10 +211,15 @@ final class ConsumerChecks {
                 && next < first
                 && stream.config().hasLimitsRetention()
                 && !consumer.parsedConfig().isFiltered()) {
-            findings.addStreamProblem(
-                    IV406, CONSUMER_OVERTAKEN, stream, List.of(), """
-                    Stream limits removed messages %s to %s before they were delivered to consumer `%s`. If they
-                    matter, raise the limits and find out why the consumer is behind.""", next, first - 1, consumer.name());
+            String cause = stream.config().parsed().removesMessagesByItself()
+                    ? text("""
+                            Stream limits removed messages %s to %s before they were delivered to consumer `%s`. If they
+                            matter, raise the limits and find out why the consumer is behind.""", next, first - 1, consumer.name())
+                    : text("""
+                            Messages %s to %s disappeared before they were delivered to consumer `%s`. The stream has no
+                            limit that removes messages, so a client has purged or deleted them, or the store of `%s` has
+                            lost them.""", next, first - 1, consumer.name(), position.leader());
+            findings.addStreamProblem(IV406, CONSUMER_OVERTAKEN, stream, List.of(), "%s", cause);
         }
     }
 

@@ -101,11 +101,17 @@ record DamageAdvisor(StatusInputs inputs) {
     private Optional<NextStep> deleteLostConsumer(StreamState stream) {
         return ConsumerChecks.findLost(inputs.context(), stream).stream()
                 .findFirst()
-                .map(consumer -> asOwner(
-                        stream,
-                        Messages.format("""
-                            Consumer `%s` of %s must be deleted, and then created again by its application.""", consumer.name(), pathOf(stream)),
-                        removeConsumer(stream, consumer)));
+                .map(consumer -> adviseOnLostConsumer(stream, consumer));
+    }
+
+    private NextStep adviseOnLostConsumer(StreamState stream, ConsumerState consumer) {
+        if (inputs.context().unloaded().isSuspected(stream, consumer)) {
+            return NextStep.manual(Messages.format(
+                    "No server runs consumer `%s` of %s. %s",
+                    consumer.name(), pathOf(stream), LoadFailures.IF_SUSPECTED));
+        }
+        return asOwner(stream, Messages.format("""
+                    Consumer `%s` of %s must be deleted, and then created again by its application.""", consumer.name(), pathOf(stream)), removeConsumer(stream, consumer));
     }
 
     private Optional<NextStep> recreateConsumer(StreamState stream) {

@@ -58,6 +58,7 @@ public final class HealthChecks {
             AccountChecks::checkExpiry,
             LimitChecks::checkLimits,
             ServerHealthChecks::checkHealth,
+            LoadFailures::check,
             ServerChecks::checkRaftGroupCount,
             LinkChecks::checkRoutes,
             LinkChecks::checkGateways,

@@ -28,7 +28,7 @@ public enum Invariant {
     IV209(Category.STREAMS, "All replicas of a stream hold the same messages"),
     IV210(Category.STREAMS, "Consumers are healthy"),
     IV211(Category.STREAMS, "Mirrors and sources are up to date"),
-    IV212(Category.STREAMS, "Server versions support their streams and consumers"),
+    IV212(Category.STREAMS, "Servers have loaded their streams and consumers"),
     IV213(Category.STREAMS, "No site has the quorum of a stream that could span three"),
     IV301(Category.HISTORY, "No stream or consumer has disappeared"),
     IV302(Category.HISTORY, "No stream has lost messages"),

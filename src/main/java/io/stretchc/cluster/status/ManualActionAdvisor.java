@@ -1,5 +1,6 @@
 package io.stretchc.cluster.status;
 
+import io.stretchc.cluster.snapshot.UnloadedReplicas;
 import io.stretchc.cluster.status.Instruction.Stretchc;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
@@ -35,10 +36,11 @@ record ManualActionAdvisor(StatusInputs inputs, String commandSuffix, List<NextS
                     + " `stretchc apply` starts servers when it is safe.");
         }
         addConnectedClusterStep();
+        addLoadFailureSteps();
         addStreamRemedies();
         steps.addAll(new DamageAdvisor(inputs).steps());
         boolean hasMetaLeader = inputs.meta().size() == 0 || inputs.meta().leader() != null;
-        if (hasMetaLeader && inputs.isCatchingUp()) {
+        if (hasMetaLeader && inputs.isCatchingUp() && unloaded().all().isEmpty()) {
             // An election could choose a damaged replica.
             String election = inputs.hasProblem(ProblemKind.REPLICAS_DIFFER)
                     ? ""
@@ -119,6 +121,28 @@ record ManualActionAdvisor(StatusInputs inputs, String commandSuffix, List<NextS
         addRemedy(new Remedy(ConnectedClusterAdvice.describeUnreachablePeers(connected)));
     }
 
+    private void addLoadFailureSteps() {
+        CheckContext context = inputs.context();
+        if (!unloaded().all().isEmpty()) {
+            Remedy remedy = new LoadFailures(context.topology(), context.snapshot(), unloaded()).remedy();
+            if (steps.stream().noneMatch(step -> step.suggests(remedy))) {
+                // The planner's advice would make the version or limit permanent.
+                steps.add(0, NextStep.manual(new NextStep.Advice("", remedy), commandSuffix));
+            }
+        }
+        context.snapshot().streams().stream()
+                .filter(unloaded()::isSuspected)
+                .findFirst()
+                .ifPresent(stream -> addManualStep(Messages.format(
+                        "No server runs %s. %s",
+                        DisplayedNames.stream(context.snapshot().accountName(stream.account()), stream.name()),
+                        LoadFailures.IF_SUSPECTED)));
+    }
+
+    private UnloadedReplicas unloaded() {
+        return inputs.context().unloaded();
+    }
+
     private void addStreamRemedies() {
         List<ServerName> unreachable = inputs.membership().unreachable();
         List<ServerName> partiallyObserved = inputs.membership().partiallyObserved();
@@ -126,6 +150,7 @@ record ManualActionAdvisor(StatusInputs inputs, String commandSuffix, List<NextS
                 .anyMatch(s -> s.live().leader() == null
                         && inputs.membership().hasQuorum(s)
                         && !StreamChecks.runsWithoutRaftGroup(s)
+                        && unloaded().serversOf(s).isEmpty()
                         && !AccountChecks.explains(inputs.context().snapshot(), s));
         boolean isExplained =
                 inputs.hasProblem(ProblemKind.STORAGE_FULL) || inputs.hasProblem(ProblemKind.REPLICA_STOPPED);

@@ -25,7 +25,7 @@ final class ServerHealthChecks {
             server.stoppedReplicas().forEach(error -> reportStopped(server.name(), error, findings));
             checkSubscriptions(server, findings);
             List<String> errors = server.healthErrors().stream()
-                    .filter(error -> !error.stopped())
+                    .filter(error -> !error.stopped() && !context.unloaded().explains(server.name(), error))
                     .map(error -> Messages.sanitizeSentence(error.text()))
                     .toList();
             if (!errors.isEmpty()) {

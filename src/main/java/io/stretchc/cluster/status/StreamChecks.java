@@ -69,7 +69,8 @@ final class StreamChecks {
         for (StreamSpec spec : context.declaredStreams().all()) {
             String account = spec.account().text();
             String name = spec.name().text();
-            if (context.snapshot().stream(account, name).isPresent()) {
+            if (context.snapshot().stream(account, name).isPresent()
+                    || context.unloaded().includes(account, name)) {
                 continue;
             }
             String otherCluster = context.snapshot()
@@ -123,6 +124,9 @@ final class StreamChecks {
     /** Reports the most likely reason why a stream was not observed. */
     static void reportUnobserved(CheckContext context, StreamState stream, FindingCollector findings) {
         List<Member> members = stream.members();
+        if (members.isEmpty() && !context.unloaded().serversOf(stream).isEmpty()) {
+            return; // LoadFailures has reported it
+        }
         String offlineReason = stream.live().offlineReason();
         List<ServerName> jetStreamOff = possibleHolders(context.snapshot().metaMembersWithJetStreamDisabled(), members);
         List<ServerName> partitioned = possibleHolders(context.census().partitioned(), members);
@@ -173,6 +177,14 @@ final class StreamChecks {
             findings.addStreamProblem(
                     IV201, REPLICAS_INACCESSIBLE, stream.account(), stream.name(), partitioned, text("""
                     %s [is|are] partitioned. The stream may have replicas there, and serve clients on that side.""", partitioned));
+        } else if (context.unloaded().isSuspected(stream)) {
+            findings.addStreamProblem(
+                    IV201,
+                    NO_REACHABLE_REPLICA,
+                    stream,
+                    members,
+                    "The meta leader lists the stream, but no server runs it. %s",
+                    LoadFailures.IF_SUSPECTED);
         } else if (members.isEmpty()) {
             findings.addStreamProblem(
                     IV201,
@@ -285,6 +297,10 @@ final class StreamChecks {
             return text(
                     "The quorum is %s, because the Raft group counts a former peer.",
                     Quorum.of(stream.raftGroupSize()));
+        }
+        List<ServerName> unloaded = context.unloaded().serversOf(stream);
+        if (!unloaded.isEmpty()) {
+            return text("That is a quorum, but %s [has|have] not loaded the stream.", unloaded);
         }
         List<Member> stopped = stream.members().stream()
                 .filter(member -> ServerHealthChecks.hasStopped(context, stream, member))

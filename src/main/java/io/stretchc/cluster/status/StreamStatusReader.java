@@ -107,7 +107,8 @@ record StreamStatusReader(CheckContext context) {
             return Writable.UNKNOWN;
         }
         if (stream == null) {
-            boolean mayExist = Problem.containsKind(problems, ProblemKind.NO_REACHABLE_REPLICA);
+            boolean mayExist = Problem.containsKind(problems, ProblemKind.NO_REACHABLE_REPLICA)
+                    || Problem.containsKind(problems, ProblemKind.NOT_SERVED);
             return mayExist ? Writable.NO : Writable.NOT_APPLICABLE;
         }
         if (stream.live().leader() == null || faultTolerance(stream) < 0 || isLeaderStorageFull(stream)) {

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan;
 
+import io.stretchc.cluster.snapshot.UnloadedReplicas;
 import io.stretchc.compiler.resolve.FailureScope;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
@@ -183,7 +184,9 @@ public final class Planner implements Scenario.Visitor<PlanResult> {
     }
 
     @Override
-    public PlanResult converge(Scenario.Converge scenario) {
+    public PlanResult converge(Scenario.Converge requested) {
+        Scenario.Converge scenario = requested.restartingInsteadOfReloading(
+                new UnloadedReplicas(input.snapshot()).serversIncludingSuspects());
         PlanInput current = input.withRunningReplacements().withCredentialsForDeclaredStreams();
         PlanningContext observed = PlanningContext.ofChange(current, scenario::changes);
         List<StreamAssessment> deleted = ConvergePlanner.findStreamsToDelete(observed, scenario);
@@ -196,7 +199,11 @@ public final class Planner implements Scenario.Visitor<PlanResult> {
         Purpose purpose = scenario.restart().isEmpty() && scenario.reboot().isEmpty()
                 ? Purpose.CONVERGE
                 : Purpose.CONVERGE_WITH_RESTARTS;
-        return planIfAllowed(purpose, context, () -> new ConvergePlanner(context, scenario, deleted));
+        PlanResult result = planIfAllowed(purpose, context, () -> new ConvergePlanner(context, scenario, deleted));
+        return result instanceof PlanResult.NothingToDo
+                        && !context.unloaded().all().isEmpty()
+                ? new PlanResult.Refused(List.of(context.refuseForUnloadedReplicas()))
+                : result;
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.steps.NameLists;
 import io.stretchc.recovery.steps.StreamId;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -676,6 +677,24 @@ public sealed interface Scenario {
                     configurationChanges,
                     lostServers,
                     servers);
+        }
+
+        /** Returns this change with a restart for those of the given servers that would reload. */
+        public Converge restartingInsteadOfReloading(Collection<ServerName> servers) {
+            return new Converge(
+                    reload.stream().filter(server -> !servers.contains(server)).toList(),
+                    Stream.concat(restart.stream(), reload.stream().filter(servers::contains))
+                            .toList(),
+                    reroute,
+                    onlyServers,
+                    onlyStreams,
+                    former,
+                    settings,
+                    observed,
+                    droppedSettings,
+                    configurationChanges,
+                    lostServers,
+                    reboot);
         }
 
         /** The servers that get a new configuration. */

@@ -44,7 +44,8 @@ enum StatePrecondition {
     STREAM_HAS_A_REPLICA(
             Set.of(WORKS, AFTER, END, EVICTION),
             "A stream has no replica on any declared server.",
-            "Restore the stream from a backup, or delete it. Then run this command again."),
+            "If a server's log shows that it failed to load the stream, return to the previous version or limit."
+                    + " Only if the data is gone, restore the stream from a backup. Then run this command again."),
     PLACEMENT_HAS_ENOUGH_SERVERS(
             Set.of(WORKS, AFTER, END, SAME_END),
             "A stream has more replicas than its placement has servers.",

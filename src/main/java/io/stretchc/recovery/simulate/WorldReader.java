@@ -5,6 +5,7 @@ import io.stretchc.cluster.snapshot.Member;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.ServerState.JetStream;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.cluster.snapshot.UnloadedReplicas;
 import io.stretchc.cluster.status.ConnectedClusters;
 import io.stretchc.cluster.status.DeclaredStreamIndex;
 import io.stretchc.cluster.status.MembershipView;
@@ -31,11 +32,13 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Builds a {@link World} from a snapshot and its topology. */
 final class WorldReader {
     private final ClusterSnapshot snapshot;
+    private final UnloadedReplicas unloaded;
     private final ResolvedTopology topology;
     private final MembershipView membership;
     private final DeclaredStreamIndex declared;
@@ -47,6 +50,7 @@ final class WorldReader {
 
     WorldReader(ClusterSnapshot snapshot, ResolvedTopology topology) {
         this.snapshot = new ConnectedClusters(topology, snapshot).ownSnapshot().withMemberNames(topology.everyName());
+        unloaded = new UnloadedReplicas(this.snapshot);
         this.topology = topology;
         membership = new MembershipView(topology.backbone(), this.snapshot);
         declared = new DeclaredStreamIndex(topology);
@@ -79,7 +83,7 @@ final class WorldReader {
                 .toList();
         var streams = new TreeMap<StreamId, StreamGroup>();
         for (StreamState s : snapshot.streams()) {
-            if (snapshot.isInActiveAccount(s)) {
+            if (snapshot.isInActiveAccount(s) && !unloaded.isOffline(s)) {
                 StreamGroup group = readStream(s);
                 streams.put(group.id(), group);
             }
@@ -259,10 +263,10 @@ final class WorldReader {
                 cluster);
     }
 
-    /** A world has no write errors. Plans restart such a server before they rely on its replica, which then catches up. */
+    /** A world has no write or load errors. Plans restart such a server before they rely on its replica, which then catches up. */
     private void levelStoppedReplicas(StreamState stream, NavigableMap<ServerName, StreamGroup.Replica> peers) {
         var fullest = new StreamGroup.Replica(stream.maxOverReplicas(StreamState.Replica::lastSequence));
-        snapshot.serversWithStoppedReplicaOf(stream)
+        Stream.concat(snapshot.serversWithStoppedReplicaOf(stream).stream(), unloaded.serversOf(stream).stream())
                 .forEach(server -> peers.computeIfPresent(server, (name, replica) -> fullest));
     }
 

@@ -14,6 +14,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Plans are refused if a limit of the servers or of an account would reject one of their steps. */
 final class StepLimitsTest {
+    private static final String CONSUMER_WITH_1000_PENDING = """
+            {"durable_name":"dur","ack_policy":"explicit","deliver_policy":"all","max_ack_pending":1000}""";
 
     private static final String FOO = "replicas: 3, placement: ha1";
     private static final List<ServerName> US_3 = List.of(new ServerName("us_3"));
@@ -161,6 +163,52 @@ final class StepLimitsTest {
         assertThat(VerifiedPlans.of(withMaxHaAssets(2).replace(FOO, scaledUp), world)
                         .result(restartOf(List.of())))
                 .isInstanceOf(PlanResult.Planned.class);
+    }
+
+    @Test
+    void aLimitBelowALiveConsumerIsRefusedForAReloadAndForARestart() {
+        world.stream("foo").consumerConfig = CONSUMER_WITH_1000_PENDING;
+        List<ServerName> holder = List.of(new ServerName("us_1"));
+
+        for (Scenario scenario : List.of(reloadOf(holder), restartOf(holder), upgradeTo("2.10.29"))) {
+            assertThat(VerifiedPlans.of(withMaxAckPending(999), world).refusals(scenario))
+                    .singleElement()
+                    .satisfies(refusal -> assertThat(refusal.reason()).isEqualTo(Reason.ACCOUNT_LIMIT))
+                    .satisfies(refusal -> assertThat(refusal.problem()).contains("`APP/foo/dur`", "999"));
+            assertThat(VerifiedPlans.of(withMaxAckPending(1000), world).result(scenario))
+                    .isInstanceOf(PlanResult.Planned.class);
+        }
+    }
+
+    @Test
+    void oneReloadCanLowerALimitAndTheDeclaredConsumer() {
+        world.stream("foo").consumerConfig = CONSUMER_WITH_1000_PENDING;
+        String topology =
+                withMaxAckPending(200).replace(FOO, FOO + ", consumers: [{ name: dur, max_ack_pending: 200 }]");
+
+        assertThat(VerifiedPlans.of(topology, world).result(reloadOf(List.of(new ServerName("us_1")))))
+                .isInstanceOf(PlanResult.Planned.class);
+    }
+
+    @Test
+    void anAccountMustNotGetLessStorageThanItUses() {
+        Scenario reload = reloadOf(List.of(new ServerName("us_1")));
+
+        assertThat(VerifiedPlans.of(withAccount("jetstream: { max_file: 149 }"), world)
+                        .refusals(reload))
+                .extracting(Refusal::reason)
+                .containsExactly(Reason.ACCOUNT_LIMIT);
+        assertThat(VerifiedPlans.of(withAccount("jetstream: { max_file: 150 }"), world)
+                        .result(reload))
+                .isInstanceOf(PlanResult.Planned.class);
+    }
+
+    private static String withMaxAckPending(int limit) {
+        return withAccount("extra: { jetstream: { max_ack_pending: " + limit + " } }");
+    }
+
+    private static Scenario reloadOf(List<ServerName> servers) {
+        return new Scenario.Converge(servers, List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
     }
 
     private static String withMaxHaAssets(int limit) {

@@ -5,6 +5,7 @@ import static io.stretchc.recovery.steps.Trait.CONFIGURES_SERVER;
 import static io.stretchc.recovery.steps.Trait.MOVES_LEADER;
 import static io.stretchc.recovery.steps.Trait.WAITS;
 
+import io.stretchc.cluster.status.LoadFailures;
 import io.stretchc.cluster.status.SpreadUrgency;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -180,7 +181,8 @@ public abstract class AbstractScenarioPlanner {
 
     /** Says which streams stay as a failover left them, so that the verification does not expect more of them. */
     protected final void leaveUnrecoveredStreamsToOwners() {
-        leaveToOwners(stream -> stream.isLeftUnrecovered(context));
+        leaveToOwners(stream ->
+                stream.isLeftUnrecovered(context) || context.unloaded().isSuspected(stream.state()));
     }
 
     /** An undeclared stream that no server has, although all of them respond, must not block the work on others. */
@@ -196,10 +198,17 @@ public abstract class AbstractScenarioPlanner {
                 .forEach(stream -> findings.leaveToOwner(
                         stream.id(),
                         stream.hasQuorum() ? OwnerTask.State.UNDER_REPLICATED : OwnerTask.State.UNAVAILABLE,
-                        stream.hasNoSurvivor()
-                                ? "No replica survives. Delete the stream, then create it again or restore it from a backup."
-                                : "The stream lacks replicas since a failover. Changing it needs the account's credentials.",
+                        explainOwnerTask(stream),
                         List.of()));
+    }
+
+    private String explainOwnerTask(StreamAssessment stream) {
+        if (context.unloaded().isSuspected(stream.state())) {
+            return "No server runs the stream. " + LoadFailures.IF_SUSPECTED;
+        }
+        return stream.hasNoSurvivor()
+                ? "No replica survives. Delete the stream, then create it again or restore it from a backup."
+                : "The stream lacks replicas since a failover. Changing it needs the account's credentials.";
     }
 
     protected final void removeServers(Collection<ServerName> servers) {

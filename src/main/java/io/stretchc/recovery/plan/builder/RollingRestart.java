@@ -6,12 +6,14 @@ import io.stretchc.recovery.plan.context.PlanningContext;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Orders restarts so that leaders move as seldom as possible: site by site, preferred sites later, then the meta
- * leader, and finally the servers without JetStream. The meta leader steps down before its own restart.
+ * leader, and finally the servers without JetStream. The meta leader steps down before its own restart. Servers that
+ * have not loaded a replica come first, because the others cannot stop without it.
  */
 public final class RollingRestart {
     /** Adds the step that restarts one server. */
@@ -125,9 +127,11 @@ public final class RollingRestart {
     }
 
     private List<ServerName> sort(Collection<ServerName> servers) {
+        Set<ServerName> withUnloaded = context.unloaded().servers();
         // Each boolean key sorts the servers for which it is true to the end.
         return servers.stream()
                 .sorted(Comparator.comparing((ServerName server) -> !hasJetStream(server))
+                        .thenComparing(server -> !withUnloaded.contains(server))
                         .thenComparing(server -> server.equals(context.metaLeader()))
                         .thenComparing(server ->
                                 context.preferredLeaders(groupOf(server)).contains(server))

@@ -111,6 +111,7 @@ public final class PlanPreconditions {
             List<Refusal> refusals = stage.stream()
                     .filter(check -> check.appliesTo().contains(purpose))
                     .flatMap(check -> check.findRefusals().get().stream())
+                    .distinct()
                     .toList();
             if (!refusals.isEmpty()) {
                 return withoutConsequences(refusals);
@@ -150,7 +151,7 @@ public final class PlanPreconditions {
                 onlyFor(snapshot::checkVersionsKnowSettings, CONVERGE, CONVERGE_WITH_RESTARTS),
                 always(streams::checkNamesAreValid),
                 always(metaGroup::checkJetStreamIsEnabled),
-                always(streams::checkAllAreServed),
+                exceptFor(streams::checkAllAreServed, UPGRADE),
                 onlyFor(snapshot::checkServersReportedStreams, DIAGNOSIS),
                 exceptFor(snapshot::checkNoStreamIsMisjudged, DIAGNOSIS, RECOVER, BRIDGE));
         List<Check> streamLeadersAreSound = List.of(
@@ -207,6 +208,10 @@ public final class PlanPreconditions {
                 onlyFor(rejoin::checkAdmissionIsNeeded, READMIT),
                 onlyFor(rejoin::checkNoNeededHolderStops, READMIT),
                 onlyFor(rejoin::checkFailoverIsComplete, RESTORE, READMIT));
+        List<Check> replicasAreLoaded = List.of(
+                onlyFor(streams::checkStreamsAreLoaded, RESTORE, READMIT, EVACUATE, REBALANCE),
+                onlyFor(streams::checkRunningStreamsAreLoaded, CONVERGE),
+                onlyFor(streams::checkUndeclaredServersHaveLoadedAll, CONVERGE, CONVERGE_WITH_RESTARTS));
         List<Check> streamsAreSettled = List.of(
                 onlyFor(streams::checkAccountsAreActive, UPGRADE, CONVERGE_WITH_RESTARTS),
                 onlyFor(streams::checkAccountsOnUndeclaredServersAreActive, CONVERGE),
@@ -232,6 +237,7 @@ public final class PlanPreconditions {
                 streamLeadersAreSound,
                 serverNamesMatch,
                 stateFitsScenario,
+                replicasAreLoaded,
                 streamsAreSettled,
                 rightTopology,
                 unseenReplicasAreSafe,

@@ -4,8 +4,10 @@ import io.stretchc.cluster.snapshot.Census;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ConnectedStream;
 import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.cluster.snapshot.UnloadedReplicas;
 import io.stretchc.cluster.status.ConnectedClusters;
 import io.stretchc.cluster.status.DeclaredStreamIndex;
+import io.stretchc.cluster.status.LoadFailures;
 import io.stretchc.cluster.status.MembershipView;
 import io.stretchc.cluster.status.OfflineClusters;
 import io.stretchc.compiler.resolve.ClusterModel;
@@ -21,6 +23,7 @@ import io.stretchc.language.topology.Tag;
 import io.stretchc.language.topology.Topology;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.PlanInput;
+import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.steps.StreamId;
 import io.stretchc.release.ServerFact;
 import java.util.Collection;
@@ -73,6 +76,7 @@ public final class PlanningContext {
     private final List<ServerName> connectedClusterMembers;
 
     private final boolean sharesMetaGroup;
+    private final UnloadedReplicas unloaded;
     private final ConnectedClusters connectedClusters;
 
     private final OfflineClusters offlineClusters;
@@ -108,6 +112,7 @@ public final class PlanningContext {
         snapshot = connectedClusters
                 .ownSnapshot(stream -> input.backups().containsKey(StreamId.of(stream)))
                 .withMemberNames(input.topology().everyName());
+        unloaded = new UnloadedReplicas(snapshot);
         offlineClusters = OfflineClusters.of(input.topology(), snapshot);
         streamClusters = new StreamClusters(
                 input.topology(),
@@ -651,11 +656,24 @@ public final class PlanningContext {
                 .toList();
     }
 
-    /** Returns the observed streams of active accounts, ordered by account and name. */
+    public UnloadedReplicas unloaded() {
+        return unloaded;
+    }
+
+    /** Returns the refusal that names the unloaded replicas, and the way back. */
+    public Refusal refuseForUnloadedReplicas() {
+        var failures = new LoadFailures(input.topology(), snapshot, unloaded);
+        return new Refusal(Refusal.Reason.NOT_SERVED, failures.describe(), failures.remedy());
+    }
+
+    /**
+     * Returns the observed streams of active accounts, ordered by account and name. Those that no server has loaded are
+     * omitted, because a plan would mistake them for lost.
+     */
     public List<StreamAssessment> streams() {
         if (streams == null) {
             streams = snapshot.streams().stream()
-                    .filter(snapshot::isInActiveAccount)
+                    .filter(state -> snapshot.isInActiveAccount(state) && !unloaded.isOffline(state))
                     .map(state -> StreamAssessment.of(state, this))
                     .toList();
         }

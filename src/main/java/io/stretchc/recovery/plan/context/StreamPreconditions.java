@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan.context;
 
+import io.stretchc.cluster.snapshot.UnloadedReplicas;
 import io.stretchc.cluster.status.Invariant;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Refusal;
@@ -9,6 +10,7 @@ import io.stretchc.release.ServerFact;
 import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.function.Predicate;
 
 /**
  * Checks that the streams are in a state that a plan can safely start from. Each method returns no refusal if its
@@ -42,9 +44,10 @@ final class StreamPreconditions {
         return name.isEmpty() || name.codePoints().anyMatch(Messages::isControlCharacter);
     }
 
-    /** A plan would mistake a stream that its servers refuse to serve for one without any replica. */
+    /** The servers that have such a stream are unknown, so any change of servers could discard it. */
     List<Refusal> checkAllAreServed() {
-        return context.streams(stream -> stream.state().live().offlineReason() != null)
+        return context.snapshot().streams().stream()
+                .filter(stream -> stream.live().offlineReason() != null)
                 .limit(1)
                 .map(stream -> Refusal.of(
                         Reason.NOT_SERVED,
@@ -52,10 +55,36 @@ final class StreamPreconditions {
                 Stream `%s` is offline. Its servers report: `%s`. Its data is still in their stores, so do not
                 delete or restore it.
 
-                Start these servers with the version that they ran before, then run this command again.""",
-                        stream.id(),
-                        stream.state().live().offlineReason()))
+                Go back to the version that these servers ran before, with `--upgrade-to`. Then run this command again.""",
+                        StreamId.of(stream),
+                        stream.live().offlineReason()))
                 .toList();
+    }
+
+    /** A replica that is not loaded can neither move nor catch up, and would be lost with its server. */
+    List<Refusal> checkStreamsAreLoaded() {
+        return refuseIfUnloaded(replica -> replica.consumer().isEmpty());
+    }
+
+    /** Without restarts, a change can only leave alone what no server runs. */
+    List<Refusal> checkRunningStreamsAreLoaded() {
+        return context.streams(this::hasUnloadedReplica).findAny().isPresent()
+                ? List.of(context.refuseForUnloadedReplicas())
+                : List.of();
+    }
+
+    List<Refusal> checkUndeclaredServersHaveLoadedAll() {
+        return refuseIfUnloaded(replica -> context.model(replica.server()).isEmpty());
+    }
+
+    private List<Refusal> refuseIfUnloaded(Predicate<UnloadedReplicas.Unloaded> isObstacle) {
+        return context.unloaded().all().stream().anyMatch(isObstacle)
+                ? List.of(context.refuseForUnloadedReplicas())
+                : List.of();
+    }
+
+    private boolean hasUnloadedReplica(StreamAssessment stream) {
+        return !context.unloaded().serversOf(stream.state()).isEmpty();
     }
 
     /** Messages that the leader of a stream lacks are lost when the stream moves. */
@@ -74,8 +103,10 @@ final class StreamPreconditions {
      * until that one ends (2.14.10). A stream on a server with full storage is exempt, because a plan can free storage.
      */
     List<Refusal> checkAllHaveLeaders() {
-        return context.streams(
-                        stream -> stream.leader() == null && stream.hasQuorum() && !hasHolderWithFullStorage(stream))
+        return context.streams(stream -> stream.leader() == null
+                        && stream.hasQuorum()
+                        && !hasHolderWithFullStorage(stream)
+                        && !hasUnloadedReplica(stream))
                 .map(stream -> new Refusal(
                         Reason.STREAM_WITHOUT_LEADER,
                         Messages.format("Stream `%s` has no leader.", stream.id()),
@@ -149,6 +180,7 @@ final class StreamPreconditions {
                         && stream.replicas() > 2
                         && stream.isDegraded()
                         && !stream.hasNoSurvivor()
+                        && !hasUnloadedReplica(stream)
                         && !stream.isLeftUnrecovered(context))
                 .toList();
         if (moving.isEmpty() && underReplicated.isEmpty()) {

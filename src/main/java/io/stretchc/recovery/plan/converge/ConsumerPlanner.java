@@ -1,6 +1,7 @@
 package io.stretchc.recovery.plan.converge;
 
 import io.stretchc.cluster.snapshot.ConsumerState;
+import io.stretchc.cluster.status.LoadFailures;
 import io.stretchc.compiler.compile.ConsumerEdit;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.StreamRequest;
@@ -9,6 +10,7 @@ import io.stretchc.compiler.compile.StreamSettings;
 import io.stretchc.language.jetstream.DeclaredSettings;
 import io.stretchc.language.jetstream.WorkQueueFilters;
 import io.stretchc.language.topology.ConsumerSpec;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.ConsumerDifference;
@@ -63,11 +65,13 @@ final class ConsumerPlanner {
             StreamAssessment stream,
             StreamSpec spec,
             List<String> droppedSettings,
-            StreamEditPlanner edit) {
+            StreamEditPlanner edit,
+            List<ServerName> restarted) {
         this.context = context;
         this.stream = stream;
         this.spec = spec;
         List<ConsumerDifference> byKind = ConsumerDifference.findAll(stream.state(), spec, droppedSettings).stream()
+                .filter(difference -> !isUnloaded(difference, restarted))
                 .sorted(Comparator.comparing(ConsumerDifference::kind))
                 .toList();
         var order = spec.config().retention().equals("workqueue")
@@ -80,6 +84,26 @@ final class ConsumerPlanner {
                         .filter(ConsumerDifference::onlyWidensFilter)
                         .toList()
                 : List.of();
+    }
+
+    /** The settings of a consumer that no server has loaded can be compared only after a restart has brought it back. */
+    private boolean isUnloaded(ConsumerDifference difference, List<ServerName> restarted) {
+        return difference.kind() != ConsumerDifference.Kind.DELETE
+                && stream.state()
+                        .consumer(difference.name())
+                        .filter(consumer -> !consumer.isListedOnly())
+                        .isEmpty()
+                && (!context.unloaded()
+                                .serversOf(stream.state(), difference.name())
+                                .isEmpty()
+                        || (isSuspected(difference) && restarted.containsAll(stream.peers())));
+    }
+
+    private boolean isSuspected(ConsumerDifference difference) {
+        return stream.state()
+                .consumer(difference.name())
+                .filter(consumer -> context.unloaded().isSuspected(stream.state(), consumer))
+                .isPresent();
     }
 
     /** In a work queue, a wider filter may have to wait until another consumer has released its subjects. */
@@ -181,11 +205,16 @@ final class ConsumerPlanner {
                         """
                         The settings of consumer `%s` of stream `%s` are unknown: no reachable server has a replica of it.
 
-                        If it was just created, run this command again. If it is lost, delete it with `nats consumer rm -f -- %s`,
-                        and the next plan creates it.""",
+                        If it was just created, run this command again. %s""",
                         difference.name(),
                         stream.id().path(),
-                        ShellWord.joinQuoted(stream.name(), difference.name())));
+                        isSuspected(difference) ? LoadFailures.IF_SUSPECTED : adviseDeletion(difference)));
+    }
+
+    private String adviseDeletion(ConsumerDifference difference) {
+        return Messages.format(
+                "If it is lost, delete it with `nats consumer rm -f -- %s`, and the next plan creates it.",
+                ShellWord.joinQuoted(stream.name(), difference.name()));
     }
 
     /** Adds the steps that precede the edit of the stream. */

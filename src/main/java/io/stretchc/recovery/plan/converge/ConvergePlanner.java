@@ -167,7 +167,7 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
                 List<String> dropped = droppedSettings.getOrDefault(stream.id(), List.of());
                 var edit = new StreamEditPlanner(context, stream, spec.get(), dropped);
                 streamEdits.add(edit);
-                consumerChanges.add(new ConsumerPlanner(context, stream, spec.get(), dropped, edit));
+                consumerChanges.add(new ConsumerPlanner(context, stream, spec.get(), dropped, edit, change.restart()));
             }
         }
     }

@@ -20,7 +20,6 @@ import io.stretchc.release.ServerFact;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -92,13 +91,12 @@ final class ReplicaRoom {
                 : Optional.empty();
     }
 
-    /** A stand-in gets all replicas of the server whose name it has. */
+    /** A stand-in gets all replicas of the server whose name it has. {@link RestartLoads} checks restarts. */
     private Optional<Refusal> checkStart(Action action) {
-        if (ServerFact.HA_ASSETS_LIMIT_ONLY_REQUESTS.isTrueFor(
-                Objects.requireNonNullElse(action.installs(), context.version()))) {
+        if (ServerFact.HA_ASSETS_LIMIT_ONLY_REQUESTS.isTrueFor(context.version())) {
             return Optional.empty();
         }
-        return Stream.concat(Stream.ofNullable(action.startedServer()), action.restartedServers().stream())
+        return Stream.ofNullable(action.startedServer())
                 .flatMap(server -> haAssets.explainShortage(server, 0).stream())
                 .findFirst()
                 .map(shortage -> Refusal.of(Reason.SERVER_LIMIT, """

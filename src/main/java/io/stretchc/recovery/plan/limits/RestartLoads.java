@@ -56,9 +56,8 @@ final class RestartLoads {
     }
 
     /** Also checks the next restart of the servers that only reload, with the streams as the plan leaves them. */
-    RestartLoads includingLaterRestarts() {
+    void checkLaterRestarts() {
         reloaded.forEach(server -> checkStart(server, null));
-        return this;
     }
 
     private void record(Action action) {

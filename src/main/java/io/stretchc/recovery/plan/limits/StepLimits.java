@@ -2,12 +2,12 @@ package io.stretchc.recovery.plan.limits;
 
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Scenario;
-import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.warning.PlanWarning;
 import io.stretchc.recovery.plan.warning.UnderReplicatedWarning;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Step;
+import io.stretchc.recovery.steps.Trait;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -24,11 +24,14 @@ public final class StepLimits {
             return List.of();
         }
         List<Action> actions = steps.stream().map(Step::action).toList();
+        var refusals = new ArrayList<>(new RestartStorage(context, actions).findRefusals());
         var loads = new RestartLoads(context, actions);
-        List<Refusal> ofRestarts = Lists.concat(
-                new RestartStorage(context, actions).findRefusals(),
-                (scenario.changesTopology() ? loads.includingLaterRestarts() : loads).findRefusals());
-        return findRejections(context, actions, ofRestarts);
+        if (scenario.changesTopology() && actions.stream().anyMatch(action -> action.is(Trait.CONFIGURES_SERVER))) {
+            loads.checkLaterRestarts();
+            refusals.addAll(new AccountStorage(context).findRefusals());
+        }
+        refusals.addAll(loads.findRefusals());
+        return findRejections(context, actions, refusals);
     }
 
     /** Announces the steps of a failover that a limit will reject, and that its planner could not avoid. */

@@ -78,6 +78,9 @@ public final class UpgradePlanner extends AbstractScenarioPlanner {
             return;
         }
         rollback.ifPresent(checks -> checks.findRefusals().forEach(findings::addRefusal));
+        if (context.unloaded().servers().stream().anyMatch(server -> target.equals(versions.get(server)))) {
+            findings.addRefusal(context.refuseForUnloadedReplicas());
+        }
         if (usesFeatureFlag && !Upgrades.allowsDirectUpgradeTo(target)) {
             findings.refuse(Reason.VERSIONS, """
                 A direct upgrade could crash the servers that still run %s. It needs a feature flag that nats-server
