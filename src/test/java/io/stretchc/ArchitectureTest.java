@@ -102,6 +102,7 @@ class ArchitectureTest {
             "cluster.snapshot",
             "cluster.host",
             "cluster.safety",
+            "cluster.served",
             "cluster.status",
             "lab.ledger",
             "backups.manifest",

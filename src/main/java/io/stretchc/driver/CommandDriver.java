@@ -11,6 +11,7 @@ import io.stretchc.platform.process.ProcessResult;
 import io.stretchc.platform.process.ProcessRunner;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.Driver;
+import io.stretchc.recovery.run.Undo;
 import io.stretchc.recovery.simulate.Outcome;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ClusterAction.CopyStores;
@@ -18,12 +19,14 @@ import io.stretchc.recovery.steps.ConfigureServer;
 import io.stretchc.recovery.steps.RestartServer;
 import io.stretchc.recovery.steps.RetagServer;
 import io.stretchc.recovery.steps.StartServer;
+import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StopServer;
 import io.stretchc.recovery.steps.UpgradeServer;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -48,6 +51,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param cluster the servers of the topology, and those that the plan removes
  * @param formerConfigurations the configurations of servers that the plan removes, which are no longer compiled
+ * @param newStores the servers that the plan deploys for the first time, or gives another {@code store_dir}
  * @param version the version that the cluster runs, and that new servers get
  * @param configDirectory the directory of the compiled configurations
  * @param runName the value of {@code {run}}: the time of this apply and the id of its plan
@@ -59,6 +63,7 @@ public record CommandDriver(
         Lifecycle lifecycle,
         ClusterModel cluster,
         Map<ServerName, String> formerConfigurations,
+        Set<ServerName> newStores,
         ServerVersion version,
         Path configDirectory,
         String runName,
@@ -94,6 +99,36 @@ public record CommandDriver(
     @Override
     public Set<Capability> capabilities() {
         return Capability.declaredBy(lifecycle);
+    }
+
+    /** Only the operator's own command can see a server's store and variables. */
+    @Override
+    public List<HostProblem> preflight(List<Step> steps) {
+        List<Action> actions = steps.stream()
+                .map(Step::action)
+                .filter(action -> action.restartedServer() != null
+                        || (action.startedServer() != null && !action.needsEmptyStore()))
+                .filter(action -> !newStores.contains(serverOf(action))
+                        && findManualReason(action).isEmpty())
+                .toList();
+        var check = new LifecycleCommand("check", lifecycle.check());
+        if (!actions.isEmpty() && !check.isDeclared()) {
+            return List.of(HostProblem.of(cluster.name(), HostProblem.Kind.NOT_CHECKED, """
+                    It was not checked that the servers can start with their stores, because the topology has no \
+                    `lifecycle.check`."""));
+        }
+        var problems = new ArrayList<HostProblem>();
+        for (Action action : actions) {
+            ServerModel model = findServer(serverOf(action), action.role()).orElseThrow();
+            ServerVersion started = Objects.requireNonNullElse(action.installs(), version);
+            if (runCommand(check, model, started, COMMAND_TIMEOUT) instanceof Outcome.Failed failed) {
+                problems.add(new HostProblem(
+                        model.host(),
+                        HostProblem.Kind.CONFIGURATION,
+                        Messages.format("Server `%s` may not start as it is.", model.name()) + " " + failed.why()));
+            }
+        }
+        return problems;
     }
 
     @Override
@@ -182,6 +217,77 @@ public record CommandDriver(
         return command.isDeclared()
                 && model.isPresent()
                 && runCommand(command, model.get(), version, COMMAND_TIMEOUT) instanceof Outcome.Acted;
+    }
+
+    @Override
+    public Undo rollBack(Action action, @Nullable Instant loadedAt) {
+        Optional<ServerModel> model = findServer(serverOf(action), action.role());
+        return model.isEmpty() || findManualReason(action).isPresent()
+                ? manualDriver.rollBack(action, loadedAt)
+                : new Rollback(runName, new CommandedServer(model.get(), action)).undo(action);
+    }
+
+    /** What the commands can undo of one action. */
+    private final class CommandedServer implements Rollback.Target {
+        private final ServerModel model;
+        private final Action action;
+
+        CommandedServer(ServerModel model, Action action) {
+            this.model = model;
+            this.action = action;
+        }
+
+        @Override
+        public String describe() {
+            return "server " + Messages.quote(model.name());
+        }
+
+        @Override
+        public Optional<String> findObstacle() {
+            return findUndoing().stream()
+                    .filter(command -> !command.isDeclared())
+                    .map(command -> "the topology has no `lifecycle." + command.key() + "`")
+                    .findFirst();
+        }
+
+        @Override
+        public boolean canUndo(String planId) {
+            return !findUndoing().isEmpty();
+        }
+
+        private List<LifecycleCommand> findUndoing() {
+            Set<Capability> used = Capability.requiredBy(action);
+            var commands = new ArrayList<LifecycleCommand>();
+            if (used.contains(Capability.INSTALL)) {
+                commands.add(commandFor(Capability.INSTALL));
+            }
+            if (used.contains(Capability.DEPLOY) || used.contains(Capability.RELOAD)) {
+                commands.add(commandFor(Capability.REVERT));
+            }
+            return commands;
+        }
+
+        @Override
+        public void restorePrevious() throws HostException {
+            for (LifecycleCommand command : findUndoing()) {
+                if (run(command) instanceof Outcome.Failed failed) {
+                    throw new HostException(failed.why());
+                }
+            }
+        }
+
+        /** The server may have exited, and a command that stops it may then fail. */
+        @Override
+        public StartResult restart() {
+            var unused = run(commandFor(Capability.STOP));
+            return run(commandFor(Capability.START)) instanceof Outcome.Failed failed
+                    ? new StartResult.Down("  " + failed.why())
+                    : new StartResult.Up();
+        }
+
+        private Outcome run(LifecycleCommand command) {
+            return runCommand(command, model, action.replacedVersion().orElse(version), COMMAND_TIMEOUT);
+        }
     }
 
     @Override
@@ -351,7 +457,7 @@ public record CommandDriver(
         List<String> words = substitute(lifecycleCommand.template(), model, targetVersion);
         Map<String, String> environment = new ProcessBuilder().environment();
         environment.putAll(PeerUrls.derive(cluster, model, environment::get));
-        var output = new CommandTranscript(environment, passwordVariables());
+        var output = CommandTranscript.of(cluster, environment);
         String command = output.commandLine(words);
         // The arguments are not logged, since they may contain a secret in a form that the transcript does not know.
         LOG.debug("Running lifecycle.{} for {}", lifecycleCommand.key(), model.name());
@@ -374,12 +480,5 @@ public record CommandDriver(
                 tail.isEmpty()
                         ? subject + ending + ", and printed nothing."
                         : subject + ending + ". Last lines of its output:\n" + tail);
-    }
-
-    private List<String> passwordVariables() {
-        return cluster.access().accounts().stream()
-                .flatMap(account -> account.users().stream())
-                .flatMap(user -> Stream.ofNullable(user.passwordVariable()))
-                .toList();
     }
 }

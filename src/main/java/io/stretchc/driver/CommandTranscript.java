@@ -1,5 +1,6 @@
 package io.stretchc.driver;
 
+import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.platform.process.ProcessResult;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.platform.text.Secrets;
@@ -48,6 +49,23 @@ public final class CommandTranscript {
                 .map(Map.Entry::getValue)
                 .filter(value -> value.length() >= MIN_SECRET_LENGTH)
                 .sorted(Comparator.comparingInt(String::length).reversed())
+                .toList();
+    }
+
+    /** Creates a transcript that hides the passwords of a cluster's users, whatever their variables are called. */
+    static CommandTranscript of(ClusterModel cluster, Map<String, String> environment) {
+        return new CommandTranscript(
+                environment,
+                cluster.access().accounts().stream()
+                        .flatMap(account -> account.users().stream())
+                        .flatMap(user -> Stream.ofNullable(user.passwordVariable()))
+                        .toList());
+    }
+
+    /** Returns the {@linkplain ServerLog#findErrors errors} in the end of a server's log. */
+    public List<String> findErrors(String log) {
+        return ServerLog.findErrors(log.lines().toList()).stream()
+                .map(line -> printable(redact(line)))
                 .toList();
     }
 

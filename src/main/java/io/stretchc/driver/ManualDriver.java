@@ -2,6 +2,7 @@ package io.stretchc.driver;
 
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.run.Undo;
 import io.stretchc.recovery.simulate.Outcome;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ConfigureServer;
@@ -10,9 +11,11 @@ import io.stretchc.recovery.steps.RetagServer;
 import io.stretchc.recovery.steps.StartServer;
 import io.stretchc.recovery.steps.StopServer;
 import io.stretchc.recovery.steps.UpgradeServer;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tells the operator to perform each action by hand. {@code apply} then waits until it observes the result.
@@ -105,5 +108,10 @@ public record ManualDriver(Plan plan, ManualInstructions instructions, Predicate
                 .filter(step -> matcher.test(step.action()))
                 .findFirst()
                 .map(step -> step.byHand().instructions());
+    }
+
+    @Override
+    public Undo rollBack(Action action, @Nullable Instant loadedAt) {
+        return new Undo.Impossible("its steps are manual");
     }
 }

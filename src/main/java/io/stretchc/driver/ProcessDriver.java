@@ -1,9 +1,10 @@
 package io.stretchc.driver;
 
-import io.stretchc.compiler.compile.PeerUrls;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.driver.ProcessLauncher.Launch;
+import io.stretchc.driver.process.ConfigurationHistory;
 import io.stretchc.driver.process.LocalServer;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.driver.process.ProcessEnvironment;
@@ -12,49 +13,134 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.recovery.simulate.Outcome;
 import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.ConfigureServer;
 import io.stretchc.recovery.steps.RestartServer;
 import io.stretchc.recovery.steps.RetagServer;
 import io.stretchc.recovery.steps.StartServer;
+import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StopServer;
+import io.stretchc.recovery.steps.Trait;
 import io.stretchc.recovery.steps.UpgradeServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs servers as processes on this machine, from the compiled configurations. It never empties a store, since that may
- * hold the last replica of a stream; a start that needs an empty store fails instead.
- *
- * @param cluster the servers of the topology, and those that the plan removes
- * @param formerConfigurations the configurations of servers that the plan removes, which are no longer compiled
- * @param configDirectory the directory of the compiled configurations
- * @param binary the nats-server executable of {@code version}
- * @param copiesDirectory the directory for copies of stores
- * @param binaries finds the executables for an upgrade
- * @param environment the variables of this command, from which the URLs of routes, gateways and links come
+ * hold the last replica of a stream; a start that needs an empty store fails instead. It stops a server only if it can
+ * start it again, with its store, its directory and its variables.
  */
-public record ProcessDriver(
-        ClusterModel cluster,
-        Map<ServerName, String> formerConfigurations,
-        Path configDirectory,
-        Path binary,
-        ServerVersion version,
-        Path copiesDirectory,
-        Binaries binaries,
-        Map<String, String> environment)
-        implements LocalDriver {
+public final class ProcessDriver implements LocalDriver {
+    private final ClusterModel cluster;
+    private final Map<ServerName, String> formerConfigurations;
+    private final Set<ServerName> newStores;
+    private final Path configDirectory;
+    private final Path binary;
+    private final ServerVersion version;
+    private final Path copiesDirectory;
+    private final Binaries binaries;
+    private final ProcessLauncher launcher;
+    private final Map<ServerName, Restart> restarts = new ConcurrentHashMap<>();
+    private final Map<Action, LocalRollback> rollbacks = new ConcurrentHashMap<>();
+
+    /** A server before and after its restart. */
+    private record Restart(LocalServer stopped, Launch before, LocalServer started, Launch after) {}
+
+    /**
+     * Creates the driver for a plan.
+     *
+     * @param cluster the servers of the topology, and those that the plan removes
+     * @param formerConfigurations the configurations of servers that the plan removes, which are no longer compiled
+     * @param newStores the servers that the plan deploys for the first time, or gives another {@code store_dir}
+     * @param configDirectory the directory of the compiled configurations
+     * @param binary the nats-server executable of {@code version}
+     * @param copiesDirectory the directory for copies of stores
+     * @param binaries finds the executables for an upgrade
+     * @param environment the variables of this command, from which the URLs of routes, gateways and links come
+     */
+    public ProcessDriver(
+            ClusterModel cluster,
+            Map<ServerName, String> formerConfigurations,
+            Set<ServerName> newStores,
+            Path configDirectory,
+            Path binary,
+            ServerVersion version,
+            Path copiesDirectory,
+            Binaries binaries,
+            Map<String, String> environment) {
+        this.cluster = cluster;
+        this.formerConfigurations = formerConfigurations;
+        this.newStores = newStores;
+        this.configDirectory = configDirectory;
+        this.binary = binary;
+        this.version = version;
+        this.copiesDirectory = copiesDirectory;
+        this.binaries = binaries;
+        this.launcher = new ProcessLauncher(cluster, environment);
+    }
+
+    @Override
+    public Path copiesDirectory() {
+        return copiesDirectory;
+    }
+
+    @Override
+    public List<HostProblem> preflight(List<Step> steps) {
+        var problems = new ArrayList<HostProblem>();
+        var startedEarlier = new HashSet<ServerName>();
+        for (Step step : steps) {
+            Action action = step.action();
+            ServerName name = action.server();
+            if (name != null && !startedEarlier.contains(name)) {
+                findServer(name, Objects.requireNonNullElse(action.role(), Role.SERVER))
+                        .filter(server -> Files.isRegularFile(server.configuration()))
+                        .flatMap(server -> findProblem(server, action))
+                        .ifPresent(problems::add);
+            }
+            Optional.ofNullable(action.startedServer()).ifPresent(startedEarlier::add);
+        }
+        return problems.stream().distinct().toList();
+    }
+
+    private Optional<HostProblem> findProblem(LocalServer declared, Action action) {
+        try {
+            if (action.restartedServer() != null) {
+                Restart restart = planRestart(declared, action);
+                return checkStart(restart.started(), restart.after());
+            }
+            if (action.startedServer() == null || action.needsEmptyStore() || isRunning(declared)) {
+                return Optional.empty();
+            }
+            Launch launch = launchOf(declared);
+            return checkStart(declared.runningIn(launch.directory()), launch);
+        } catch (LocalServerException e) {
+            return Optional.of(
+                    new HostProblem(declared.host(), HostProblem.Kind.BINARY, Messages.toOneLine(e.getMessage())));
+        } catch (IOException e) {
+            return Optional.of(new HostProblem(declared.host(), HostProblem.Kind.ACCESS, describeNoAccess(declared)));
+        }
+    }
+
+    /** Checks a server that is to start with the store that it has. */
+    private Optional<HostProblem> checkStart(LocalServer server, Launch launch) throws IOException {
+        boolean needsData = !newStores.contains(server.name())
+                && cluster.all().anyMatch(model -> model.name().equals(server.name()) && model.votes());
+        Optional<HostProblem> ofStore = needsData ? ProcessLauncher.checkStore(server) : Optional.empty();
+        return ofStore.or(() -> launcher.checkConfiguration(server, launch));
+    }
+
     @Override
     public Outcome start(StartServer action) {
         return withServer(action.server(), action.role(), server -> {
@@ -69,40 +155,29 @@ public record ProcessDriver(
                         "Server `%s` must start with an empty store, but %s contains files. Rename that directory.",
                         action.server(), server.store()));
             }
-            prepareLog(server);
+            Launch launch = launchOf(server);
+            Optional<HostProblem> problem = action.blank() ? Optional.empty() : checkStart(server, launch);
+            if (problem.isPresent()) {
+                return new Outcome.Failed(problem.get().text());
+            }
+            ProcessLauncher.prepare(server, launch);
             boolean isStandby = server.role().votesOnly();
             Optional<Map<String, String>> inherited = isStandby ? findSurvivorVariables() : Optional.empty();
             String remark = isStandby && inherited.isEmpty()
                     ? " It has the variables of this command, because those of no running server can be read."
                     : "";
-            startProcess(server, inherited.orElse(Map.of()));
+            launcher.start(server, launch.with(inherited.orElse(Map.of())));
             return new Outcome.Acted(
                     "Started server " + Messages.quote(action.server()) + "." + remark + " Log: " + server.log());
         });
     }
 
-    /**
-     * Creates the log file. A restart does this first, so that it does not stop a server that it cannot start again.
-     */
-    private static void prepareLog(LocalServer server) throws IOException {
-        Files.createDirectories(server.log().toAbsolutePath().getParent());
-        Files.newOutputStream(server.log(), StandardOpenOption.CREATE, StandardOpenOption.APPEND)
-                .close();
-    }
-
-    private void startProcess(LocalServer server) throws LocalServerException {
-        startProcess(server, Map.of());
-    }
-
-    private void startProcess(LocalServer server, Map<String, String> inherited) throws LocalServerException {
-        var variables = new HashMap<>(LinkVariables.select(cluster, environment));
-        variables.putAll(inherited);
-        UnaryOperator<@Nullable String> known = name -> inherited.getOrDefault(name, environment.get(name));
-        cluster.all()
-                .filter(model -> model.name().equals(server.name()) && model.role() == server.role())
-                .findFirst()
-                .ifPresent(model -> variables.putAll(PeerUrls.derive(cluster, model, known)));
-        Processes.startAndWatch(server, Path.of("").toAbsolutePath(), variables);
+    private Launch launchOf(LocalServer server) throws IOException {
+        return launcher.find(
+                server,
+                possibleProcesses(server).stream()
+                        .flatMap(process -> Processes.findRunningBelow(process.configuration()).values().stream())
+                        .findFirst());
     }
 
     /** A standby server must accept the passwords that the running servers do, whichever this command has. */
@@ -166,41 +241,120 @@ public record ProcessDriver(
 
     @Override
     public Outcome restart(RestartServer action, boolean isReachable) {
-        return withServer(action.server(), action.role(), server -> {
-            if (!Files.isRegularFile(server.configuration())) {
-                return ServerFile.missingFailure(server.configuration());
-            }
-            prepareLog(server);
-            if (!Processes.stopForRestart(processOf(server)) && isReachable) {
-                return new Outcome.Failed(Messages.format(
-                        "Cannot restart server `%s`: it is not running on this machine with the configuration %s."
-                                + " Restart it on its own host.",
-                        server.name(), server.configuration()));
-            }
-            startProcess(server);
-            return new Outcome.Acted("Restarted server " + Messages.quote(action.server()) + ".");
-        });
+        return restartFor(action, isReachable);
     }
 
     @Override
     public Outcome upgrade(UpgradeServer action, boolean isReachable) {
-        return withServer(action.server(), action.role(), server -> {
-            LocalServer before = server.withVersion(action.from(), binaries.of(action.from()));
-            LocalServer after = server.withVersion(action.to(), binaries.of(action.to()));
-            prepareLog(after);
-            if (!Processes.stopForRestart(processOf(before)) && isReachable) {
-                return new Outcome.Failed(Messages.format(
-                        "Cannot upgrade server `%s`: it is not running on this machine with nats-server %s and the"
-                                + " configuration %s. Upgrade it on its own host.",
-                        server.name(), action.from(), server.configuration()));
+        return restartFor(action, isReachable);
+    }
+
+    @Override
+    public Outcome configure(ConfigureServer action, boolean isReachable) {
+        if (!action.restart()) {
+            return LocalDriver.super.configure(action, isReachable);
+        }
+        Outcome written = withServer(
+                action.server(),
+                Objects.requireNonNullElse(action.role(), Role.SERVER),
+                server -> isReachable
+                        ? retag(new RetagServer(action.server(), action.tags()))
+                        : LocalDriver.writeTags(server, new RetagServer(action.server(), action.tags())));
+        return written instanceof Outcome.Acted ? restartFor(action, isReachable) : written;
+    }
+
+    private Restart planRestart(LocalServer declared, Action action) throws IOException, LocalServerException {
+        Launch before = launchOf(declared);
+        LocalServer server = declared.runningIn(before.directory());
+        return new Restart(
+                withVersion(server, action.replacedVersion()),
+                before,
+                withVersion(server, Optional.ofNullable(action.installs())),
+                action.is(Trait.CONFIGURES_SERVER) ? launcher.withVariablesOfCommand(server, before) : before);
+    }
+
+    private LocalServer withVersion(LocalServer server, Optional<ServerVersion> other) throws LocalServerException {
+        return other.isPresent() ? server.withVersion(other.get(), binaries.of(other.get())) : server;
+    }
+
+    private Outcome restartFor(Action action, boolean isReachable) {
+        ServerName name = Objects.requireNonNull(action.server());
+        return withServer(name, Objects.requireNonNullElse(action.role(), Role.SERVER), declared -> {
+            if (!Files.isRegularFile(declared.configuration())) {
+                return ServerFile.missingFailure(declared.configuration());
             }
-            if (ServerFile.addFeatureFlag(after.configuration(), action) instanceof Outcome.Failed failure) {
+            Restart restart = planRestart(declared, action);
+            LocalServer process = processOf(restart.stopped());
+            if (isReachable && !isRunning(process)) {
+                return new Outcome.Failed(Messages.format(
+                        "Cannot restart server `%s`: it is not running on this machine with nats-server %s and the"
+                                + " configuration %s. Restart it on its own host.",
+                        name, process.version(), declared.configuration()));
+            }
+            ProcessLauncher.prepare(declared, restart.before());
+            Optional<HostProblem> problem = checkStart(restart.started(), restart.after());
+            if (problem.isPresent()) {
+                return new Outcome.Failed(
+                        "The server was not stopped. " + problem.get().text());
+            }
+            new ConfigurationHistory(declared.configuration()).keep();
+            if (ServerFile.addFeatureFlag(declared.configuration(), action) instanceof Outcome.Failed failure) {
                 return failure;
             }
-            startProcess(after);
-            return new Outcome.Acted(
-                    "Restarted server " + Messages.quote(action.server()) + " with nats-server " + action.to() + ".");
+            restarts.put(name, restart);
+            stopAnyVersion(process);
+            launcher.start(restart.started(), restart.after());
+            String installed = action.installs() == null ? "" : " with nats-server " + action.installs();
+            return new Outcome.Acted("Restarted server " + Messages.quote(name) + installed + ".");
         });
+    }
+
+    /** A server that is cut off may run a version that the plan could not see. */
+    private void stopAnyVersion(LocalServer server) throws LocalServerException {
+        if (!Processes.stopForRestart(server)) {
+            for (LocalServer process : possibleProcesses(server)) {
+                Processes.terminateAnyVersion(process);
+            }
+        }
+    }
+
+    /** After an interrupted run, the variables that the server had before are no longer known. */
+    @Override
+    public Outcome restartAsBefore(LocalServer declared, Action action) {
+        return applyOperation(declared, server -> {
+            Restart restart = restarts.remove(server.name());
+            if (restart == null) {
+                restart = planRestart(server, action);
+            }
+            stopAnyVersion(restart.started());
+            launcher.start(restart.stopped(), restart.before());
+            return new Outcome.Acted("");
+        });
+    }
+
+    @Override
+    public boolean hasChangedVariables(ServerName name) {
+        Restart restart = restarts.get(name);
+        return restart != null && !restart.before().equals(restart.after());
+    }
+
+    @Override
+    public List<LocalServer> findCandidates(ServerName name) {
+        return serversNamed(name)
+                .flatMap(server -> possibleProcesses(server).stream())
+                .toList();
+    }
+
+    @Override
+    public Map<Action, LocalRollback> rollbacks() {
+        return rollbacks;
+    }
+
+    @Override
+    public CommandTranscript transcript() {
+        var variables = new HashMap<>(launcher.environment());
+        restarts.values().forEach(restart -> variables.putAll(restart.after().variables()));
+        return CommandTranscript.of(cluster, variables);
     }
 
     @Override
@@ -219,7 +373,7 @@ public record ProcessDriver(
     @Override
     public Outcome retag(RetagServer action) {
         return withRunningServer(action.server(), "", server -> {
-            Outcome written = ServerFile.retag(server.configuration(), action.server(), action.tags());
+            Outcome written = LocalDriver.writeTags(server, action);
             if (written instanceof Outcome.Acted) {
                 updateFileOfProcess(server);
             }
@@ -274,15 +428,22 @@ public record ProcessDriver(
                 .orElseGet(() -> new Outcome.Failed(Messages.format("The topology has no server `%s`.", name)));
     }
 
-    private static Outcome applyOperation(LocalServer server, ServerOperation operation) {
+    private Outcome applyOperation(LocalServer server, ServerOperation operation) {
         try {
-            return operation.apply(server);
+            return operation.apply(
+                    server.store().isAbsolute()
+                            ? server
+                            : server.runningIn(launchOf(server).directory()));
         } catch (LocalServerException e) {
             return new Outcome.Failed(Messages.toOneLine(e.getMessage()));
         } catch (IOException e) {
-            return new Outcome.Failed("Cannot access the store or the log of server " + Messages.quote(server.name())
-                    + ". Check the permissions and the free space.");
+            return new Outcome.Failed(describeNoAccess(server));
         }
+    }
+
+    private static String describeNoAccess(LocalServer server) {
+        return "Cannot access the store or the log of server " + Messages.quote(server.name())
+                + ". Check the permissions and the free space.";
     }
 
     /** Finds the running process that matches the name and role, or else the declared server. */
@@ -299,7 +460,7 @@ public record ProcessDriver(
         return cluster.all().filter(m -> m.name().equals(name)).map(this::toLocalServer);
     }
 
-    /** Describes a server as a process. Its ports are left out, since this driver never connects to it. */
+    /** Describes a server as a process. Its ports are left out, since this driver never connects to it, and its store may be relative. */
     private LocalServer toLocalServer(ServerModel model) {
         Path root = clusterDirectory();
         return new LocalServer(
@@ -310,7 +471,7 @@ public record ProcessDriver(
                 version,
                 binary,
                 root.resolve(model.configPath()),
-                Path.of(model.storeDir()).toAbsolutePath(),
+                Path.of(model.storeDir()),
                 root.resolveSibling(root.getFileName() + ".logs").resolve(model.name() + ".log"),
                 model.host(),
                 0,

@@ -1,8 +1,13 @@
 package io.stretchc.driver;
 
+import io.stretchc.recovery.run.Undo;
+import io.stretchc.recovery.steps.Action;
+import java.util.Optional;
+
 /**
  * Returns a server to what it had before a plan changed it. That happens only on evidence that the change has failed,
- * and never undoes the change of another plan.
+ * and never undoes the change of another plan. The evidence is a server that does not come up, or the engine's
+ * comparison of what it serves.
  */
 public record Rollback(String planId, Target server) {
     /** The operations on one server. Each throws if its result is unknown. */
@@ -12,6 +17,11 @@ public record Rollback(String planId, Target server) {
 
         /** Restarts the server with what is installed now. */
         StartResult restart() throws HostException;
+
+        /** Says in a clause why the previous state cannot be restored; empty if it can, or if nothing has changed. */
+        default Optional<String> findObstacle() throws HostException {
+            return Optional.empty();
+        }
 
         /** Returns whether {@link #restorePrevious} would undo a change of this plan. */
         boolean canUndo(String planId) throws HostException;
@@ -37,8 +47,33 @@ public record Rollback(String planId, Target server) {
                     ? "It was rolled back, and runs as it did before this plan."
                     : "It was rolled back, and did not come up then either.";
         } catch (HostException e) {
-            return "It may still be down, because its rollback was interrupted: " + e.getMessage();
+            return describeInterruption(e);
         }
+    }
+
+    /** Undoes an action that has harmed the server. It restarts the server only if that action did. */
+    public Undo undo(Action action) {
+        try {
+            Optional<String> obstacle = server.findObstacle();
+            if (obstacle.isPresent()) {
+                return new Undo.Impossible(obstacle.get());
+            }
+            if (!revert()) {
+                return new Undo.Unchanged();
+            }
+            if (!action.restartedServers().isEmpty() && server.restart() instanceof StartResult.Down down) {
+                return new Undo.Failed(
+                        down.toException(server.describe(), "It has its previous configuration and binary.")
+                                .getMessage());
+            }
+            return new Undo.Restored();
+        } catch (HostException e) {
+            return new Undo.Failed(describeInterruption(e));
+        }
+    }
+
+    private static String describeInterruption(HostException cause) {
+        return "It may still be down, because its rollback was interrupted: " + cause.getMessage();
     }
 
     /** Undoes the last change of the server if this plan has made it, and returns whether it has. */

@@ -8,6 +8,8 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.system.AtomicFile;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.run.Driver.Outcome;
+import io.stretchc.recovery.steps.Action;
+import io.stretchc.recovery.steps.Trait;
 import io.stretchc.recovery.steps.UpgradeServer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -66,14 +68,13 @@ public final class ServerFile {
     /**
      * Adds the feature flag that keeps servers of older versions from crashing beside this one, if the action needs it.
      */
-    public static Outcome addFeatureFlag(Path file, UpgradeServer action) {
-        if (!action.usesFeatureFlag()) {
+    public static Outcome addFeatureFlag(Path file, Action action) {
+        if (!action.is(Trait.COMPATIBLE_WITH_OLDER_SERVERS)) {
             return new Outcome.Acted("");
         }
-
         return edit(
                 file,
-                action.server(),
+                Objects.requireNonNull(action.server()),
                 text -> Optional.of(withFeatureFlag(text)),
                 "Added the feature flag to " + file + ".");
     }

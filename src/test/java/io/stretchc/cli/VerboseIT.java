@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -146,6 +147,7 @@ class VerboseIT {
                     topology.source().lifecycle(),
                     topology.backbone(),
                     Map.of(),
+                    Set.of(),
                     new ServerVersion(2, 10, 27),
                     Path.of("out"),
                     "run",

@@ -26,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -417,6 +418,7 @@ class CommandDriverTest {
                 lifecycle,
                 cluster,
                 former,
+                Set.of(),
                 new ServerVersion(2, 10, 27),
                 home.resolve("out"),
                 RUN,

@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,6 +53,7 @@ class ProcessDriverTest {
                 Topologies.resolve(Topologies.STRETCH.replace("./data", home + "/data"))
                         .backbone(),
                 Map.of(),
+                Set.of(),
                 home.resolve("out"),
                 home.resolve("no-such-nats-server"),
                 new ServerVersion(2, 10, 27),

@@ -36,6 +36,7 @@ final class KubernetesLifecycleIT extends OnKubernetes {
         boot("2.12.15");
         deploy();
         reloadAndRestart();
+        HarmfulChange.assertUndone(operator, "ORDERS", () -> {});
         loseEast();
         failOver(Technique.STAND_INS);
         restartAllSurvivors();

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -72,6 +73,7 @@ final class ProcessGenerationIT {
         return new ProcessDriver(
                 Topologies.resolve(TOPOLOGY.formatted(generation)).backbone(),
                 Map.of(),
+                Set.of(),
                 home,
                 binary,
                 ServerVersion.parse(VERSION).orElseThrow(),

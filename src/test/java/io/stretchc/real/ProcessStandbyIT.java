@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -57,6 +58,7 @@ final class ProcessStandbyIT {
         var driver = new ProcessDriver(
                 Topologies.resolve(TOPOLOGY).backbone(),
                 Map.of(),
+                Set.of(),
                 home,
                 binary,
                 ServerVersion.parse(VERSION).orElseThrow(),

@@ -34,6 +34,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -78,6 +79,7 @@ final class ServerRuntimesIT {
             return new ProcessDriver(
                     Topologies.resolve(topology).backbone(),
                     Map.of(),
+                    Set.of(),
                     compile(topology, home),
                     findBinary(VERSION),
                     VERSION,
@@ -152,6 +154,7 @@ final class ServerRuntimesIT {
                     resolved.source().lifecycle(),
                     resolved.backbone(),
                     Map.of(),
+                    Set.of(),
                     VERSION,
                     compile(topology, home),
                     "run",

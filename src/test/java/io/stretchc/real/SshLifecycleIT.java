@@ -70,6 +70,7 @@ final class SshLifecycleIT extends OnSystemdHosts {
         changeALimit();
         addAServer();
         rollBackAConfigurationThatCannotStart();
+        HarmfulChange.assertUndone(operator, "ORDERS", () -> {});
         upgrade(firstVersion, version);
         failOver(technique);
         bootLostSiteBehindAPartition();

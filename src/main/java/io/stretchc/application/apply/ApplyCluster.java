@@ -15,6 +15,8 @@ import io.stretchc.cluster.observe.RaftGroupProbe;
 import io.stretchc.cluster.observe.ServerPingMonitor;
 import io.stretchc.cluster.observe.Timeouts;
 import io.stretchc.cluster.observe.UnsettledGroups;
+import io.stretchc.cluster.served.Logins;
+import io.stretchc.cluster.served.Removals;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ReplicaGroup;
 import io.stretchc.cluster.snapshot.ServerState;
@@ -22,12 +24,16 @@ import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.driver.HostException;
 import io.stretchc.driver.Hosts;
+import io.stretchc.language.topology.AccountSpec;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.nats.ClusterConnectionSettings;
 import io.stretchc.nats.ClusterLock;
 import io.stretchc.nats.ConnectionSettings;
 import io.stretchc.nats.CredentialsException;
+import io.stretchc.nats.DirectConnections;
 import io.stretchc.nats.JnatsQuery;
 import io.stretchc.nats.JnatsTransfer;
+import io.stretchc.nats.RemovalWatch;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.LossEntry;
 import io.stretchc.recovery.plan.Plan;
@@ -67,6 +73,8 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
     private final ApplyBackups backups;
     private final Needs needs;
     private final ApplyLock lock;
+    private final DirectConnections direct = new DirectConnections();
+    private final RemovalWatch removalWatch = new RemovalWatch(direct);
     private Hosts.@Nullable Lock hostLock;
     private @Nullable LiveAccounts accounts;
     private @Nullable ClusterConnectionSettings credentials;
@@ -306,6 +314,32 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
     }
 
     @Override
+    public Logins tryLogins(ServerName server) throws QueryFault {
+        ClusterConnectionSettings settings = credentials();
+        var logins = new TreeMap<>(settings.accounts());
+        logins.put(systemAccountName(), settings.system());
+        return direct.tryLogins(server, settings.system(), logins);
+    }
+
+    private String systemAccountName() {
+        return topology.backbone().access().accounts().stream()
+                .filter(AccountSpec::system)
+                .map(account -> account.name().text())
+                .findFirst()
+                .orElse("$SYS");
+    }
+
+    @Override
+    public void watchRemovals(ServerName changing) throws QueryFault {
+        removalWatch.moveOff(changing, credentials().system());
+    }
+
+    @Override
+    public Removals removals() {
+        return removalWatch.removals();
+    }
+
+    @Override
     public ClusterQuery system() throws QueryFault {
         return systemConnection();
     }
@@ -418,6 +452,7 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
 
     @Override
     public void close() {
+        removalWatch.close();
         lock.close();
         disconnect();
     }

@@ -183,6 +183,7 @@ record DriverFactory(
                             lifecycle,
                             cluster,
                             formerConfigurations,
+                            PlanGoal.of(plan).findServersWithNewStores(),
                             plan.version(),
                             Path.of(options.out()),
                             runName,
@@ -196,6 +197,7 @@ record DriverFactory(
                     yield new ProcessDriver(
                             cluster,
                             formerConfigurations,
+                            PlanGoal.of(plan).findServersWithNewStores(),
                             Path.of(options.out()),
                             binaries.of(plan.version()),
                             plan.version(),

@@ -56,6 +56,7 @@ public record LifecycleChange(
         values.put("install", lifecycle.install());
         values.put("revert", lifecycle.revert());
         values.put("set_aside", lifecycle.setAside());
+        values.put("check", lifecycle.check());
         SshSettings ssh = lifecycle.ssh();
         values.put("user", asValue(ssh.user()));
         values.put("port", asValue(ssh.port()));

@@ -9,9 +9,12 @@ import io.stretchc.compiler.files.FileChange;
 import io.stretchc.compiler.files.OutputDirectory;
 import io.stretchc.compiler.files.OutputException;
 import io.stretchc.compiler.resolve.ResolvedTopology;
+import io.stretchc.driver.process.ConfigurationHistory;
 import io.stretchc.language.diag.Code;
+import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.render.diff.UnifiedDiff;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,9 +83,27 @@ record OutputWriter(Console console, OutputOptions options) {
                         otherSource, source, options.directory.resolve(cluster));
                 throw new OutputException(Code.FS102, message, "Give each cluster a different `cluster.name`.");
             }
-            jobs.add(planJob(cluster, source, compiler.apply(topology), scope));
+            Job job = planJob(cluster, source, compiler.apply(topology), scope);
+            if (!options.checkOnly
+                    && !job.changes().isEmpty()
+                    && topology.source().lifecycle().kind() == Lifecycle.Kind.PROCESS) {
+                keepLoadedFiles(job.root());
+            }
+            jobs.add(job);
         }
         return jobs;
+    }
+
+    /** Local processes read the compiled files themselves, so a rollback has no other source of what they have loaded. */
+    private static void keepLoadedFiles(Path root) throws OutputException {
+        try {
+            ConfigurationHistory.keepRunningBelow(root.toAbsolutePath().normalize());
+        } catch (IOException e) {
+            throw new OutputException(
+                    Code.FS101,
+                    Messages.format("Cannot keep the files that the running servers have loaded, beside %s.", root),
+                    "Check the permissions and the free space.");
+        }
     }
 
     private Job planJob(String cluster, String source, List<ConfigFile> files, Scope scope) throws OutputException {

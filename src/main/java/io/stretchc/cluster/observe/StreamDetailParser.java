@@ -66,6 +66,7 @@ final class StreamDetailParser {
                 pendingChange,
                 StreamReading.parseTime(stream.path("created")).orElse(null),
                 stream.path("stream_raft_group").textValue(),
+                StreamReading.parseTime(state.path("first_ts")).orElse(null),
                 StreamReading.parseTime(state.path("last_ts")).orElse(null));
     }
 

@@ -33,6 +33,7 @@ record StreamReport(
         @Nullable String pendingChange,
         @Nullable Instant created,
         @Nullable String raftGroup,
+        @Nullable Instant firstMessageTime,
         @Nullable Instant lastMessageTime) {
     ServerName server() {
         return replica.server();

@@ -51,6 +51,11 @@ public final class ParsedConsumerConfig {
     }
 
     /** Returns whether the position is kept only in memory, even if the stream is stored in files. */
+    /** Returns whether the server deletes the consumer after a time without activity. */
+    public boolean expires() {
+        return fields.path("inactive_threshold").asLong() > 0;
+    }
+
     public boolean hasMemoryStorage() {
         return fields.path("mem_storage").asBoolean();
     }

@@ -2,7 +2,6 @@ package io.stretchc.driver.kubernetes;
 
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.compiler.compile.TagsLine;
-import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.driver.Capability;
 import io.stretchc.driver.Fencing;
 import io.stretchc.driver.HostException;
@@ -19,6 +18,7 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.run.Undo;
 import io.stretchc.recovery.simulate.Outcome;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ConfigureServer;
@@ -31,10 +31,12 @@ import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StopServer;
 import io.stretchc.recovery.steps.Trait;
 import io.stretchc.recovery.steps.UpgradeServer;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Operates servers in pods. A server starts when its file appears in the Secret of its site, and restarts when its pod
@@ -176,13 +178,8 @@ final class KubernetesDriver implements ServerRuntime {
                 || server.findEntry(secret).filter(hosts::isLost).isEmpty()) {
             return;
         }
-        ServerModel model = server.compiled().model();
         control(server).awaitRunning();
-        if (model.votes() && !server.shell().hasData(model.storeDir())) {
-            throw new HostException(Messages.format("""
-                    Streams could come back empty: pod `%s` has no data in `%s`. Give it its former volume claim, then
-                    apply again.""", server.pod(), model.storeDir()));
-        }
+        PodChecks.checkData(server);
     }
 
     private enum Store {
@@ -297,6 +294,32 @@ final class KubernetesDriver implements ServerRuntime {
             rollbackOf(server).restartOrRollBack();
             return "Reconfigured and restarted " + server.describe() + ".";
         });
+    }
+
+    @Override
+    public Undo rollBack(Action action, @Nullable Instant loadedAt) {
+        if (action.replacedVersion().isPresent()) {
+            return new Undo.Impossible("Helm owns its image: set the previous one with `helm rollback`");
+        }
+        try {
+            ServerPod server = ServerPod.of(action, hosts);
+            try {
+                return rollbackOf(server).undo(action);
+            } finally {
+                hosts.refresh(server.site());
+            }
+        } catch (HostException e) {
+            return new Undo.Failed(e.getMessage());
+        }
+    }
+
+    @Override
+    public List<String> readErrors(Action action) {
+        try {
+            return control(ServerPod.of(action, hosts)).readErrors();
+        } catch (HostException e) {
+            return List.of();
+        }
     }
 
     private Rollback rollbackOf(ServerPod server) {

@@ -13,6 +13,7 @@ import io.stretchc.language.topology.TlsBlock;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.platform.tls.CertificateNames;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.run.PlanGoal;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Trait;
 import java.io.ByteArrayInputStream;
@@ -69,6 +70,11 @@ final class PodChecks {
                     .anyMatch(action -> action.startedServer() != null || action.is(Trait.CONFIGURES_SERVER))) {
                 checkConfiguration(server, objects);
                 checkBootCheck(server);
+            } else if (actions.stream().anyMatch(action -> action.restartedServer() != null)) {
+                checkInstalledConfiguration(server, objects);
+            }
+            if (actions.stream().anyMatch(this::returnsWithStore)) {
+                checkData(server);
             }
             return List.of();
         } catch (ProblemException e) {
@@ -123,6 +129,48 @@ final class PodChecks {
         }
         if (actions.stream().anyMatch(action -> action.startedServer() != null) && !pod.isRunning()) {
             throw new ProblemException(Kind.ACCESS, "The pod %s. Wait until it runs.", pod.describeState());
+        }
+    }
+
+    private boolean returnsWithStore(Action action) {
+        return action.startedServer() != null
+                && !action.needsEmptyStore()
+                && !PlanGoal.of(plan).findServersWithNewStores().contains(action.startedServer());
+    }
+
+    /** A pod waits for its file, so its volume can be read before the server starts. */
+    static void checkData(ServerPod server) throws HostException {
+        ServerModel model = server.compiled().model();
+        if (model.votes() && !server.workload().isStandby() && !server.shell().hasData(model.storeDir())) {
+            throw new ProblemException(Kind.STORE_EMPTY, """
+                    Streams could come back empty: pod `%s` has no data in `%s`. Give it its former volume claim, then
+                    apply again.""", server.pod(), model.storeDir());
+        }
+    }
+
+    /** The next pod reads the Secrets anew, and they may have lost a variable or a file since this one started. */
+    private void checkInstalledConfiguration(ServerPod server, KubernetesSite.Objects objects) throws HostException {
+        Optional<String> installed = objects.secret().file(server.pod());
+        if (installed.isPresent()) {
+            KubernetesSite site = server.site();
+            test(
+                    server,
+                    installed.get(),
+                    site.readSecret(site.layout().variablesSecret()),
+                    site.readSecret(site.layout().filesSecret()));
+        }
+    }
+
+    private void test(ServerPod server, String configuration, Map<String, String> variables, Map<String, String> files)
+            throws HostException {
+        Optional<String> rejection = Release.findNear(server, hosts).shell().test(configuration, variables, files);
+        if (rejection.isPresent()) {
+            throw new ProblemException(
+                    Kind.CONFIGURATION,
+                    """
+                    nats-server rejects the configuration: %s. Certificates and included files belong in the Secret `%s`.""",
+                    server.site().redact(rejection.get()),
+                    server.site().layout().filesSecret());
         }
     }
 
@@ -210,15 +258,7 @@ final class PodChecks {
                     The configuration needs %s. Add [it|them] to the Secret `%s` of site `%s`.""", missing, site.layout().variablesSecret(), site.name());
         }
         Map<String, String> files = site.readSecret(site.layout().filesSecret());
-        Optional<String> rejection = release.shell().test(server.configuration(objects), variables, files);
-        if (rejection.isPresent()) {
-            throw new ProblemException(
-                    Kind.CONFIGURATION,
-                    """
-                    nats-server rejects the configuration: %s. Certificates and included files belong in the Secret `%s`.""",
-                    site.redact(rejection.get()),
-                    site.layout().filesSecret());
-        }
+        test(server, server.configuration(objects), variables, files);
         TlsBlock routes = hosts.cluster().tls().forKind("cluster");
         if (routes != null && server.workload().isStandby()) {
             checkCertificate(compiled.model(), routes, release, files);

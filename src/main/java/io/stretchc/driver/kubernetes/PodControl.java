@@ -3,6 +3,7 @@ package io.stretchc.driver.kubernetes;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.stretchc.compiler.compile.PodLayout;
 import io.stretchc.driver.HostException;
+import io.stretchc.driver.ServerLog;
 import io.stretchc.driver.StartResult;
 import io.stretchc.platform.process.ProcessResult;
 import io.stretchc.platform.system.Threads;
@@ -162,5 +163,16 @@ record PodControl(KubernetesSite site, String name, Clock clock) {
         List<String> arguments = List.of("logs", name, "--container=" + PodLayout.CONTAINER, "--tail=" + LOG_LINES);
         return site.redact(
                 site.kubectl().attempt(arguments, "", Kubectl.READ_TIMEOUT).out());
+    }
+
+    /** Returns the errors and warnings of the container, without secrets. */
+    List<String> readErrors() throws HostException {
+        List<String> arguments =
+                List.of("logs", name, "--container=" + PodLayout.CONTAINER, "--tail=" + ServerLog.LINES_TO_READ);
+        String log = site.kubectl().attempt(arguments, "", Kubectl.READ_TIMEOUT).out();
+        return site.redact(String.join("\n", ServerLog.findErrors(log.lines().toList())))
+                .lines()
+                .map(Messages::escapeControls)
+                .toList();
     }
 }

@@ -6,6 +6,10 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.json.Stored;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -41,6 +45,8 @@ public record LocalServer(
 
         @JsonProperty("member_cluster") @Stored(optional = true) @Nullable
         String memberCluster) {
+
+    private static final int END_OF_LOG_BYTES = 1 << 20;
 
     /** Creates a server without a member cluster. */
     public LocalServer(
@@ -101,6 +107,17 @@ public record LocalServer(
         return site == null ? cluster : site.text();
     }
 
+    /** Returns the last lines of the log; nothing if it cannot be read. */
+    public String readEndOfLog() {
+        try (InputStream in = Files.newInputStream(log)) {
+            long skipped = Math.max(0, Files.size(log) - END_OF_LOG_BYTES);
+            in.skipNBytes(skipped);
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            return "";
+        }
+    }
+
     /** Returns the URL for clients. */
     public String url() {
         return "nats://" + host + ":" + client;
@@ -117,6 +134,25 @@ public record LocalServer(
                 newBinary,
                 configuration,
                 store,
+                log,
+                host,
+                client,
+                ports,
+                namespace,
+                memberCluster);
+    }
+
+    /** Returns this server with a store that is relative to its working directory made absolute. */
+    public LocalServer runningIn(Path directory) {
+        return new LocalServer(
+                name,
+                role,
+                cluster,
+                site,
+                version,
+                binary,
+                configuration,
+                directory.resolve(store),
                 log,
                 host,
                 client,

@@ -9,10 +9,20 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads the environment variables with which another process was started. */
+/** Reads the variables and the working directory of another process. */
 public final class ProcessEnvironment {
 
     private ProcessEnvironment() {}
+
+    /** Returns the working directory of a process; empty if the system does not show it, or if it was deleted. */
+    public static Optional<Path> directoryOf(ProcessHandle process) {
+        try {
+            return Optional.of(
+                    Path.of("/proc", String.valueOf(process.pid()), "cwd").toRealPath());
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
 
     /** Returns empty if the system does not show them: without {@code /proc}, or for a process of another user. */
     public static Optional<Map<String, String>> of(ProcessHandle process) {

@@ -98,6 +98,15 @@ public final class Processes {
         return !findByCommandLine(c -> isServerBelow(directory, c)).isEmpty();
     }
 
+    /** Returns the processes that were started with a configuration below a directory, by that configuration. */
+    public static Map<Path, ProcessHandle> findRunningBelow(Path directory) {
+        var found = new HashMap<Path, ProcessHandle>();
+        for (ProcessHandle process : findByCommandLine(command -> isServerBelow(directory, command))) {
+            readCommandLine(process).ifPresent(command -> found.put(Path.of(command.get(2)), process));
+        }
+        return found;
+    }
+
     private static boolean isServerBelow(Path directory, List<String> command) {
         return command.size() == 3
                 && command.get(1).equals("-c")
@@ -213,6 +222,17 @@ public final class Processes {
         sendSigterm(server, process);
         awaitExitOrKill(server, process);
         return true;
+    }
+
+    /** Does what {@link #terminate} does, whichever nats-server binary the server runs. */
+    public static void terminateAnyVersion(LocalServer server) throws LocalServerException {
+        for (ProcessHandle process : findRunningBelow(server.configuration()).values()) {
+            Optional<List<String>> command = readCommandLine(process);
+            if (command.isPresent()) {
+                terminate(server.withVersion(
+                        server.version(), Path.of(command.get().get(0))));
+            }
+        }
     }
 
     /**

@@ -10,6 +10,7 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.process.ProcessResult;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.run.PlanGoal;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.Trait;
@@ -129,11 +130,30 @@ public final class HostPreflight {
         if (!installed.isManaged() && !isPrepared) {
             return List.of(notManaged(location));
         }
+        boolean restarts = !action.restartedServers().isEmpty();
+        if (restarts && !PlanGoal.of(plan).findServersWithNewStores().contains(location.server())) {
+            Optional<HostProblem> emptyStore = checkStore(host, locator.compiled(location));
+            if (emptyStore.isPresent()) {
+                return List.of(emptyStore.get());
+            }
+        }
         if (action.is(Trait.CONFIGURES_SERVER)) {
             return checkChange(host, target, onHost);
         }
-        ServerVersion newVersion = action.installs();
-        return newVersion == null ? List.of() : runTrial(host, locator.compiled(location), newVersion, null);
+        return (restarts && installed.isManaged()) || action.installs() != null
+                ? runTrial(host, locator.compiled(location), action.installs(), null)
+                : List.of();
+    }
+
+    private static Optional<HostProblem> checkStore(HostReport host, CompiledServer server) {
+        return server.model().votes() && !host.store(server.location()).hasData()
+                ? Optional.of(HostProblem.of(
+                        host.host(),
+                        Kind.STORE_EMPTY,
+                        "The %s must start with its data, but `%s` has none. Check that the disk is mounted.",
+                        server.location().describe(),
+                        HostLayout.storeOf(server)))
+                : Optional.empty();
     }
 
     static HostProblem notManaged(ServerLocation location) {
@@ -190,14 +210,7 @@ public final class HostPreflight {
             if (!installed.isManaged()) {
                 return List.of(notManaged(location));
             }
-            if (server.model().votes() && !host.store(location).hasData()) {
-                problems.add(HostProblem.of(
-                        host.host(),
-                        Kind.STORE_EMPTY,
-                        "The %s must start with its data, but `%s` has none. Check that the disk is mounted.",
-                        location.describe(),
-                        HostLayout.storeOf(server)));
-            }
+            checkStore(host, server).ifPresent(problems::add);
         }
         if (!location.role().votesOnly() && !plan.scenario().isPlannedFromHosts()) {
             problems.addAll(new ReturnChecks(hosts).findProblems(server));

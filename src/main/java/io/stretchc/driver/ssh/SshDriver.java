@@ -12,6 +12,7 @@ import io.stretchc.driver.HostException;
 import io.stretchc.driver.HostProblem;
 import io.stretchc.driver.Rollback;
 import io.stretchc.driver.ServerFile;
+import io.stretchc.driver.ServerLog;
 import io.stretchc.driver.ServerRuntime;
 import io.stretchc.driver.ShellStoreFiles;
 import io.stretchc.driver.StartResult;
@@ -21,6 +22,7 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.process.ProcessResult;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.run.Undo;
 import io.stretchc.recovery.simulate.Outcome;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.ConfigureServer;
@@ -34,12 +36,14 @@ import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StopServer;
 import io.stretchc.recovery.steps.Trait;
 import io.stretchc.recovery.steps.UpgradeServer;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Operates servers on Linux hosts with systemd. Each operation inspects the host, and then runs scripts there. A
@@ -346,6 +350,32 @@ public final class SshDriver implements ServerRuntime {
             return rollbackOf(locator.locateRunning(server)).revert();
         } catch (HostException e) {
             return false;
+        }
+    }
+
+    @Override
+    public Undo rollBack(Action action, @Nullable Instant loadedAt) {
+        if (!action.rebootedServers().isEmpty()) {
+            return new Undo.Unchanged();
+        }
+        try {
+            return rollbackOf(locator.locate(action)).undo(action);
+        } catch (HostException e) {
+            return new Undo.Failed(e.getMessage());
+        }
+    }
+
+    @Override
+    public List<String> readErrors(Action action) {
+        try {
+            ServerLocation location = action.rebootedServers().isEmpty()
+                    ? locator.locate(action)
+                    : action.rebootedServers().get(0);
+            HostScript script = newScript(location, hosts.report(location.host()))
+                    .call("print_end_of_log", ServerLog.LINES_TO_READ);
+            return hosts.findErrors(run(location, script).out());
+        } catch (HostException e) {
+            return List.of();
         }
     }
 

@@ -291,6 +291,10 @@ public final class SshHosts implements Hosts {
         return transcript.tail(result).stripTrailing();
     }
 
+    List<String> findErrors(String log) {
+        return transcript.findErrors(log);
+    }
+
     Clock clock() {
         return clock;
     }

@@ -2,8 +2,11 @@ package io.stretchc.lab.driver;
 
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.driver.Binaries;
+import io.stretchc.driver.CommandTranscript;
 import io.stretchc.driver.LocalDriver;
+import io.stretchc.driver.LocalRollback;
 import io.stretchc.driver.ServerFile;
+import io.stretchc.driver.process.ConfigurationHistory;
 import io.stretchc.driver.process.LocalServer;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.driver.process.Processes;
@@ -11,8 +14,9 @@ import io.stretchc.lab.process.Lab;
 import io.stretchc.lab.process.LabHome;
 import io.stretchc.lab.process.LabName;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.text.Messages;
-import io.stretchc.recovery.simulate.Outcome;
+import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.RestartServer;
 import io.stretchc.recovery.steps.StartServer;
 import io.stretchc.recovery.steps.StopServer;
@@ -22,6 +26,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -37,8 +42,19 @@ public record LabDriver(
         String cluster,
         Map<String, String> environment,
         Path copiesDirectory,
-        Binaries binaries)
+        Binaries binaries,
+        Map<Action, LocalRollback> rollbacks)
         implements LocalDriver {
+    public LabDriver(
+            LabHome home,
+            LabName name,
+            String cluster,
+            Map<String, String> environment,
+            Path copiesDirectory,
+            Binaries binaries) {
+        this(home, name, cluster, environment, copiesDirectory, binaries, new ConcurrentHashMap<>());
+    }
+
     private interface LabOperation {
         Outcome apply(Lab lab, LocalServer server) throws LocalServerException, IOException;
     }
@@ -78,12 +94,41 @@ public record LabDriver(
         return withServer(action.server(), action.role(), (lab, server) -> {
             Path binary = binaries.of(action.to());
             Processes.stopForRestart(server);
+            new ConfigurationHistory(server.configuration()).keep();
             if (ServerFile.addFeatureFlag(server.configuration(), action) instanceof Outcome.Failed failure) {
                 return failure;
             }
             lab.start(List.of(lab.changeVersion(server, action.to(), binary)));
             return acted("Restarted", action.server(), " with nats-server " + action.to());
         });
+    }
+
+    @Override
+    public Outcome restartAsBefore(LocalServer harmed, Action action) {
+        return withServer(harmed.name(), harmed.role(), (lab, server) -> {
+            ServerVersion version = action.replacedVersion().orElse(server.version());
+            Path binary = version.equals(server.version()) ? server.binary() : binaries.of(version);
+            Processes.stopForRestart(server);
+            lab.start(List.of(lab.changeVersion(server, version, binary)));
+            return new Outcome.Acted("");
+        });
+    }
+
+    @Override
+    public synchronized List<LocalServer> findCandidates(ServerName server) {
+        try (Lab lab = Lab.open(home, name, environment)) {
+            return lab.state().servers().stream()
+                    .filter(candidate -> candidate.cluster().equals(cluster)
+                            && candidate.name().equals(server))
+                    .toList();
+        } catch (LocalServerException e) {
+            return List.of();
+        }
+    }
+
+    @Override
+    public CommandTranscript transcript() {
+        return new CommandTranscript(environment, List.of());
     }
 
     private static Outcome acted(String verb, Role role, ServerName server, String detail) {

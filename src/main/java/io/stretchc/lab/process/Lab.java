@@ -4,6 +4,7 @@ import io.stretchc.compiler.compile.ConfigFile;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.compiler.resolve.Role;
+import io.stretchc.driver.process.ConfigurationHistory;
 import io.stretchc.driver.process.LocalServer;
 import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.driver.process.Processes;
@@ -285,6 +286,7 @@ public final class Lab implements Closeable {
     private void writeConfigurations(List<ConfigFile> files) throws LocalServerException {
         Path configuration = home.directory(state.name()).resolve("configuration");
         try {
+            ConfigurationHistory.keepRunningBelow(configuration);
             for (ConfigFile file : files) {
                 Path path = configuration.resolve(file.path());
                 Files.createDirectories(path.getParent());

@@ -284,6 +284,7 @@ public final class TopologyReader {
                 fields.getStrings("install"),
                 fields.getStrings("revert"),
                 fields.getStrings("set_aside"),
+                fields.getStrings("check"),
                 readSshSettings(fields),
                 readKubernetesSettings(fields.child("sites")));
     }

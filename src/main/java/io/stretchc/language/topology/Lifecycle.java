@@ -17,9 +17,10 @@ public record Lifecycle(
         List<String> install,
         List<String> revert,
         List<String> setAside,
+        List<String> check,
         SshSettings ssh,
         KubernetesSettings kubernetes) {
-    /** Creates a lifecycle that uses neither SSH nor Kubernetes. */
+    /** Creates a lifecycle that uses neither SSH nor Kubernetes, and has no {@code check}. */
     public Lifecycle(
             Kind kind,
             List<String> start,
@@ -40,6 +41,7 @@ public record Lifecycle(
                 install,
                 revert,
                 setAside,
+                List.of(),
                 SshSettings.DEFAULT,
                 KubernetesSettings.DEFAULT);
     }
@@ -70,6 +72,7 @@ public record Lifecycle(
                 install,
                 revert,
                 setAside,
+                check,
                 ssh,
                 new KubernetesSettings(targets));
     }
@@ -77,7 +80,7 @@ public record Lifecycle(
     /** Returns a copy whose Kubernetes driver knows the other mirrored site. */
     public Lifecycle withMirroredSites(KubernetesSettings.MirroredSites sites) {
         var settings = new KubernetesSettings(kubernetes.sites(), sites);
-        return new Lifecycle(kind, start, stop, copy, reload, deploy, install, revert, setAside, ssh, settings);
+        return new Lifecycle(kind, start, stop, copy, reload, deploy, install, revert, setAside, check, ssh, settings);
     }
 
     /** Returns whether {@code stop} or {@code start} cannot tell the servers of one host apart. */

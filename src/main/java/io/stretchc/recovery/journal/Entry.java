@@ -2,12 +2,14 @@ package io.stretchc.recovery.journal;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import io.stretchc.cluster.served.Served;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.platform.json.Stored;
 import io.stretchc.recovery.steps.StepId;
 import io.stretchc.recovery.steps.StreamId;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -193,6 +195,51 @@ public sealed interface Entry {
             @JsonProperty("config") @Stored(optional = true) @Nullable
             String config)
             implements Entry {}
+
+    /**
+     * What a server serves before a step reloads or restarts it, without the streams and consumers that other servers
+     * have too. A later run compares the server with it.
+     *
+     * @param continues whether it only adds streams and consumers to the previous entry
+     */
+    @JsonTypeName("serving")
+    record Serving(
+            @JsonProperty("at") Instant at,
+            @JsonProperty("step") StepId step,
+            @JsonProperty("served") Served served,
+
+            @JsonProperty("continues") @Stored(optional = true)
+            boolean continues)
+            implements Entry {
+        /** Keeps an entry far below the limit for a line of the journal. */
+        private static final int MAX_STREAMS_AND_CONSUMERS = 2_000;
+
+        public static List<Entry> divide(Instant at, StepId step, Served served) {
+            List<Served> parts = served.divide(MAX_STREAMS_AND_CONSUMERS);
+            return IntStream.range(0, parts.size())
+                    .<Entry>mapToObj(index -> new Serving(at, step, parts.get(index), /* continues= */ index > 0))
+                    .toList();
+        }
+    }
+
+    /** A step has harmed its server, which is to get its previous configuration and binary back. */
+    @JsonTypeName("roll_back")
+    record RollBack(
+            @JsonProperty("at") Instant at,
+            @JsonProperty("step") StepId step,
+            @JsonProperty("stage") Stage stage) implements Entry {
+        public enum Stage {
+            /** From here on, the server may run what it did before the step. */
+            @JsonProperty("begun")
+            BEGUN,
+            /** The driver has not restored the server. */
+            @JsonProperty("not_made")
+            NOT_MADE,
+            /** The server serves what it did before the step. */
+            @JsonProperty("helped")
+            HELPED
+        }
+    }
 
     /** A step is done; {@code millis} is how long it took. */
     @JsonTypeName("done")

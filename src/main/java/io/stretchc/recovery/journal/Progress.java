@@ -1,5 +1,7 @@
 package io.stretchc.recovery.journal;
 
+import io.stretchc.cluster.served.Served;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.journal.Entry.Stopped;
 import io.stretchc.recovery.steps.StepId;
@@ -31,6 +33,12 @@ public final class Progress {
     private final List<Entry.ConsumerSaved> savedConsumers = new ArrayList<>();
     private final Map<StepId, Set<RepairKind>> repairsByStep = new HashMap<>();
     private final SortedMap<StreamId, Entry.StreamAbandoned> abandonedStreams = new TreeMap<>();
+
+    /** What each server served before a step that is not done. */
+    private final Map<StepId, Map<ServerName, Served>> servedByStep = new HashMap<>();
+
+    /** The latest stage of each rollback after which the step has not called again. */
+    private final Map<StepId, Entry.RollBack.Stage> rollBacks = new HashMap<>();
 
     /** The steps that were applied by plans which a successor has replaced. */
     private final Set<StepId> doneBeforeSuccessor = new HashSet<>();
@@ -78,10 +86,35 @@ public final class Progress {
         if (entry instanceof Entry.Successor successor) {
             addSuccessor(successor);
         }
+        trackServers(entry);
         if (entry instanceof Entry.Run) {
             runs++;
             incompleteSuccessor.setLength(0);
             last.keySet().removeAll(Set.of(Stopped.class, Entry.Finished.class));
+        }
+    }
+
+    private void trackServers(Entry entry) {
+        if (entry instanceof Entry.Serving serving) {
+            servedByStep
+                    .computeIfAbsent(serving.step(), step -> new HashMap<>())
+                    .merge(
+                            serving.served().server(),
+                            serving.served(),
+                            (earlier, later) -> serving.continues() ? earlier.join(later) : later);
+        }
+        if (entry instanceof Entry.RollBack rollBack) {
+            rollBacks.put(rollBack.step(), rollBack.stage());
+            if (rollBack.stage() == Entry.RollBack.Stage.HELPED) {
+                servedByStep.remove(rollBack.step());
+            }
+        }
+        if (entry instanceof Entry.Call call) {
+            rollBacks.remove(call.step());
+        }
+        if (entry instanceof Entry.Done done) {
+            servedByStep.remove(done.step());
+            rollBacks.remove(done.step());
         }
     }
 
@@ -172,6 +205,21 @@ public final class Progress {
     /** Returns whether the step's own call was made or announced. Repairs do not count. */
     public boolean wasCalled(StepId step) {
         return hasEntry(step, Entry.Call.class);
+    }
+
+    /** What a server served before the step's call; empty if that was not recorded, or a rollback has restored it. */
+    public Optional<Served> served(StepId step, ServerName server) {
+        return Optional.ofNullable(servedByStep.getOrDefault(step, Map.of()).get(server));
+    }
+
+    /** Returns whether the step has harmed its server, and has not called again since. */
+    public boolean hasDoneHarm(StepId step) {
+        return rollBacks.containsKey(step);
+    }
+
+    /** Returns whether the server of the step may have its previous configuration and binary again. */
+    public boolean wasRolledBack(StepId step) {
+        return hasDoneHarm(step) && rollBacks.get(step) != Entry.RollBack.Stage.NOT_MADE;
     }
 
     /** Returns whether content of the step's backup was sent, or its sending announced. */

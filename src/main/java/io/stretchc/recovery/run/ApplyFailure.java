@@ -216,6 +216,8 @@ public final class ApplyFailure extends StretchcException {
         REPLICA_DAMAGED,
         /** A restarted server is full, or has a write error. */
         SERVER_UNUSABLE,
+        /** A server does not serve what it did before a step. */
+        SERVER_HARMED,
         /** A server reloaded its configuration, but does not have the new settings. */
         RELOAD_INEFFECTIVE,
         /** An operation on the lab that the plan is applied to failed. */

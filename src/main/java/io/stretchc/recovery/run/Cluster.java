@@ -2,10 +2,16 @@ package io.stretchc.recovery.run;
 
 import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.observe.ServedProbe;
+import io.stretchc.cluster.observe.Timeouts;
+import io.stretchc.cluster.served.Logins;
+import io.stretchc.cluster.served.Reading;
+import io.stretchc.cluster.served.Removals;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ReplicaGroup;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.recovery.plan.flow.StreamContents;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.steps.StreamAction.RestoreStream;
@@ -95,6 +101,24 @@ public interface Cluster {
      */
     default boolean wasDeleted(StreamId stream, String consumer) {
         return false;
+    }
+
+    /** Reads what a running server serves. */
+    default Reading readServed(ServerState server) throws QueryFault {
+        return new ServedProbe(system(), Timeouts.DEFAULT).read(server, tryLogins(server.name()));
+    }
+
+    /** Logs in at the client port of one server, with all credentials of this run. */
+    default Logins tryLogins(ServerName server) throws QueryFault {
+        return Logins.UNKNOWN;
+    }
+
+    /** Begins to watch what clients remove, in a way that outlasts a restart of this server. */
+    default void watchRemovals(ServerName changing) throws QueryFault {}
+
+    /** Returns what clients have removed since the first {@link #watchRemovals}. */
+    default Removals removals() {
+        return Removals.UNKNOWN;
     }
 
     /** Describes another run of {@code apply} that holds the cluster lock; empty if there is none. */

@@ -78,6 +78,16 @@ final class ClusterPoller {
         }
     }
 
+    /** Takes a new snapshot if that is possible at once. For a run that has already failed. */
+    Optional<ClusterSnapshot> tryToObserve() {
+        recordActivity();
+        try {
+            return Optional.of(observeOnce());
+        } catch (ApplyFailure | QueryFault e) {
+            return Optional.empty();
+        }
+    }
+
     private ClusterSnapshot observeOnce() throws ApplyFailure, QueryFault {
         long startNanos = session.clock().nanos();
         if (latest != null) {

@@ -14,8 +14,11 @@ import io.stretchc.recovery.steps.RetagServer;
 import io.stretchc.recovery.steps.StartServer;
 import io.stretchc.recovery.steps.StopServer;
 import io.stretchc.recovery.steps.UpgradeServer;
+import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Controls the nats-server processes: starts, stops and reloads servers, and copies their stores. An interrupted run
@@ -78,6 +81,31 @@ public interface Driver {
      * not start with it. Returns whether the old configuration is in place again.
      */
     default boolean revert(ServerName server) {
+        return false;
+    }
+
+    /**
+     * Gives a server the configuration and the binary that it had before an action, after that action has harmed it. If
+     * the action has restarted the server, so does this.
+     *
+     * @param loadedAt when the server had loaded its previous configuration; null if that is unknown
+     */
+    default Undo rollBack(Action action, @Nullable Instant loadedAt) {
+        return new Undo.Impossible("this driver cannot restore a server");
+    }
+
+    /** Follows each {@link #rollBack}, once the server has loaded what was restored. */
+    default Outcome finishRollBack(Action action) {
+        return new Outcome.Acted("");
+    }
+
+    /** Returns the errors and warnings that a server has logged since an action, without secrets; none if unknown. */
+    default List<String> readErrors(Action action) {
+        return List.of();
+    }
+
+    /** Returns whether the process of a server is known to have ended. It is asked often, and must be quick. */
+    default boolean hasExited(ServerName server) {
         return false;
     }
 

@@ -192,6 +192,13 @@ record DriverCalls(Driver driver, Cluster cluster, ServerVersion version, Cluste
         return response.isSuccess() ? Reply.success(acted.what() + " Reloaded the server.") : response.toReply();
     }
 
+    /** Makes a reachable server reload the file that it has now. Returns whether it has. */
+    boolean reloadInstalled(ServerName server) throws QueryFault {
+        Optional<ServerState> running = snapshot.server(server);
+        return running.isPresent()
+                && reload(new Outcome.Acted(""), running.get()).mayHaveSucceeded();
+    }
+
     private boolean isReachable(ServerName server) {
         return snapshot.server(server).isPresent();
     }

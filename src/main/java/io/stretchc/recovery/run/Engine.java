@@ -312,7 +312,7 @@ public final class Engine {
         Duration idleTime = Duration.ZERO;
         for (int round = 0; ; round++) {
             var sinceRoundStart = new ElapsedTimer(session.clock());
-            ClusterSnapshot snapshot = round == 0 ? poller.latest() : poller.observe();
+            ClusterSnapshot snapshot = round == 0 ? poller.latest() : observeDuringSteps();
             splitBrainGuard.check(snapshot, session.progress);
             planRepairs.repeatLapsedSteps(snapshot);
             List<StepChain> advanced = advanceChains(waiting, snapshot);
@@ -336,6 +336,15 @@ public final class Engine {
             }
             pollInterval = advanced.isEmpty() ? increase(pollInterval) : INITIAL_POLL_INTERVAL;
             idleTime = sleepUntilReply(pollInterval);
+        }
+    }
+
+    /** A server that a running step has changed can be why the cluster no longer responds. */
+    private ClusterSnapshot observeDuringSteps() throws ApplyFailure, RecorderFault {
+        try {
+            return poller.observe();
+        } catch (ApplyFailure e) {
+            throw running.isEmpty() ? e : running.get(0).currentStep().recoverFrom(e);
         }
     }
 

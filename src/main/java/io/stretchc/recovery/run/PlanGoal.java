@@ -6,12 +6,17 @@ import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.journal.Entry;
+import io.stretchc.recovery.plan.ConfigurationChange;
+import io.stretchc.recovery.plan.ObservedConfiguration;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.Scenario;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * or checks the end state reads the scenario; {@code ScenarioReadersTest} lists it.
  */
 public final class PlanGoal {
+    private static final Set<String> STORE_SETTINGS = Set.of("jetstream", "jetstream.store_dir");
+
     private final Plan plan;
     private final Scenario scenario;
 
@@ -94,6 +101,33 @@ public final class PlanGoal {
     /** Returns whether all servers and streams get another topology. */
     public boolean changesEntireTopology() {
         return scenario.changesTopology() && !scenario.partial();
+    }
+
+    /** Returns the paths of the settings that the plan lists as changed on a server, with those of the accounts. */
+    public List<String> changedSettings(ServerName server) {
+        if (!(scenario instanceof Scenario.Converge change)) {
+            return List.of();
+        }
+        return Stream.concat(
+                        change.configurationChanges().stream()
+                                .filter(listed -> listed.servers().isEmpty()
+                                        || listed.servers().contains(server))
+                                .map(ConfigurationChange::setting),
+                        change.observed().stream()
+                                .filter(observed -> observed.server().equals(server))
+                                .flatMap(observed -> observed.changes().stream())
+                                .map(ObservedConfiguration.ReportedChange::setting))
+                .toList();
+    }
+
+    /** Returns the servers that may start on an empty store although no step says so: it is new, or in another place. */
+    public Set<ServerName> findServersWithNewStores() {
+        return plan.steps().stream()
+                .flatMap(step -> Stream.ofNullable(step.action().server()))
+                .distinct()
+                .filter(server -> scenario.isFirstDeployment()
+                        || changedSettings(server).stream().anyMatch(STORE_SETTINGS::contains))
+                .collect(Collectors.toSet());
     }
 
     /** Returns the first entry of the plan's journal. */

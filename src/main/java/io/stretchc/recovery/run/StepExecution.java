@@ -32,6 +32,7 @@ import org.slf4j.LoggerFactory;
  * <ol>
  *   <li>If its result is observed, it is done. This comes first, so a step never repeats work that an interrupted run
  *       or the operator has already done.
+ *       A step that reloads or restarts a server also needs the {@link OutcomeCheck}.
  *   <li>If the cluster is stuck in a known way, it starts a repair; see {@link RepairRule}. A repair does not change
  *       the state.
  *   <li>If its preconditions hold and an attempt is due, it makes its call.
@@ -54,6 +55,7 @@ final class StepExecution {
     private final CallTracker consumerCreationCalls;
     private final ReloadVerifier reloadVerifier;
     private final RestartCheck restartCheck;
+    private final OutcomeCheck outcomeCheck;
     private final UnconfirmedChecks unconfirmedChecks;
     private final StepWatchdog watchdog;
     private final RepairRunner repairs;
@@ -75,6 +77,7 @@ final class StepExecution {
         this.consumerCreationCalls = CallTracker.forStep(session, step);
         this.reloadVerifier = new ReloadVerifier(session, step.action());
         this.restartCheck = new RestartCheck(step);
+        this.outcomeCheck = new OutcomeCheck(session, step);
         this.unconfirmedChecks = new UnconfirmedChecks(session.setup.endCheck());
         this.watchdog = new StepWatchdog(session, step, conditions, reloadVerifier, this::describeOtherObstacle);
         this.incompleteReplicas = new IncompleteReplicaRepair(session, step);
@@ -151,8 +154,13 @@ final class StepExecution {
             }
         } catch (ApplyFailure e) {
             transitionTo(ExecutionState.FAILED);
-            throw e.inStep(step);
+            throw recoverFrom(e).inStep(step);
         }
+    }
+
+    /** Rolls back the server of this step if that has caused the failure, and returns the failure to report. */
+    ApplyFailure recoverFrom(ApplyFailure failure) throws RecorderFault {
+        return outcomeCheck.recoverFrom(failure);
     }
 
     private void transitionTo(ExecutionState next) {
@@ -178,7 +186,9 @@ final class StepExecution {
     }
 
     private void requireRestartProof(ClusterSnapshot snapshot) {
-        if (!conditions.wasCalledByEarlierRun() || session.setup.driver().wasRolledBack(step.action())) {
+        if (!conditions.wasCalledByEarlierRun()
+                || session.progress.hasDoneHarm(step.id())
+                || session.setup.driver().wasRolledBack(step.action())) {
             reloadVerifier.restartProof(snapshot).ifPresent(conditions::addPostcondition);
         }
     }
@@ -192,12 +202,16 @@ final class StepExecution {
         }
         if (!needsCallOrReply() && isResultObserved(snapshot)) {
             restartCheck.confirmUsable(snapshot);
-            if (restartCheck.describeUnhealthy(snapshot).isEmpty()) {
+            if (restartCheck.describeUnhealthy(snapshot).isEmpty() && outcomeCheck.confirm(snapshot)) {
                 handleObservedResult();
             } else {
+                outcomeCheck.stopIfHarmed(snapshot);
                 watchdog.check(snapshot, callStatus());
             }
             return;
+        }
+        if (state == ExecutionState.AWAITING_RESULT) {
+            outcomeCheck.stopIfHarmed(snapshot);
         }
         if (!conditions.hasPostconditions() && conditions.plannedPreconditionsHold(snapshot)) {
             acceptOtherEvidence(snapshot, previous);
@@ -339,13 +353,26 @@ final class StepExecution {
     private void call(ClusterSnapshot snapshot) throws ApplyFailure, RecorderFault {
         Optional<Call> call = step.action().accept(session.actionCalls(snapshot, this::recordSending));
         boolean hasItsEvidence = !conditions.hasPostconditions() && calls.hasSucceeded();
-        if (call.isPresent() && !hasItsEvidence) {
-            session.loadGuard().stopIfRejected(step, snapshot);
+        if (call.isEmpty() || hasItsEvidence) {
+            return;
+        }
+        session.loadGuard().stopIfRejected(step, snapshot);
+        if (recordServers(snapshot)) {
             transitionTo(ExecutionState.CALLING);
             repairs.restartDelays();
             restartCheck.recordProcesses(snapshot);
             session.formerPeers.record(step.action(), snapshot);
             calls.start(call.get());
+        }
+    }
+
+    private boolean recordServers(ClusterSnapshot snapshot) throws RecorderFault {
+        try {
+            outcomeCheck.recordServers(snapshot);
+            return true;
+        } catch (QueryFault e) {
+            calls.recordObstacle(e);
+            return false;
         }
     }
 
@@ -389,7 +416,7 @@ final class StepExecution {
     /** Describes what holds up the step besides its conditions, as a clause. */
     private Optional<String> describeOtherObstacle(ClusterSnapshot snapshot) {
         if (calls.hasCalled() || conditions.wasCalledByEarlierRun()) {
-            return restartCheck.describeFirstError(snapshot);
+            return restartCheck.describeFirstError(snapshot).or(outcomeCheck::describeShortfall);
         }
         List<StreamId> undecided = session.replicaGuard.findUndecided(step, snapshot);
         return undecided.isEmpty()

@@ -237,6 +237,11 @@ public sealed interface Action permits ClusterAction, HostAction, Action.OnServe
         return null;
     }
 
+    /** Returns the version of nats-server that the action replaces. */
+    default Optional<ServerVersion> replacedVersion() {
+        return Optional.empty();
+    }
+
     /** Returns the server whose tags the action sets. */
     default @Nullable ServerName retaggedServer() {
         return is(Trait.RETAGS_SERVER) ? server() : null;

@@ -13,6 +13,7 @@ import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.json.Stored;
 import io.stretchc.release.Upgrades;
 import java.util.EnumSet;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -74,5 +75,10 @@ public record UpgradeServer(
     @Deprecated
     public boolean guarded() {
         return usesFeatureFlag();
+    }
+
+    @Override
+    public Optional<ServerVersion> replacedVersion() {
+        return Optional.of(from);
     }
 }

@@ -83,6 +83,13 @@ print_log() {
     journalctl --quiet --no-pager --output=cat --lines=12 --since="@$started_at" --unit="$unit" || true
 }
 
+# Prints the errors and warnings among the last lines that nats-server has logged: print_end_of_log LINES.
+print_end_of_log() {
+    journalctl --sync 2>/dev/null || true
+    journalctl --quiet --no-pager --output=cat --lines="$1" "_SYSTEMD_UNIT=$(unit_property Id)" |
+        grep -E '\[(WRN|ERR|FTL)\]' | tail -n 100 || true
+}
+
 # Mounts the volumes that systemd would mount for a store when its server starts, so that their content is seen first.
 mount_store() {
     mount_point=$1

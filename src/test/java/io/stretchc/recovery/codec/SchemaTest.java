@@ -105,6 +105,7 @@ class SchemaTest {
             lines.add(object(entry, head, Map.of("sum", sum)));
         });
         schema.put("oneOf", lines);
+        schema.put("definitions", definitions);
 
         mustHold("schema/journal.schema.json", schema);
     }

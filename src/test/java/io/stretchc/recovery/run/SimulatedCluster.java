@@ -4,6 +4,7 @@ import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.ClusterQuery.Reply;
 import io.stretchc.cluster.observe.JetStreamApiError;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.served.Reading;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
@@ -483,5 +484,10 @@ public final class SimulatedCluster implements Cluster, Clock {
 
         @Override
         public void close() {}
+    }
+
+    @Override
+    public Reading readServed(ServerState server) {
+        return SimulatedServed.read(server, latestStreams);
     }
 }
