@@ -117,6 +117,20 @@ public final class Observer {
      */
     public ClusterSnapshot observe(ExpectedCluster expected) throws QueryFault {
         ClusterSnapshot snapshot = observeAndAdaptTimeouts(expected);
+        if (readsConfigurations && isCutOff(snapshot) && system.switchServer()) {
+            snapshot = observeAndAdaptTimeouts(expected);
+        }
+        return confirmAbsences(snapshot, expected);
+    }
+
+    /** A server without any route knows nothing of the cluster, which several others may still form. */
+    private static boolean isCutOff(ClusterSnapshot snapshot) {
+        List<ServerState> servers = snapshot.ownClusterServers();
+        long unseen = servers.stream().filter(ServerState::isGreetingOnly).count();
+        return unseen > 1 && unseen == servers.size() - 1;
+    }
+
+    private ClusterSnapshot confirmAbsences(ClusterSnapshot snapshot, ExpectedCluster expected) throws QueryFault {
         // How long the meta leader's last heartbeats still vouch for servers that did not respond.
         Duration heartbeatValidity = snapshot.meta().members().stream()
                 .filter(m -> m.name() != null

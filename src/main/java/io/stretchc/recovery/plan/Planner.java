@@ -2,6 +2,7 @@ package io.stretchc.recovery.plan;
 
 import io.stretchc.cluster.snapshot.UnloadedReplicas;
 import io.stretchc.compiler.resolve.FailureScope;
+import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
 import io.stretchc.recovery.plan.builder.ConnectedClusterLosses;
@@ -10,8 +11,10 @@ import io.stretchc.recovery.plan.context.PlanPreconditions.Purpose;
 import io.stretchc.recovery.plan.context.PlanningContext;
 import io.stretchc.recovery.plan.context.Readmission;
 import io.stretchc.recovery.plan.context.ReturningServers;
+import io.stretchc.recovery.plan.context.StrandedServer;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.plan.converge.ConvergePlanner;
+import io.stretchc.recovery.plan.converge.StrandedChangePlanner;
 import io.stretchc.recovery.plan.failback.HomePlanner;
 import io.stretchc.recovery.plan.failback.ReadmitPlanner;
 import io.stretchc.recovery.plan.failback.RestorePlanner;
@@ -29,6 +32,7 @@ import io.stretchc.recovery.plan.maintenance.ReplacePlanner;
 import io.stretchc.recovery.plan.maintenance.StalePeers;
 import io.stretchc.recovery.plan.maintenance.UpgradePlanner;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -180,7 +184,11 @@ public final class Planner implements Scenario.Visitor<PlanResult> {
     @Override
     public PlanResult upgrade(Scenario.Upgrade scenario) {
         var context = new PlanningContext(input.withCredentialsForDeclaredStreams(), null);
-        return planIfAllowed(Purpose.UPGRADE, context, () -> new UpgradePlanner(context, scenario));
+        Purpose purpose =
+                UpgradePlanner.findStrandedServer(context, scenario.to()).isPresent()
+                        ? Purpose.STRANDED_SERVER
+                        : Purpose.UPGRADE;
+        return planIfAllowed(purpose, context, () -> new UpgradePlanner(context, scenario));
     }
 
     @Override
@@ -189,6 +197,15 @@ public final class Planner implements Scenario.Visitor<PlanResult> {
                 new UnloadedReplicas(input.snapshot()).serversIncludingSuspects());
         PlanInput current = input.withRunningReplacements().withCredentialsForDeclaredStreams();
         PlanningContext observed = PlanningContext.ofChange(current, scenario::changes);
+        Optional<ServerModel> stranded = StrandedServer.find(observed)
+                .filter(server -> scenario.reconfigured().contains(server.name()));
+        if (stranded.isPresent()) {
+            Scenario.Converge limited = scenario.limitedToServers(stranded.get().name());
+            return planIfAllowed(
+                    Purpose.STRANDED_SERVER,
+                    observed,
+                    () -> new StrandedChangePlanner(observed, limited, stranded.get()));
+        }
         List<StreamAssessment> deleted = ConvergePlanner.findStreamsToDelete(observed, scenario);
         PlanningContext context = deleted.isEmpty()
                 ? observed

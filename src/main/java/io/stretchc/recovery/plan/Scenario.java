@@ -15,6 +15,7 @@ import io.stretchc.recovery.steps.StreamId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -660,6 +661,30 @@ public sealed interface Scenario {
                     configurationChanges,
                     lost,
                     reboot);
+        }
+
+        /** Returns only the changes of configurations, with a restart for a server that cannot reload. */
+        public Converge limitedToServers(ServerName unreachable) {
+            Predicate<ServerName> isOther = server -> !server.equals(unreachable);
+            return new Converge(
+                    reload.stream().filter(isOther).toList(),
+                    Stream.concat(restart.stream(), Stream.of(unreachable))
+                            .distinct()
+                            .sorted()
+                            .toList(),
+                    reroute.stream().filter(isOther).toList(),
+                    Stream.of(reload, restart, reroute)
+                            .flatMap(List::stream)
+                            .sorted()
+                            .toList(),
+                    List.of(),
+                    List.of(),
+                    settings,
+                    observed,
+                    List.of(),
+                    configurationChanges,
+                    lostServers,
+                    List.of());
         }
 
         /** Returns this change followed by a reboot of the hosts of these servers. */

@@ -562,6 +562,9 @@ public record ActionEffects(World world) implements Action.Visitor<Outcome> {
     @Override
     public Outcome configureServer(ConfigureServer action) {
         Node node = findRunningServer(action.server());
+        if (node == null && action.restart() && world.meta().peers().contains(action.server())) {
+            node = findJetStreamServer(action.server(), Role.SERVER);
+        }
         if (node == null) {
             return refusedReload(action.server());
         }

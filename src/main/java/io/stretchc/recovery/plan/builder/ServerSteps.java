@@ -199,6 +199,29 @@ public final class ServerSteps {
                 .manually(instructions.configure(model, action));
     }
 
+    /** Restarts a member that is down or cut off with its compiled configuration. No group can depend on it. */
+    public StepDraft configureUnreachable(ServerModel model) {
+        ServerName server = model.name();
+        var action = new ConfigureServer(server, model.tags(), /* restart= */ true);
+        projected.recordServerTags(server, model.tags());
+        return sequence.draft("configure-" + server, action)
+                .ensures(new ServerTagged(server, model.tags()), new JetStreamEnabled(List.of(server)))
+                .ensures(conditionsAfterRestart(List.of(server)))
+                .disruptive("stop the server")
+                .manually(instructions.configure(model, action));
+    }
+
+    /** Like {@link #configureUnreachable}, with a version of nats-server instead of a configuration. */
+    public StepDraft upgradeUnreachable(ServerModel model, UpgradeServer action) {
+        return sequence.draft("upgrade-" + model.name() + "-" + action.to(), action)
+                .ensures(new RunsVersion(model.name(), action.to()))
+                .ensures(conditionsAfterRestart(List.of(model.name())))
+                .disruptive("stop the server")
+                .manually(
+                        HostInstructions.describeHost(model) + ": stop nats-server if it runs, then start nats-server "
+                                + action.to() + " with the same configuration and store");
+    }
+
     private boolean isInMetaGroup(ServerName server) {
         return context.cluster().hasMetaGroup()
                 && !context.serversWithoutJetStream().containsKey(server);

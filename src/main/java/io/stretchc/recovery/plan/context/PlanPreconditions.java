@@ -14,6 +14,7 @@ import static io.stretchc.recovery.plan.context.PlanPreconditions.Purpose.REBALA
 import static io.stretchc.recovery.plan.context.PlanPreconditions.Purpose.RECOVER;
 import static io.stretchc.recovery.plan.context.PlanPreconditions.Purpose.RESTORE;
 import static io.stretchc.recovery.plan.context.PlanPreconditions.Purpose.RETURN;
+import static io.stretchc.recovery.plan.context.PlanPreconditions.Purpose.STRANDED_SERVER;
 import static io.stretchc.recovery.plan.context.PlanPreconditions.Purpose.UPGRADE;
 
 import io.stretchc.recovery.plan.Refusal;
@@ -55,6 +56,9 @@ public final class PlanPreconditions {
         /** A change of the topology that restarts no server. */
         CONVERGE,
         CONVERGE_WITH_RESTARTS,
+
+        /** A change or an upgrade that begins with the restart of a {@link StrandedServer}. */
+        STRANDED_SERVER,
 
         EVACUATE,
 
@@ -143,17 +147,23 @@ public final class PlanPreconditions {
         List<Check> snapshotIsUsable = List.of(
                 always(snapshot::checkSingleMetaLeader),
                 always(snapshot::checkNoDuplicateNames),
-                always(snapshot::checkNoPartition),
-                exceptFor(snapshot::checkNoUndeclaredServers, DIAGNOSIS, PURGE, CONVERGE, CONVERGE_WITH_RESTARTS),
+                exceptFor(snapshot::checkNoPartition, STRANDED_SERVER),
+                exceptFor(
+                        snapshot::checkNoUndeclaredServers,
+                        DIAGNOSIS,
+                        STRANDED_SERVER,
+                        PURGE,
+                        CONVERGE,
+                        CONVERGE_WITH_RESTARTS),
                 onlyFor(snapshot::checkSomeServerStays, CONVERGE, CONVERGE_WITH_RESTARTS),
                 always(snapshot::checkVersionsAreSupported),
-                exceptFor(snapshot::checkVersionsShareTechnique, DIAGNOSIS, PURGE, UPGRADE),
+                exceptFor(snapshot::checkVersionsShareTechnique, DIAGNOSIS, STRANDED_SERVER, PURGE, UPGRADE),
                 onlyFor(snapshot::checkVersionsKnowSettings, CONVERGE, CONVERGE_WITH_RESTARTS),
                 always(streams::checkNamesAreValid),
                 always(metaGroup::checkJetStreamIsEnabled),
                 exceptFor(streams::checkAllAreServed, UPGRADE),
                 onlyFor(snapshot::checkServersReportedStreams, DIAGNOSIS),
-                exceptFor(snapshot::checkNoStreamIsMisjudged, DIAGNOSIS, RECOVER, BRIDGE));
+                exceptFor(snapshot::checkNoStreamIsMisjudged, DIAGNOSIS, STRANDED_SERVER, RECOVER, BRIDGE));
         List<Check> streamLeadersAreSound = List.of(
                 exceptFor(streams::checkNoLeaderIsBehind, DIAGNOSIS, NO_STREAM_MOVES, RECOVER, BRIDGE),
                 onlyFor(
@@ -177,6 +187,7 @@ public final class PlanPreconditions {
                 exceptFor(
                         snapshot::checkServersReportedStreams,
                         DIAGNOSIS,
+                        STRANDED_SERVER,
                         NO_STREAM_MOVES,
                         PURGE,
                         UPGRADE,

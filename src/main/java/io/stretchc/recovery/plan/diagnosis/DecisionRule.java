@@ -3,6 +3,7 @@ package io.stretchc.recovery.plan.diagnosis;
 /** The names of the rows in the decision table of {@link ScenarioSelector}, which documents them, in its order. */
 public enum DecisionRule {
     STANDALONE_SERVER,
+    CHANGE_HALF_APPLIED,
     UNMET_PRECONDITION,
     STALE_STREAM_LEADER,
     REPLACEMENT_RUNS,

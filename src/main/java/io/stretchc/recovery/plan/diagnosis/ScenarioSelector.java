@@ -24,6 +24,7 @@ import io.stretchc.recovery.plan.context.EnlargedGroups;
 import io.stretchc.recovery.plan.context.InactiveStreams;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.PlanningContext;
+import io.stretchc.recovery.plan.context.StrandedServer;
 import io.stretchc.recovery.plan.context.StreamAssessment;
 import io.stretchc.recovery.plan.context.SuggestedCommands;
 import io.stretchc.recovery.plan.hosts.HostWording;
@@ -58,6 +59,8 @@ import java.util.stream.Stream;
  * Rule                 Condition                                   Action
  * -------------------  ------------------------------------------  ----------------------------------------------
  * STANDALONE_SERVER    a lone server is to join a cluster          the refusal of that change, if there is one
+ * CHANGE_HALF_APPLIED  one peer is down or cut off, and its host   try converge, if that restarts the peer with
+ *                      is not known to be unreachable              another configuration
  * UNMET_PRECONDITION   something rules out every plan              refuse
  * STALE_STREAM_LEADER  a replica is ahead of its leader            refill
  * REPLACEMENT_RUNS     the replacement of a dead peer runs         replace
@@ -130,6 +133,10 @@ public final class ScenarioSelector {
     private List<Row> decisionTable() {
         return List.of(
                 new Row(DecisionRule.STANDALONE_SERVER, diagnosis::isStandaloneServer, this::refusalOfChange),
+                new Row(
+                        DecisionRule.CHANGE_HALF_APPLIED,
+                        () -> findStrandedServer().isPresent(),
+                        this::tryRestartingStranded),
                 new Row(
                         DecisionRule.UNMET_PRECONDITION,
                         () -> !diagnosis.unmetPreconditions().isEmpty(),
@@ -358,6 +365,13 @@ public final class ScenarioSelector {
 
     // Conditions that need more than one query of the diagnosis.
 
+    private Optional<ServerName> findStrandedServer() {
+        return StrandedServer.find(context)
+                .filter(server -> !unreachableHosts.contains(server.host()))
+                .map(ServerModel::name)
+                .filter(server -> !context.offlineClusters().peers().contains(server));
+    }
+
     private boolean areOnlyClustersOffline() {
         return !context.offlineClusters().isEmpty()
                 && diagnosis.hasMetaLeader()
@@ -454,6 +468,16 @@ public final class ScenarioSelector {
 
     private Optional<Recommendation> refusalOfChange() {
         return planChange() instanceof PlanResult.Refused refused ? Optional.of(refused) : Optional.empty();
+    }
+
+    private Optional<Recommendation> tryRestartingStranded() {
+        ServerName stranded = findStrandedServer().orElseThrow();
+        return planChange() instanceof PlanResult.Planned planned
+                        && changingActions(planned.plan()).anyMatch(action -> stranded.equals(action.restartedServer()))
+                ? Optional.of(new Proposal(
+                        Messages.format("Server `%s` is unreachable, and its configuration is to change.", stranded),
+                        planned))
+                : Optional.empty();
     }
 
     private Recommendation refill() {

@@ -9,7 +9,9 @@ import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
 import io.stretchc.recovery.plan.builder.RollingRestart;
 import io.stretchc.recovery.plan.context.DerivedStandIns;
+import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.PlanningContext;
+import io.stretchc.recovery.plan.context.StrandedServer;
 import io.stretchc.recovery.plan.warning.AvailabilityWarning;
 import io.stretchc.recovery.plan.warning.FollowUpWarning;
 import io.stretchc.recovery.plan.warning.VersionWarning;
@@ -56,9 +58,12 @@ public final class UpgradePlanner extends AbstractScenarioPlanner {
     /** Present if a server runs a newer version than the target. */
     private final Optional<RollbackChecks> rollback;
 
+    private final Optional<ServerModel> stranded;
+
     public UpgradePlanner(PlanningContext context, Scenario.Upgrade scenario) {
         super(context, scenario, context.reachableMemberTags());
         target = scenario.to();
+        stranded = findStrandedServer(context, target);
         context.reachableServers().forEach((name, state) -> versions.put(name, state.version()));
         context.serversWithoutJetStream().forEach((name, state) -> versions.put(name, state.version()));
         rollback = versions.values().stream()
@@ -66,6 +71,21 @@ public final class UpgradePlanner extends AbstractScenarioPlanner {
                 .max(Comparator.naturalOrder())
                 .map(newest -> new RollbackChecks(context, newest, target));
         usesFeatureFlag = scenario.direct() && rollback.isEmpty() && !Upgrades.areCompatible(context.version(), target);
+    }
+
+    /**
+     * Returns the server that an interrupted upgrade may have left down. A plan that undoes or completes the upgrade
+     * restarts it first. One that would begin an upgrade has no such server, and is refused.
+     */
+    public static Optional<ServerModel> findStrandedServer(PlanningContext context, ServerVersion target) {
+        boolean wouldBegin =
+                context.runningVersions().stream().allMatch(running -> Upgrades.isUpgrade(running, target));
+        return wouldBegin ? Optional.empty() : StrandedServer.find(context);
+    }
+
+    @Override
+    protected List<ServerName> serversExpectedToBeDown() {
+        return ServerModel.names(stranded.stream().toList());
     }
 
     @Override
@@ -108,14 +128,18 @@ public final class UpgradePlanner extends AbstractScenarioPlanner {
     @Override
     protected PlanResult buildSteps() {
         String nothingToDoReason = "All servers run nats-server " + target + ".";
-        if (versions.values().stream().allMatch(target::equals)) {
+        if (stranded.isEmpty() && versions.values().stream().allMatch(target::equals)) {
             return new PlanResult.NothingToDo(nothingToDoReason);
         }
         steps.cluster().addPreflightCheck(context.reachableServers().keySet());
+        List<ServerVersion> rounds =
+                versions.values().stream().allMatch(target::equals) ? List.of(target) : findRounds();
+        stranded.ifPresent(server -> restartStranded(server, rollback.isPresent() ? rounds.get(0) : target));
         awaitMovesUnderWay();
-        List<ServerVersion> rounds = findRounds();
-        var rollingRestart =
-                new RollingRestart(context, steps, context.reachableServers().keySet());
+        var rollingRestart = new RollingRestart(
+                context,
+                steps,
+                Lists.concat(List.copyOf(context.reachableServers().keySet()), serversExpectedToBeDown()));
         withThirdReplicas(() -> rounds.forEach(version -> {
             rollBackNewerServers(rollingRestart, version);
             upgradeOlderServers(rollingRestart, version);
@@ -126,6 +150,19 @@ public final class UpgradePlanner extends AbstractScenarioPlanner {
         warnAboutOperations();
         rollback.ifPresent(checks -> checks.findWarnings().forEach(findings::warn));
         return finishWithLeadersAndVerification(LeaderScope.ALL, describeStrategy(rounds), nothingToDoReason);
+    }
+
+    /** The version that the server has is unknown. One that others run is the best guess of what to go back to. */
+    private void restartStranded(ServerModel server, ServerVersion version) {
+        ServerVersion other = context.runningVersions().stream()
+                .filter(running -> !running.equals(version))
+                .findFirst()
+                .orElse(version);
+        steps.servers()
+                .upgradeUnreachable(
+                        server, new UpgradeServer(server.name(), server.role(), other, version, usesFeatureFlag))
+                .addWithReason("The server is down or cut off, and may have another version.");
+        versions.put(server.name(), version);
     }
 
     private List<ServerVersion> findRounds() {

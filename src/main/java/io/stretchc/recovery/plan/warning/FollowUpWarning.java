@@ -32,6 +32,16 @@ public sealed interface FollowUpWarning extends PlanWarning {
         }
     }
 
+    record OnlyServersChange(ServerName unreachable) implements FollowUpWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                This plan changes only the configurations of servers, because `%s` is unreachable. Afterwards, run
+                `stretchc plan TOPOLOGY` for the rest. If that server is lost, use `stretchc plan --lost %s TOPOLOGY`
+                instead.""", unreachable, unreachable);
+        }
+    }
+
     record NextPlanCreatesStreams(List<StreamId> streams) implements FollowUpWarning {
         @Override
         public String text() {

@@ -17,6 +17,7 @@ import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
+import io.stretchc.recovery.plan.Planner;
 import io.stretchc.recovery.plan.Recommendation;
 import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Refusal.Reason;
@@ -66,6 +67,7 @@ class DecisionTableTest {
                         decide(ClusterFixture.TOPOLOGY, standaloneServer(), refusal(Reason.UNSUPPORTED_CHANGE)),
                         "UNSUPPORTED_CHANGE",
                         Kind.UNMET_PRECONDITIONS);
+            case CHANGE_HALF_APPLIED -> example(decideWithStrandedServer(), "converge", Kind.UNREACHABLE_PEERS);
             case UNMET_PRECONDITION ->
                 example(
                         decide(ClusterFixture.healthy().claimedBy("emea_1", "us_1")),
@@ -149,7 +151,9 @@ class DecisionTableTest {
         Decision decision = decide(ClusterFixture.healthy().killed("us_2"), "replace");
 
         assertThat(decision.rule()).isEqualTo(DecisionRule.PEERS_UNREACHABLE);
-        assertThat(decision.attempts()).extracting(Decision.Attempt::scenario).startsWith("fallback", "replace us_2");
+        assertThat(decision.attempts())
+                .extracting(Decision.Attempt::scenario)
+                .startsWith("converge", "fallback", "replace us_2");
     }
 
     @Test
@@ -374,6 +378,13 @@ class DecisionTableTest {
 
     private static Decision decide(ClusterFixture world, PlanResult change, String... plannable) {
         return decide(ClusterFixture.TOPOLOGY, world.snapshot(), change, plannable);
+    }
+
+    private static Decision decideWithStrandedServer() {
+        ClusterFixture world = ClusterFixture.healthy().killed("us_2");
+        var change = new Scenario.Converge(
+                List.of(new ServerName("us_2")), List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
+        return decide(world, Planner.plan(inputOf(ClusterFixture.TOPOLOGY, world.snapshot()), change), "fallback");
     }
 
     private static Decision decideWithHostsOfUsUnreachable() {
