@@ -16,6 +16,7 @@ import io.stretchc.cluster.observe.QueryFault;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.driver.ServerRuntime;
 import io.stretchc.driver.process.LocalServerException;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.nats.CredentialsException;
 import io.stretchc.platform.system.Threads;
 import io.stretchc.recovery.journal.Entry;
@@ -27,9 +28,11 @@ import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.flow.MessageForecast;
 import io.stretchc.recovery.run.ApplyFailure;
 import io.stretchc.recovery.run.ApplyFailure.Reason;
+import io.stretchc.recovery.run.ChangedServers;
 import io.stretchc.recovery.run.Consent;
 import io.stretchc.recovery.run.Engine;
 import io.stretchc.recovery.run.ObservedProgress;
+import io.stretchc.recovery.run.OutcomeCheck;
 import io.stretchc.recovery.run.PlanGoal;
 import io.stretchc.recovery.run.Recorder.RecorderFault;
 import io.stretchc.recovery.run.ReplanningEngine;
@@ -180,10 +183,22 @@ final class ClusterApply implements ApplyTarget {
         if (decision instanceof Decision.NothingToDo nothing) {
             return Optional.of(nothing.reason());
         }
+        watchRemovals();
         hosts.runPreflight(driver(), progress);
         checkCredentials(accounts, snapshot);
         checked = new Checked(snapshot, decision, lostServers, resumesFromJournal);
         return Optional.empty();
+    }
+
+    /** A request that is under way when the first server is recorded must not look like a loss, so this begins early. */
+    private void watchRemovals() throws QueryFault {
+        Optional<ServerName> first = plan.steps().stream()
+                .filter(step -> !progress.isDone(step.id()))
+                .flatMap(step -> OutcomeCheck.findCheckedServers(plan, step).stream())
+                .findFirst();
+        if (first.isPresent() && !options.dryRun()) {
+            cluster.watchRemovals(first.get());
+        }
     }
 
     private ApplyReport reportOn(Plan reported) {
@@ -358,6 +373,11 @@ final class ClusterApply implements ApplyTarget {
     @Override
     public Engine.End run(Consent consent, @Nullable StepId pauseAfter) throws ApplyFailure, RecorderFault {
         LiveReplanner replanner = replanner();
+        boolean isRecorded = !isStage && !options.file().equals("-") && ChangedServers.areAffectedBy(plan);
+        var unfinished = new UnfinishedApply(console, topology, source.file());
+        if (isRecorded) {
+            unfinished.record(options, journal.name, source.file(), checked().snapshot());
+        }
         // The update of a leaderless stream returns only after its election, so no call may have to wait for a thread.
         ExecutorService threads = Threads.growingPool("apply");
         try {
@@ -378,8 +398,15 @@ final class ClusterApply implements ApplyTarget {
             if (checked().decision() instanceof Decision.Replace replacement) {
                 engine.continueWith(replacement.successor(), replacement.reason());
             }
-            Engine.End end = engine.run(pauseAfter);
-            lastPlan = engine.currentPlan();
+            Engine.End end;
+            try {
+                end = engine.run(pauseAfter);
+            } finally {
+                lastPlan = engine.currentPlan();
+            }
+            if (isRecorded && end instanceof Engine.End.Finished) {
+                unfinished.forget();
+            }
             return end;
         } finally {
             threads.shutdownNow();
@@ -413,7 +440,33 @@ final class ClusterApply implements ApplyTarget {
 
     @Override
     public String explain(ApplyFailure failure) {
-        return new ReplanCommand(options, approved, source.file(), progress).appendTo(failure);
+        String message = new ReplanCommand(options, approved, source.file(), progress).appendTo(failure);
+        return ChangedServers.of(lastPlan, progress)
+                .map(servers -> message + "\n\n" + servers.describe(tryToObserve()) + describeWayBack(servers))
+                .orElse(message);
+    }
+
+    private Optional<ClusterSnapshot> tryToObserve() {
+        try {
+            return Optional.of(cluster.look());
+        } catch (QueryFault e) {
+            return Optional.empty();
+        }
+    }
+
+    /** The way back of a mirrored site is that of the whole plan, which has other arguments. */
+    private String describeWayBack(ChangedServers servers) {
+        if (!servers.isHalfApplied() || isStage || options.file().equals("-")) {
+            return "";
+        }
+        WayBack back = WayBack.of(servers, JournalFile.topologyCopyPath(options.file()));
+        return "\n" + back.text() + "\n  " + back.command(options.commandArguments(source.file()));
+    }
+
+    /** The process is about to exit, and does not wait for a snapshot. */
+    @Override
+    public Optional<String> describeInterruption() {
+        return ChangedServers.of(lastPlan, progress).map(servers -> servers.describe(Optional.empty()));
     }
 
     @Override

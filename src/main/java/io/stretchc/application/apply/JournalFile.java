@@ -87,7 +87,7 @@ public final class JournalFile implements AutoCloseable {
         throw new CommandExitException(ExitCode.INVALID, "the journal " + Messages.quote(name) + " " + problem);
     }
 
-    private static Optional<Progress> readProgress(Path path) throws IOException {
+    static Optional<Progress> readProgress(Path path) throws IOException {
         return Files.isRegularFile(path) && read(path) instanceof JournalCodec.Reading.Good journal
                 ? Optional.of(Progress.of(journal.entries()))
                 : Optional.empty();

@@ -1,5 +1,6 @@
 package io.stretchc.cli.status;
 
+import io.stretchc.application.apply.UnfinishedApply;
 import io.stretchc.application.backup.SavedStreams;
 import io.stretchc.application.mirroring.MirroredSource;
 import io.stretchc.application.plan.RecommendationPresenter;
@@ -38,8 +39,10 @@ import io.stretchc.render.status.MetricsMirroredStatus;
 import io.stretchc.render.status.MetricsStatus;
 import io.stretchc.render.status.TextMirroredStatus;
 import io.stretchc.render.status.TextStatus;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -125,7 +128,8 @@ public final class StatusCommand extends AbstractCommand {
                     topology,
                     baseline,
                     source.clusterArguments(file),
-                    source.isLive() ? new StoreStatus(file) : null);
+                    source.isLive() ? new StoreStatus(file) : null,
+                    source.isLive() ? new UnfinishedApply(console, topology, Path.of(file)) : null);
             if (watchSeconds == null) {
                 return printOnce(context, live, backups);
             }
@@ -264,17 +268,20 @@ public final class StatusCommand extends AbstractCommand {
      * @param baseline the snapshot of {@code --since}
      * @param clusterArguments the arguments for suggested commands to the same cluster
      * @param stores null for a snapshot file, which has none
+     * @param unfinished null for a snapshot file
      */
     private record StatusContext(
             Console console,
             LiveTopology topology,
             @Nullable ClusterSnapshot baseline,
             String clusterArguments,
-            @Nullable StoreStatus stores) {
+            @Nullable StoreStatus stores,
+            @Nullable UnfinishedApply unfinished) {
         ClusterStatus status(Survey survey) {
             ClusterSnapshot snapshot = survey.snapshot();
             LiveTopology running = topology.withRunningGenerations(snapshot);
             Guidance guidance = RecommendationPresenter.guidance(console, running, snapshot, clusterArguments)
+                    .withFirstSteps(unfinished == null ? List.of() : unfinished.recommend(snapshot, clusterArguments))
                     .withTopologyEdits(
                             ReplacementResolver.of(running.topology(), snapshot).notes());
             ClusterStatus status = StatusReader.read(

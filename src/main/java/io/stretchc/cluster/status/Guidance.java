@@ -2,6 +2,7 @@ package io.stretchc.cluster.status;
 
 import io.stretchc.language.topology.ServerName;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What {@code status} learns from the planner and the topology file, beyond the health checks.
@@ -13,6 +14,10 @@ import java.util.List;
 public record Guidance(List<NextStep> steps, List<ServerName> removedServers, List<String> topologyEdits) {
     public static Guidance of(List<NextStep> steps) {
         return new Guidance(steps, List.of(), List.of());
+    }
+
+    public Guidance withFirstSteps(List<NextStep> first) {
+        return new Guidance(Stream.concat(first.stream(), steps.stream()).toList(), removedServers, topologyEdits);
     }
 
     public Guidance withTopologyEdits(List<String> edits) {

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 public record LabHome(Path labs) {
     /** Finds the directory from the environment, and fails if none of the variables is set. */
     public static LabHome of(Map<String, String> environment) throws LocalServerException {
-        return Directories.findOwn(environment, "STRETCHC_STATE", "XDG_STATE_HOME", ".local/state")
+        return Directories.findState(environment)
                 .map(d -> new LabHome(d.resolve("lab")))
                 .orElseThrow(() -> LocalServerException.invalid(
                         "cannot determine the directory for labs\n\nSet STRETCHC_STATE or HOME."));

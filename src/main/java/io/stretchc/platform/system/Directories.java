@@ -28,6 +28,11 @@ public final class Directories {
                         findXdgBase(environment, xdgVariable, defaultBelowHome).map(d -> d.resolve("stretchc")));
     }
 
+    /** Finds the directory in which stretchc keeps this user's state. */
+    public static Optional<Path> findState(Map<String, String> environment) {
+        return findOwn(environment, "STRETCHC_STATE", "XDG_STATE_HOME", ".local/state");
+    }
+
     /** Finds the XDG base directory that all programs share. */
     public static Optional<Path> findXdgBase(
             Map<String, String> environment, String xdgVariable, String defaultBelowHome) {
