@@ -95,11 +95,9 @@ final class WayBackIT {
                 .map(line -> List.of(line.split(" ", -1)))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError(advice));
-        await().pollInSameThread().untilAsserted(() -> {
-            CommandRun plan = cluster.run(command.subList(1, command.size()).toArray(String[]::new));
-            assertThat(plan.code()).as("%s", plan).isZero();
-        });
-        CommandRun apply = cluster.run("apply", "back.yaml", "--yes");
+        CommandRun plan = cluster.run(command.subList(1, command.size()).toArray(String[]::new));
+        assertThat(plan.code()).as("%s", plan).isZero();
+        CommandRun apply = cluster.run("apply", "back.yaml", "--approve", PlanFiles.readId(cluster.file("back.yaml")));
         assertThat(apply.code()).as("%s", apply).isZero();
         cluster.assertIntact();
         cluster.assertNoChanges();

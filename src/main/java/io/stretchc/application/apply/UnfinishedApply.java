@@ -150,7 +150,7 @@ public final class UnfinishedApply {
         return List.of(
                 new NextStep(
                                 NextStep.Kind.MANUAL,
-                                "Resume it, " + condition + ":",
+                                "To resume it " + condition + ", run:",
                                 fields.path("resume").asText(),
                                 List.of(),
                                 null,

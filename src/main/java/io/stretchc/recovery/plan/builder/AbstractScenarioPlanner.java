@@ -172,6 +172,13 @@ public abstract class AbstractScenarioPlanner {
         streams.forEach(stream -> steps.streams().awaitReplication(stream).addWithReason(reason));
     }
 
+    /** Waits for the streams that a server has missed while it was away. One with an unknown configuration is left out. */
+    protected final void awaitStreamsAfterAbsence() {
+        awaitStreams(
+                context.streams(stream -> stream.isBehind() && stream.replicas() > 0),
+                "The returning replica catches up with the messages that it missed.");
+    }
+
     /** Waits for the moves that began before the plan. A moving stream accepts no other change of its peers. */
     protected final void awaitMovesUnderWay() {
         awaitStreams(

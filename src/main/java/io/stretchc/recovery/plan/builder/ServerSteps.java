@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan.builder;
 
+import io.stretchc.recovery.plan.context.StrandedServer;
 import com.google.errorprone.annotations.CheckReturnValue;
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.cluster.snapshot.ServerState;
@@ -204,22 +205,22 @@ public final class ServerSteps {
         ServerName server = model.name();
         var action = new ConfigureServer(server, model.tags(), /* restart= */ true);
         projected.recordServerTags(server, model.tags());
-        return sequence.draft("configure-" + server, action)
-                .ensures(new ServerTagged(server, model.tags()), new JetStreamEnabled(List.of(server)))
-                .ensures(conditionsAfterRestart(List.of(server)))
-                .disruptive("stop the server")
+        return restartUnreachable(server, sequence.draft("configure-" + server, action))
+                .ensures(new ServerTagged(server, model.tags()))
                 .manually(instructions.configure(model, action));
     }
 
     /** Like {@link #configureUnreachable}, with a version of nats-server instead of a configuration. */
     public StepDraft upgradeUnreachable(ServerModel model, UpgradeServer action) {
-        return sequence.draft("upgrade-" + model.name() + "-" + action.to(), action)
+        return restartUnreachable(model.name(), sequence.draft("upgrade-" + model.name() + "-" + action.to(), action))
                 .ensures(new RunsVersion(model.name(), action.to()))
-                .ensures(conditionsAfterRestart(List.of(model.name())))
-                .disruptive("stop the server")
-                .manually(
-                        HostInstructions.describeHost(model) + ": stop nats-server if it runs, then start nats-server "
-                                + action.to() + " with the same configuration and store");
+                .manually(HostInstructions.describeHost(model) + ": stop nats-server if it runs, then start nats-server "
+                        + action.to() + " with the same configuration and store");
+    }
+
+    private StepDraft restartUnreachable(ServerName server, StepDraft draft) {
+        StepDraft step = draft.ensures(new JetStreamEnabled(List.of(server)), new MetaCurrent(List.of(server)));
+        return StrandedServer.mayHaveUnseenMemory(server, context) ? step.irreversible() : step.disruptive("stop the server");
     }
 
     private boolean isInMetaGroup(ServerName server) {

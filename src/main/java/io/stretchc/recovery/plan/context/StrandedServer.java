@@ -1,5 +1,7 @@
 package io.stretchc.recovery.plan.context;
 
+import io.stretchc.cluster.snapshot.ConsumerState;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
@@ -19,11 +21,36 @@ public final class StrandedServer {
             return Optional.empty();
         }
         List<ServerName> missing = context.declaredVoters().stream()
-                .filter(server -> context.isMetaMember(server) && !context.isReachable(server))
+                .filter(server -> context.isMetaMember(server) && !respondsInCluster(server, context))
                 .toList();
         return missing.size() == 1
                 ? context.model(missing.get(0)).filter(server -> !mayHaveBeenDeclaredLost(server, context))
                 : Optional.empty();
+    }
+
+    private static boolean respondsInCluster(ServerName server, PlanningContext context) {
+        return context.snapshot().server(server).filter(state -> !state.isGreetingOnly()).isPresent();
+    }
+
+    /**
+     * Returns whether the server still runs, and may have a stream or consumer that no other server has. A restart
+     * discards that if it is in memory, which cannot be seen from here.
+     */
+    public static boolean mayHaveUnseenMemory(ServerName server, PlanningContext context) {
+        ClusterSnapshot snapshot = context.snapshot();
+        boolean hasUnseenAssets = snapshot.streams().stream()
+                .anyMatch(stream -> stream.live().replicas().isEmpty()
+                        || stream.consumers().stream().anyMatch(ConsumerState::isListedOnly));
+        return snapshot.server(server).isPresent()
+                && (hasUnseenAssets || snapshot.gaps().stream().anyMatch(gap -> gap.account().isPresent()));
+    }
+
+    /** Returns why a plan restarts the server first. */
+    public static String explainRestart(ServerName server, PlanningContext context) {
+        return "The server is down or cut off, and may have what a half-applied plan gave it."
+                + (mayHaveUnseenMemory(server, context)
+                        ? " It still runs, so the restart discards any stream or consumer that only it has, in memory."
+                        : "");
     }
 
     /** The peer may be a stand-in that is down. Its original must not start, unless its site is evidently in use. */
@@ -32,7 +59,7 @@ public final class StrandedServer {
                 .anyMatch(standIn -> standIn.name().equals(server.name()));
         boolean isSiteInUse = context.cluster().servers().stream()
                 .filter(other -> Objects.equals(other.site(), server.site()))
-                .anyMatch(other -> context.isReachable(other.name()) && !context.isRunningStandIn(other.name()));
+                .anyMatch(other -> respondsInCluster(other.name(), context) && !context.isRunningStandIn(other.name()));
         return (hasStandIn && !isSiteInUse)
                 || !context.reachableReplacements(server.name()).isEmpty();
     }

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan.converge;
 
+import io.stretchc.recovery.plan.context.StrandedServer;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -46,10 +47,11 @@ public final class StrandedChangePlanner extends AbstractScenarioPlanner {
 
     @Override
     protected PlanResult buildSteps() {
-        steps.cluster().addPreflightCheck(context.reachableServers().keySet());
+        steps.cluster().addPreflightCheck(Lists.without(context.reachableServers().keySet(), serversExpectedToBeDown()));
         steps.servers()
                 .configureUnreachable(stranded)
-                .addWithReason("The server is down or cut off, and may have another configuration than the topology.");
+                .addWithReason(StrandedServer.explainRestart(stranded.name(), context));
+        awaitStreamsAfterAbsence();
         Lists.concat(change.reload(), change.reroute()).forEach(server -> configure(server, List.of()));
         List<ServerName> restarts = Lists.without(change.restart(), List.of(stranded.name()));
         if (!restarts.isEmpty()) {

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.plan.maintenance;
 
+import java.util.TreeSet;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
@@ -131,15 +132,14 @@ public final class UpgradePlanner extends AbstractScenarioPlanner {
         if (stranded.isEmpty() && versions.values().stream().allMatch(target::equals)) {
             return new PlanResult.NothingToDo(nothingToDoReason);
         }
-        steps.cluster().addPreflightCheck(context.reachableServers().keySet());
+        steps.cluster().addPreflightCheck(Lists.without(context.reachableServers().keySet(), serversExpectedToBeDown()));
         List<ServerVersion> rounds =
                 versions.values().stream().allMatch(target::equals) ? List.of(target) : findRounds();
         stranded.ifPresent(server -> restartStranded(server, rollback.isPresent() ? rounds.get(0) : target));
         awaitMovesUnderWay();
-        var rollingRestart = new RollingRestart(
-                context,
-                steps,
-                Lists.concat(List.copyOf(context.reachableServers().keySet()), serversExpectedToBeDown()));
+        var members = new TreeSet<>(context.reachableServers().keySet());
+        members.addAll(serversExpectedToBeDown());
+        var rollingRestart = new RollingRestart(context, steps, members);
         withThirdReplicas(() -> rounds.forEach(version -> {
             rollBackNewerServers(rollingRestart, version);
             upgradeOlderServers(rollingRestart, version);
@@ -161,7 +161,8 @@ public final class UpgradePlanner extends AbstractScenarioPlanner {
         steps.servers()
                 .upgradeUnreachable(
                         server, new UpgradeServer(server.name(), server.role(), other, version, usesFeatureFlag))
-                .addWithReason("The server is down or cut off, and may have another version.");
+                .addWithReason(StrandedServer.explainRestart(server.name(), context));
+        awaitStreamsAfterAbsence();
         versions.put(server.name(), version);
     }
 
