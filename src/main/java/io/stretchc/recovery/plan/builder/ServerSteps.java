@@ -1,6 +1,5 @@
 package io.stretchc.recovery.plan.builder;
 
-import io.stretchc.recovery.plan.context.StrandedServer;
 import com.google.errorprone.annotations.CheckReturnValue;
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.cluster.snapshot.ServerState;
@@ -12,6 +11,7 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.manual.HostInstructions;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.PlanningContext;
+import io.stretchc.recovery.plan.context.StrandedServer;
 import io.stretchc.recovery.steps.Condition;
 import io.stretchc.recovery.steps.ConfigureServer;
 import io.stretchc.recovery.steps.MetaCondition.MetaCurrent;
@@ -214,13 +214,16 @@ public final class ServerSteps {
     public StepDraft upgradeUnreachable(ServerModel model, UpgradeServer action) {
         return restartUnreachable(model.name(), sequence.draft("upgrade-" + model.name() + "-" + action.to(), action))
                 .ensures(new RunsVersion(model.name(), action.to()))
-                .manually(HostInstructions.describeHost(model) + ": stop nats-server if it runs, then start nats-server "
-                        + action.to() + " with the same configuration and store");
+                .manually(
+                        HostInstructions.describeHost(model) + ": stop nats-server if it runs, then start nats-server "
+                                + action.to() + " with the same configuration and store");
     }
 
     private StepDraft restartUnreachable(ServerName server, StepDraft draft) {
         StepDraft step = draft.ensures(new JetStreamEnabled(List.of(server)), new MetaCurrent(List.of(server)));
-        return StrandedServer.mayHaveUnseenMemory(server, context) ? step.irreversible() : step.disruptive("stop the server");
+        return StrandedServer.mayHaveUnseenMemory(server, context)
+                ? step.irreversible()
+                : step.disruptive("stop the server");
     }
 
     private boolean isInMetaGroup(ServerName server) {

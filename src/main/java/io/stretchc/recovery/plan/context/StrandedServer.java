@@ -1,7 +1,7 @@
 package io.stretchc.recovery.plan.context;
 
-import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ConsumerState;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
@@ -29,7 +29,10 @@ public final class StrandedServer {
     }
 
     private static boolean respondsInCluster(ServerName server, PlanningContext context) {
-        return context.snapshot().server(server).filter(state -> !state.isGreetingOnly()).isPresent();
+        return context.snapshot()
+                .server(server)
+                .filter(state -> !state.isGreetingOnly())
+                .isPresent();
     }
 
     /**
@@ -42,7 +45,9 @@ public final class StrandedServer {
                 .anyMatch(stream -> stream.live().replicas().isEmpty()
                         || stream.consumers().stream().anyMatch(ConsumerState::isListedOnly));
         return snapshot.server(server).isPresent()
-                && (hasUnseenAssets || snapshot.gaps().stream().anyMatch(gap -> gap.account().isPresent()));
+                && (hasUnseenAssets
+                        || snapshot.gaps().stream()
+                                .anyMatch(gap -> gap.account().isPresent()));
     }
 
     /** Returns why a plan restarts the server first. */

@@ -1,6 +1,5 @@
 package io.stretchc.recovery.plan.converge;
 
-import io.stretchc.recovery.plan.context.StrandedServer;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -13,6 +12,7 @@ import io.stretchc.recovery.plan.builder.AbstractScenarioPlanner;
 import io.stretchc.recovery.plan.builder.RollingRestart;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.context.PlanningContext;
+import io.stretchc.recovery.plan.context.StrandedServer;
 import io.stretchc.recovery.plan.warning.FollowUpWarning;
 import io.stretchc.recovery.steps.ConfigureServer;
 import java.util.List;
@@ -47,7 +47,8 @@ public final class StrandedChangePlanner extends AbstractScenarioPlanner {
 
     @Override
     protected PlanResult buildSteps() {
-        steps.cluster().addPreflightCheck(Lists.without(context.reachableServers().keySet(), serversExpectedToBeDown()));
+        steps.cluster()
+                .addPreflightCheck(Lists.without(context.reachableServers().keySet(), serversExpectedToBeDown()));
         steps.servers()
                 .configureUnreachable(stranded)
                 .addWithReason(StrandedServer.explainRestart(stranded.name(), context));

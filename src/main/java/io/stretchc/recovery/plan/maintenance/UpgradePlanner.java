@@ -1,6 +1,5 @@
 package io.stretchc.recovery.plan.maintenance;
 
-import java.util.TreeSet;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
@@ -30,6 +29,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Plans a rolling upgrade of nats-server, or its rollback.
@@ -132,7 +132,8 @@ public final class UpgradePlanner extends AbstractScenarioPlanner {
         if (stranded.isEmpty() && versions.values().stream().allMatch(target::equals)) {
             return new PlanResult.NothingToDo(nothingToDoReason);
         }
-        steps.cluster().addPreflightCheck(Lists.without(context.reachableServers().keySet(), serversExpectedToBeDown()));
+        steps.cluster()
+                .addPreflightCheck(Lists.without(context.reachableServers().keySet(), serversExpectedToBeDown()));
         List<ServerVersion> rounds =
                 versions.values().stream().allMatch(target::equals) ? List.of(target) : findRounds();
         stranded.ifPresent(server -> restartStranded(server, rollback.isPresent() ? rounds.get(0) : target));

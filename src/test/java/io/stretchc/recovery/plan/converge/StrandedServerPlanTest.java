@@ -2,10 +2,10 @@ package io.stretchc.recovery.plan.converge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.cluster.status.ClusterFixture;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.recovery.plan.LostSite;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Planner;
@@ -32,13 +32,16 @@ class StrandedServerPlanTest {
     void aCutOffServerWithUnseenStreamsRestartsOnlyWithApprovalById() {
         ClusterFixture cutOff = ClusterFixture.healthy().partitioned("us_2");
         assertThat(restarts(cutOff, change("us_2")).get(0).risk()).isEqualTo(Risk.DISRUPTIVE);
-        assertThat(restarts(cutOff.gap("account TENANT", "no credentials"), change("us_2")).get(0).risk())
+        assertThat(restarts(cutOff.gap("account TENANT", "no credentials"), change("us_2"))
+                        .get(0)
+                        .risk())
                 .isEqualTo(Risk.IRREVERSIBLE);
     }
 
     @Test
     void aChangeThatLeavesTheMissingServerAloneIsRefused() {
-        assertThat(plan(ClusterFixture.healthy().killed("us_2"), change("us_3"))).isInstanceOf(PlanResult.Refused.class);
+        assertThat(plan(ClusterFixture.healthy().killed("us_2"), change("us_3")))
+                .isInstanceOf(PlanResult.Refused.class);
     }
 
     @Test
@@ -76,6 +79,8 @@ class StrandedServerPlanTest {
         PlanResult result = plan(world, scenario);
         assertThat(result).isInstanceOf(PlanResult.Planned.class);
         return ((PlanResult.Planned) result)
-                .plan().steps().stream().filter(step -> step.action().restartedServer() != null).toList();
+                .plan().steps().stream()
+                        .filter(step -> step.action().restartedServer() != null)
+                        .toList();
     }
 }
