@@ -24,7 +24,7 @@ final class ExpiredConsumerIT {
     private static final Duration INACTIVE_THRESHOLD = Duration.ofSeconds(4);
 
     @Test
-    void itsAssignmentIsReportedUntilItIsDeleted(@TempDir Path home) throws Exception {
+    void itsAssignmentIsReportedUntilItsServerRestarts(@TempDir Path home) throws Exception {
         try (var cluster = new FaultyCluster(SHAPE, home)) {
             cluster.createStream("ORDERS", STREAM.formatted("left"));
             // Both placements have these servers. A meta leader would keep the deletion in its own log.
@@ -47,13 +47,12 @@ final class ExpiredConsumerIT {
 
             await().atMost(Duration.ofSeconds(90))
                     .untilAsserted(() -> assertThat(cluster.query("status").unwrappedOut())
-                            .contains("No server runs a replica of `" + consumer + "`", "consumer rm"));
+                            .contains("No server runs a replica of `" + consumer + "`", "a restart of the servers"));
             assertThatThrownBy(() -> cluster.api("CONSUMER.INFO.ORDERS." + consumer, ""))
                     .hasMessageContaining("10014");
 
-            JsonNode deletion = cluster.api("CONSUMER.DELETE.ORDERS." + consumer, "");
+            cluster.restartByHand(survivor, SHAPE.version());
 
-            assertThat(deletion.path("success").asBoolean()).isTrue();
             await().untilAsserted(() -> assertThat(JsonText.texts(
                             cluster.api("CONSUMER.NAMES.ORDERS", "").path("consumers")))
                     .isEmpty());

@@ -208,7 +208,11 @@ final class StatusRemediesIT {
             Files.move(consumer, home.resolve("single"));
             Files.createFile(consumer); // the next attempt to create the consumer fails, and deletes this file
             cluster.start(server);
-            cluster.runAs("OWN", awaitCommand(cluster, "consumer rm"));
+            assertThat(awaitTrouble(cluster, "consumer_away").path("next").toString())
+                    .contains("restart")
+                    .doesNotContain("consumer rm");
+            cluster.stop(server);
+            cluster.start(server);
             awaitHealthy(cluster);
 
             cluster.push("SHOP", Map.of());

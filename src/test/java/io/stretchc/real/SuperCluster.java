@@ -153,6 +153,17 @@ final class SuperCluster implements AutoCloseable {
         }
     }
 
+    /** Returns the size of the meta group, as a server assumes it. */
+    int expectedPeers(String server) throws InterruptedException {
+        try (var view = SystemView.connect(clientOptions(server, "sys"))) {
+            return view.requestAll("$SYS.REQ.SERVER.PING.JSZ", "{}").stream()
+                    .mapToInt(
+                            reply -> reply.at("/data/meta_cluster/cluster_size").asInt())
+                    .min()
+                    .orElse(0);
+        }
+    }
+
     CommandRun plan(String cluster, String... options) {
         var arguments = new ArrayList<>(List.of("-o", planFile(cluster)));
         arguments.addAll(List.of(options));

@@ -64,7 +64,7 @@ final class UnloadableIT {
 
     @ParameterizedTest
     @Tag("long")
-    @CsvSource({"2.15.4, 1", "2.15.4, 2", "2.11.17, 3", "2.10.27, 1", "2.10.27, 3"})
+    @CsvSource({"2.10.27, 3", "2.10.27, 1", "2.11.17, 3", "2.15.4, 1", "2.15.4, 2"})
     void raisedLimitBringsThemBackFromEveryState(String version, int restarted, @TempDir Path home) throws Exception {
         raiseLimitAgain(version, SERVERS.subList(0, restarted), home);
     }

@@ -89,6 +89,7 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
      * @param consumerDeletions whether steps assign consumers again, which can undo their deletion
      * @param listings whether snapshots have the streams that only the meta leader lists, which tells those of an offline
      *     cluster from new ones
+     * @param unloaded whether the plan restarts servers and compares the declared streams, some of which may not be loaded
      */
     private record Needs(
             boolean configurations,
@@ -96,14 +97,16 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
             boolean runningCluster,
             boolean onlyHosts,
             boolean consumerDeletions,
-            boolean listings) {
+            boolean listings,
+            boolean unloaded) {
         static final Needs OF_STREAM_CHANGES = new Needs(
                 /* configurations= */ false,
                 /* health= */ false,
                 /* runningCluster= */ true,
                 /* onlyHosts= */ false,
                 /* consumerDeletions= */ false,
-                /* listings= */ false);
+                /* listings= */ false,
+                /* unloaded= */ false);
 
         static Needs of(Plan plan) {
             boolean configurations = plan.steps().stream()
@@ -127,7 +130,8 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
                     PlanGoal.of(plan).changesTopology()
                             && plan.steps().stream()
                                     .anyMatch(step ->
-                                            !step.action().unreachableMembers().isEmpty()));
+                                            !step.action().unreachableMembers().isEmpty()),
+                    health && PlanGoal.of(plan).changesTopology());
         }
     }
 
@@ -189,9 +193,22 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
                 : Observer::withAccounts;
         UnsettledGroups.Observation observation =
                 () -> look(observer -> scope.apply(observer).withHealth().withReplicaComparison());
-        return needs.runningCluster()
-                ? UnsettledGroups.observeAndConfirm(this::pause, observation)
-                : observation.take();
+        if (!needs.runningCluster()) {
+            return observation.take();
+        }
+        ClusterSnapshot snapshot = UnsettledGroups.observeAndConfirm(this::pause, observation);
+        return needs.unloaded() && lacksDeclared(snapshot) ? lookWithListings() : snapshot;
+    }
+
+    /** What is declared, but runs nowhere, may only wait for a restart to load it. The listings tell it from new. */
+    private boolean lacksDeclared(ClusterSnapshot snapshot) {
+        return topology.source().streams().stream()
+                .anyMatch(spec -> snapshot.stream(
+                                spec.account().text(), spec.name().text())
+                        .filter(stream -> spec.presentConsumers().stream()
+                                .allMatch(consumer ->
+                                        stream.consumer(consumer.name()).isPresent()))
+                        .isEmpty());
     }
 
     /** Takes a snapshot as {@code plan} does, with the streams and consumers that only the meta leader knows. */

@@ -113,12 +113,15 @@ public final class UnloadedReplicas {
         return !member.keepsUp() && member.live().sinceLastContact().compareTo(LONG_SILENCE) >= 0;
     }
 
-    /** Returns whether a server has started after that time, and knows all its assignments. */
+    /** Returns whether a server has started after that time, and has had time to act on all its assignments. */
     private boolean hasCaughtUpSince(ServerState server, @Nullable Instant time) {
         String started = server.live().started();
         return time != null
                 && started != null
                 && OffsetDateTime.parse(started).toInstant().isAfter(time)
+                && server.uptime()
+                        .filter(uptime -> uptime.compareTo(LONG_SILENCE) >= 0)
+                        .isPresent()
                 && snapshot.meta().live().leader() != null
                 && snapshot.meta().members().stream().anyMatch(member -> member.is(server.name()) && member.keepsUp());
     }

@@ -107,7 +107,7 @@ record DamageAdvisor(StatusInputs inputs) {
     private NextStep adviseOnLostConsumer(StreamState stream, ConsumerState consumer) {
         if (inputs.context().unloaded().isSuspected(stream, consumer)) {
             return NextStep.manual(Messages.format(
-                    "No server runs consumer `%s` of %s. %s",
+                    "No server runs consumer `%s` of %s. %s Otherwise a restart of the servers of its stream creates it again.",
                     consumer.name(), pathOf(stream), LoadFailures.IF_SUSPECTED));
         }
         return asOwner(stream, Messages.format("""
