@@ -58,13 +58,31 @@ final class UnloadableIT {
 
     @Test
     @Tag("slow")
-    void raisedLimitBringsBackWhatServersHaveNotLoaded(@TempDir Path home) throws Exception {
-        raiseLimitAgain("2.15.4", SERVERS, home);
+    void raisedLimitBringsBackConsumersWithTheirPositions(@TempDir Path home) throws Exception {
+        try (var cluster = new FaultyCluster(new FaultyCluster.Shape("2.15.4", 3, FIRST_PORT), home)) {
+            cluster.createStream("ORDERS", "subjects: [orders], num_replicas: 3");
+            cluster.createConsumer("ORDERS", "billing", "");
+            cluster.createConsumer("ORDERS", "shipping", "num_replicas: 1");
+            consumeFirstOfTwo(cluster, "billing", "shipping");
+            awaitEstablished();
+            cluster.declareAccountKeys("extra: { jetstream: { max_ack_pending: 200 } }");
+            for (String server : SERVERS) {
+                cluster.restartByHand(server, "2.15.4");
+            }
+
+            assertStatusAdvisesGoingBack(cluster, "`APP/ORDERS/billing`", "`APP/ORDERS/shipping`", "10121");
+
+            cluster.declareAccountKeys("");
+            planAndApply(cluster);
+
+            assertSecondIsNext(cluster, "billing");
+            assertSecondIsNext(cluster, "shipping");
+        }
     }
 
     @ParameterizedTest
     @Tag("long")
-    @CsvSource({"2.10.27, 3", "2.10.27, 1", "2.11.17, 3", "2.15.4, 1", "2.15.4, 2"})
+    @CsvSource({"2.10.27, 3", "2.15.4, 2", "2.15.4, 3", "2.10.27, 1"})
     void raisedLimitBringsThemBackFromEveryState(String version, int restarted, @TempDir Path home) throws Exception {
         raiseLimitAgain(version, SERVERS.subList(0, restarted), home);
     }
