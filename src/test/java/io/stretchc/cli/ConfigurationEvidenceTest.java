@@ -70,6 +70,16 @@ class ConfigurationEvidenceTest {
                 .contains("configure-us_1", "restart: []");
     }
 
+    @ParameterizedTest
+    @CsvSource({"NATS_APP, restart: []", "NATS_NEW, reload: []"})
+    void aNewAccountRestartsTheServersOnlyForANewVariable(String variable, String unused) throws Exception {
+        String account =
+                "  - { name: NEW, exports: [{ stream: news }], users: [{ user: new, password: { env: %s } }] }\n";
+        String edited = RUNNING.replace("\nstreams:", "\n" + account.formatted(variable) + "streams:");
+
+        assertThat(run("plan", edited, running(RUNNING)).out()).contains("configure-us_1", unused);
+    }
+
     @Test
     void aReportedChangeAloneOnlyReloads() throws Exception {
         String edited = RUNNING.replace("\ndefaults:", "\ndefaults:\n  limits: { max_payload: 2MB }");

@@ -42,9 +42,9 @@ final class LoadedFilesIT {
             sites:
               - name: main
                 servers:
-                  - { name: n1, ports: { client: 27651, cluster: 27661 } }
-                  - { name: n2, ports: { client: 27652, cluster: 27662 } }
-                  - { name: n3, ports: { client: 27653, cluster: 27663 } }
+                  - { name: n1, ports: { client: 30851, cluster: 30861 } }
+                  - { name: n2, ports: { client: 30852, cluster: 30862 } }
+                  - { name: n3, ports: { client: 30853, cluster: 30863 } }
             accounts:
               - { name: SYS, system: true, users: [{ user: sys, password: { env: PW }, context: { name: sys } }] }
               - { name: APP, users: [{ user: billing, password: { env: BILLING_PW } }%s] }
@@ -87,7 +87,7 @@ final class LoadedFilesIT {
                 home.resolve("state").toString()));
         try (RealCluster servers =
                         RealCluster.boot(Binaries.of(version), out.resolve("C"), home, Map.copyOf(environment));
-                SystemView view = SystemView.connect(RealCluster.clientOptions("nats://127.0.0.1:27651")
+                SystemView view = SystemView.connect(RealCluster.clientOptions("nats://127.0.0.1:30851")
                         .userInfo("sys", PASSWORD)
                         .build())) {
             servers.awaitMetaGroup(view, servers.names());
@@ -106,7 +106,23 @@ final class LoadedFilesIT {
             assertThat(admits("leaked")).isFalse();
             assertThat(admits("billing")).isTrue();
 
+            // A manual edit keeps the fingerprints.
+            edit(out.resolve("C/accounts.conf"), text -> text.replace("user: \"billing\"", "user: \"leaked\""));
+            servers.reload();
+            await().until(() -> admits("leaked"));
+            assertThat(exitCodes()).containsExactly(3, 3, 3);
+            compile();
+            apply();
+            assertThat(admits("leaked")).isFalse();
+            assertThat(exitCodes()).containsExactly(0, 0, 0);
             assertThat(serverIds()).as("no server has restarted").isEqualTo(processes);
+
+            environment.put("BILLING_PW", "another-value");
+            assertThat(exitCodes()).containsExactly(3, 3, 3);
+            assertThat(home.resolve("plan.yaml"))
+                    .content()
+                    .contains("variable BILLING_PW")
+                    .doesNotContain("another-value");
         }
     }
 
@@ -157,7 +173,7 @@ final class LoadedFilesIT {
     private static boolean admits(String user) throws IOException {
         String login = "CONNECT {\"verbose\":true,\"user\":\"%s\",\"pass\":\"%s\"}\r\n".formatted(user, PASSWORD);
         var answers = new ArrayList<String>();
-        for (int port = 27651; port <= 27653; port++) {
+        for (int port = 30851; port <= 30853; port++) {
             try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
                 var lines = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
                 assertThat(lines.readLine()).startsWith("INFO ");

@@ -97,7 +97,13 @@ final class TakeOverIT {
             Map<Integer, String> pids = readPids();
 
             for (Walkthrough.Block block : blocks.subList(0, BLOCKS_OF_THE_IMPORT)) {
-                block.assertPrinted(run(block.script()));
+                String output = run(block.script());
+                if (block.script().contains("stretchc plan") && version.startsWith("2.10.")) {
+                    // Without a digest, nothing shows that the servers have loaded the imported files.
+                    assertThat(output).contains("0 to add, 6 to change", "restart: []");
+                } else {
+                    block.assertPrinted(output);
+                }
             }
             installCompiledFiles();
             if (NatsCli.find().isPresent()) {

@@ -107,9 +107,8 @@ record DriverFactory(
     void checkCompiledFilesAreCurrent(String file) throws ApplyFailure {
         if (!PlanGoal.of(plan).changesTopology()
                 || topology.localCluster().isPresent()
-                || topology.hosts().isPresent()
-                || plan.steps().stream().anyMatch(s -> progress.isDone(s.id()))) {
-            return; // a lab and a driver with hosts compile their own, and a resumed plan keeps its files
+                || topology.hosts().isPresent()) {
+            return; // a lab and a driver with hosts compile their own
         }
         Set<ServerName> servers = plan.steps().stream()
                 .flatMap(s -> Stream.ofNullable(s.action().retaggedServer()))
@@ -120,6 +119,9 @@ record DriverFactory(
         CompiledFiles files = CompiledFiles.read(console, options.out(), file, servers);
         Optional<Path> outdatedFile = files.findOutdated();
         if (outdatedFile.isPresent()) {
+            if (plan.steps().stream().anyMatch(s -> progress.isDone(s.id()))) {
+                return; // a resumed plan keeps its files
+            }
             refuseOrWarn(
                     Reason.COMPILED_FILES_OUTDATED,
                     Messages.format(

@@ -6,6 +6,7 @@ import io.stretchc.application.session.CommandExitException;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.FileArgument;
+import io.stretchc.application.session.LiveProcesses;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.LocalCluster;
 import io.stretchc.application.session.TopologyLoader;
@@ -107,7 +108,7 @@ public record ConfigChangeGoal(Console console, @Nullable String from, List<Stri
         Hosting hosting = topology.localCluster().isPresent() ? Hosting.LOCAL : Hosting.EXTERNAL;
         InstalledState installed = topology.hosts()
                 .map(hosts -> hosts.readInstalledState(input.snapshot()))
-                .orElse(InstalledState.UNKNOWN);
+                .orElseGet(() -> new LiveProcesses(console, Comparisons.of(console), input.snapshot()).read(topology));
         return new ChangePlanner(Comparisons.of(console), input, target, hosting, installed);
     }
 

@@ -1,8 +1,10 @@
 package io.stretchc.change.baseline;
 
+import io.stretchc.change.diff.LiveMatch;
 import io.stretchc.change.diff.ServerChange;
 import io.stretchc.change.diff.TopologyComparison;
 import io.stretchc.change.diff.TopologyDiff;
+import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.importer.ServerConf;
 import io.stretchc.language.topology.ServerName;
@@ -10,7 +12,9 @@ import io.stretchc.recovery.plan.Scenario;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * What a driver has read from the hosts of running servers.
@@ -27,7 +31,7 @@ public record InstalledState(
     public static final InstalledState UNKNOWN = new InstalledState(List.of(), Map.of(), List.of());
 
     /** Returns how each of the {@link #files} differs from the topology. */
-    Map<ServerName, ServerChange> compareFiles(TopologyComparison comparison, ResolvedTopology target) {
+    public Map<ServerName, ServerChange> compareFiles(TopologyComparison comparison, ResolvedTopology target) {
         var changes = new TreeMap<ServerName, ServerChange>();
         if (!files.isEmpty()) {
             comparison.servers(files, target).stream()
@@ -38,6 +42,47 @@ public record InstalledState(
         return changes;
     }
 
+    /**
+     * Returns the settings in which {@link #files} differ from the topology although they have its fingerprints, for the
+     * servers whose digest cannot show that. Plans edit the tags, and servers report them and their routes.
+     */
+    public Map<ServerName, List<ServerChange.ClassifiedChange>> findManualEdits(
+            TopologyComparison comparison, ClusterSnapshot snapshot, ResolvedTopology target) {
+        var edits = new TreeMap<ServerName, List<ServerChange.ClassifiedChange>>();
+        compareFiles(comparison, target)
+                .forEach((server, change) -> edits.put(
+                        server,
+                        change.settings().stream()
+                                .filter(setting -> !Set.of("server_tags", "cluster.routes")
+                                        .contains(setting.change().kind()))
+                                .toList()));
+        edits.values().removeIf(List::isEmpty);
+        if (!edits.isEmpty()) {
+            Map<ServerName, LiveMatch> matches = LiveMatch.of(comparison, snapshot, target);
+            edits.keySet()
+                    .retainAll(files.stream()
+                            .filter(file ->
+                                    file.fingerprints().equals(snapshot.loadedFilesOf(new ServerName(file.name()))))
+                            .map(file -> new ServerName(file.name()))
+                            .filter(server -> matches.containsKey(server)
+                                    && matches.get(server).verdict() == LiveMatch.Verdict.IDENTIFIED)
+                            .toList());
+        }
+        return edits;
+    }
+
+    /** Returns the servers whose digests show that they have loaded their {@link #files}. */
+    public Set<ServerName> findLoaded(ClusterSnapshot snapshot) {
+        var loaded = new TreeSet<ServerName>();
+        for (ServerConf file : files) {
+            snapshot.server(new ServerName(file.name()))
+                    .filter(server -> file.digest() != null
+                            && file.digest().equals(server.live().configDigest()))
+                    .ifPresent(server -> loaded.add(server.name()));
+        }
+        return loaded;
+    }
+
     List<ServerChange> addSecretChanges(List<ServerChange> changes) {
         return changes.stream()
                 .map(change -> change.withSettings(secretChanges.getOrDefault(change.name(), List.of())))
@@ -45,10 +90,14 @@ public record InstalledState(
     }
 
     /** Adds what only the hosts show to the differences that the servers report. A setting is listed once. */
-    public TopologyDiff addTo(TopologyDiff reported, TopologyComparison comparison, ResolvedTopology target) {
+    public TopologyDiff addTo(
+            TopologyDiff reported, TopologyComparison comparison, ClusterSnapshot snapshot, ResolvedTopology target) {
         Map<ServerName, ServerChange> ofFiles = compareFiles(comparison, target);
         var changes = new ArrayList<ServerChange>();
-        for (ServerChange change : reported.servers()) {
+        Set<ServerName> loaded = findLoaded(snapshot);
+        for (ServerChange ofReport : reported.servers()) {
+            ServerChange change =
+                    loaded.contains(ofReport.name()) ? LiveMatch.withoutIdentification(ofReport) : ofReport;
             ServerChange ofFile = ofFiles.get(change.name());
             changes.add(ofFile == null ? change : change.withSettings(findUnreported(ofFile, change)));
         }

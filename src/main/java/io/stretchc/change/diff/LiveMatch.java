@@ -95,6 +95,13 @@ public record LiveMatch(Verdict verdict, ServerChange difference) {
         return declared.withSettings(difference.settings());
     }
 
+    /** Returns a change without the reload that only makes a server report its fingerprints. */
+    public static ServerChange withoutIdentification(ServerChange change) {
+        return change.settings().equals(List.of(UnreportedChanges.UNIDENTIFIED))
+                ? ServerChange.ofSettings(change.name(), change.cluster(), List.of(), change.accountSettings())
+                : change;
+    }
+
     /** Like {@link #addTo}, for a change of files that explains a different digest or fingerprint. */
     public ServerChange addReportedTo(ServerChange declared) {
         if (verdict != Verdict.CONTRADICTED || difference.effect() == Effect.IMPOSSIBLE) {

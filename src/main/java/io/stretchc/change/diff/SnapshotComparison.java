@@ -5,6 +5,7 @@ import io.stretchc.change.diff.ServerChange.Effect;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.compile.ConfigDigest;
+import io.stretchc.compiler.compile.FingerprintWriter;
 import io.stretchc.compiler.compile.PeerUrls;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.StreamRequest;
@@ -28,6 +29,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -180,7 +182,12 @@ final class SnapshotComparison {
         String digest = source.digest();
         List<String> routes = missingRoutes(reported, compiled.settings());
         if (runningDigest == null || digest == null || !settings.isEmpty()) {
-            addUnreported(state, compiled, fingerprints, settings);
+            addUnreported(
+                    state,
+                    compiled,
+                    fingerprints,
+                    settings,
+                    () -> lacksOnlyAccounts(state, reported, compiled, source));
         } else if (runningDigest.equals(
                 source.withText(withoutRoutes(routes, source.text())).digest())) {
             SettingChange change = SettingChange.changed("cluster.routes", "", String.join(", ", routes));
@@ -200,14 +207,15 @@ final class SnapshotComparison {
             ServerState state,
             TargetConfiguration compiled,
             Fingerprints fingerprints,
-            List<ClassifiedChange> settings) {
+            List<ClassifiedChange> settings,
+            BooleanSupplier lacksOnlyAccounts) {
         Fingerprints loaded = state.live().loadedFiles();
         if (loaded.identify(fingerprints) && state.live().settings() != null) {
             identified.add(state.name());
             return;
         }
         partiallyCompared.add(state.name());
-        settings.addAll(UnreportedChanges.of(state, fingerprints, compiled.settings()));
+        settings.addAll(UnreportedChanges.of(state, fingerprints, compiled.settings(), lacksOnlyAccounts));
         if (loaded.partsDifferingFrom(fingerprints).contains(Fingerprints.Part.SERVER)) {
             EncryptionChanges.unverified(compiled.settings()).ifPresent(settings::add);
         }
@@ -216,6 +224,17 @@ final class SnapshotComparison {
                 && !after.source().acceptsOtherConfigurations()) {
             settings.add(UnreportedChanges.UNIDENTIFIED);
         }
+    }
+
+    private static boolean lacksOnlyAccounts(
+            ServerState state, ServerConf reported, TargetConfiguration compiled, Source source) {
+        var missing = new TreeSet<>(compiled.settings().block("accounts").keySet());
+        missing.removeAll(reported.settings().block("accounts").keySet());
+        return !missing.isEmpty()
+                && state.live()
+                        .loadedFiles()
+                        .tags()
+                        .contains(FingerprintWriter.startupTagWithout(source.accounts(), missing));
     }
 
     /** Rendering the chart takes seconds with thousands of accounts, so it waits until a digest needs explaining. */

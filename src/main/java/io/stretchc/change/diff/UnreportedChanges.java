@@ -9,6 +9,7 @@ import io.stretchc.compiler.conf.Fingerprints.Part;
 import io.stretchc.release.ReloadTable.Verdict;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /** Turns what the {@link Fingerprints} of a server show into changes, and decides whether a reload is enough for them. */
 final class UnreportedChanges {
@@ -23,10 +24,15 @@ final class UnreportedChanges {
      * Returns a change for each file of which the server runs another version.
      *
      * @param target the normalized configuration that the server is to run
+     * @param isExplained whether the accounts that the server lacks, and that are compared by themselves, are all that
+     *     differs in {@link Part#STARTUP}
      */
-    static List<ClassifiedChange> of(ServerState server, Fingerprints compiled, ConfBlock target) {
+    static List<ClassifiedChange> of(
+            ServerState server, Fingerprints compiled, ConfBlock target, BooleanSupplier isExplained) {
         Fingerprints running = server.live().loadedFiles();
-        List<Part> parts = running.partsDifferingFrom(compiled);
+        List<Part> parts = running.partsDifferingFrom(compiled).stream()
+                .filter(part -> part != Part.STARTUP || !isExplained.getAsBoolean())
+                .toList();
         var changes = new ArrayList<ClassifiedChange>();
         if (parts.contains(Part.SERVER)) {
             changes.add(new ClassifiedChange(

@@ -7,6 +7,7 @@ import io.stretchc.application.session.CommandExitException;
 import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
 import io.stretchc.application.session.LiveHosts;
+import io.stretchc.application.session.LiveProcesses;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.MirroredFile;
 import io.stretchc.application.session.MissingReply;
@@ -153,7 +154,9 @@ public final class DriftCommand extends AbstractCommand {
                 .withoutUnreachable(unreachable);
         TopologyDiff diff = declared.hosts()
                 .map(hosts -> addHostDifferences(console, reported, hosts, snapshot, desired))
-                .orElse(reported);
+                .orElseGet(() -> new LiveProcesses(console, comparison, snapshot)
+                        .read(declared)
+                        .addTo(reported, comparison, snapshot, desired));
         Optional<MissingReply> missing = MissingReply.find(declared, snapshot).or(() -> findUncompared(diff, desired));
         if (missing.isPresent() && unreachable.isEmpty() && !diff.hasDifferences()) {
             throw missing.get().toFault();
@@ -210,7 +213,7 @@ public final class DriftCommand extends AbstractCommand {
                         hosts.inventory().findUnfencedLostServers().stream())
                 .toList();
         return hosts.readInstalledState(snapshot)
-                .addTo(reported, Comparisons.of(console), desired)
+                .addTo(reported, Comparisons.of(console), snapshot, desired)
                 .withUnpreparedHosts(unprepared);
     }
 

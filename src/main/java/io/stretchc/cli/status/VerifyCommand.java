@@ -2,8 +2,6 @@ package io.stretchc.cli.status;
 
 import io.stretchc.application.importer.RunningSettings;
 import io.stretchc.application.mirroring.MirroredSource;
-import io.stretchc.application.plan.Comparisons;
-import io.stretchc.application.plan.ConfigChangeGoal;
 import io.stretchc.application.plan.RecommendationPresenter;
 import io.stretchc.application.session.CommandExitException;
 import io.stretchc.application.session.Console;
@@ -12,7 +10,6 @@ import io.stretchc.application.session.FailoverReadiness;
 import io.stretchc.application.session.LiveSource;
 import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.MirroredFile;
-import io.stretchc.change.diff.ServerChange;
 import io.stretchc.cli.common.AbstractCommand;
 import io.stretchc.cli.common.ViewFormat;
 import io.stretchc.cluster.observe.QueryFault;
@@ -27,8 +24,6 @@ import io.stretchc.cluster.status.ReplacementResolver;
 import io.stretchc.cluster.status.StatusReader;
 import io.stretchc.cluster.status.Survey;
 import io.stretchc.cluster.status.Verdict;
-import io.stretchc.compiler.resolve.ResolvedTopology;
-import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.SiteName;
 import io.stretchc.nats.CredentialsException;
@@ -38,9 +33,7 @@ import io.stretchc.recovery.mirroring.MirroringStatus;
 import io.stretchc.render.status.VerifyView;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -175,8 +168,8 @@ public final class VerifyCommand extends AbstractCommand {
         Survey survey = source.survey(console, loaded, live);
         ClusterSnapshot snapshot = survey.snapshot();
         LiveTopology declared = loaded.withRunningGenerations(snapshot);
-        ConfigComparison configurations = RunningSettings.of(declared, snapshot, configFiles, console)
-                .withUncompiledChanges(findChangesSinceApply(console, declared, snapshot));
+        ConfigComparison configurations = new DriverEvidence(console, declared, snapshot)
+                .addTo(RunningSettings.of(declared, snapshot, configFiles, console));
         ClusterSnapshot previous = null;
         for (int observations = 1; ; observations++) {
             LiveTopology current = declared.withCurrentNames(snapshot);
@@ -207,27 +200,6 @@ public final class VerifyCommand extends AbstractCommand {
             survey = live.survey();
             snapshot = survey.snapshot();
         }
-    }
-
-    /** A lab's files are those of the topology that was last applied to it, so they lack the edits since then. */
-    private static Map<ServerModel, List<String>> findChangesSinceApply(
-            Console console, LiveTopology declared, ClusterSnapshot snapshot) {
-        ResolvedTopology applied = ConfigChangeGoal.readAppliedTopology(console, declared);
-        if (applied == null) {
-            return Map.of();
-        }
-        ResolvedTopology desired = declared.withCurrentNames(snapshot).topology();
-        var changes = new LinkedHashMap<ServerModel, List<String>>();
-        for (ServerChange change : Comparisons.of(console)
-                .servers(ReplacementResolver.of(applied, snapshot).topology(), desired)) {
-            List<String> settings = Stream.concat(change.settings().stream(), change.accountSettings().stream())
-                    .map(setting -> setting.change().name())
-                    .toList();
-            if (!settings.isEmpty()) {
-                desired.backbone().server(change.name()).ifPresent(server -> changes.put(server, settings));
-            }
-        }
-        return changes;
     }
 
     /** Only the planner can tell servers that a failover removed from those that are new in the topology. */

@@ -102,8 +102,8 @@ public record ConfigComparison(
                 abbreviate(runningDigest), abbreviate(expectedDigest), model.configPath(), hint));
     }
 
-    /** Adds the settings that differ between the topology and the one from which the compared files were made. */
-    public ConfigComparison withUncompiledChanges(Map<ServerModel, List<String>> changes) {
+    /** Adds settings that are known to differ from the topology, whatever the digests of these servers are. */
+    public ConfigComparison withDifferences(Map<ServerModel, List<String>> changes) {
         var validDigests = new TreeMap<>(digests);
         var all = new HashMap<>(differences);
         changes.forEach((server, settings) -> {
@@ -117,6 +117,13 @@ public record ConfigComparison(
                             .toList());
         });
         return new ConfigComparison(validDigests, fingerprints, all, coversAllSettings);
+    }
+
+    /** Accepts a digest as that of a server's compiled configuration, unless another one is known. */
+    public ConfigComparison withDigest(ServerModel server, String digest) {
+        var all = new TreeMap<>(digests);
+        all.putIfAbsent(server.configPath(), digest);
+        return new ConfigComparison(all, fingerprints, differences, coversAllSettings);
     }
 
     private static String replacementPathOf(ServerModel server) {

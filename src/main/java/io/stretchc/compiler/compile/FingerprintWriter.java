@@ -18,7 +18,7 @@ import java.util.function.Function;
  * Adds {@link Fingerprints} to compiled files. They are hashes of what the settings mean, with the names of variables and
  * included files in place of their values, so neither a secret nor a new spelling changes them.
  */
-final class FingerprintWriter {
+public final class FingerprintWriter {
     /** Every version reports these exactly. Without them, a different fingerprint always means a further change. */
     private static final List<String> REPORTED = List.of(
             "server_tags",
@@ -50,12 +50,21 @@ final class FingerprintWriter {
 
     static String addToAccounts(String text) {
         return insert(
-                text,
-                text,
-                settings -> List.of(
-                        Part.ACCOUNTS.tagOf(hash(settings)),
-                        Part.STARTUP.tagOf(hash(
-                                List.of(withoutReloaded(settings), SettingChanges.environmentVariables(settings))))));
+                text, text, settings -> List.of(Part.ACCOUNTS.tagOf(hash(settings)), startupTag(settings, List.of())));
+    }
+
+    /**
+     * Returns the tag of {@link Part#STARTUP} that servers have if they only lack some accounts, which need no new
+     * variables.
+     */
+    public static String startupTagWithout(String accounts, Collection<String> missing) {
+        return startupTag(ConfNormalizer.normalize(SettingChanges.read(accounts, "")), missing);
+    }
+
+    private static String startupTag(ConfBlock settings, Collection<String> omittedAccounts) {
+        ConfBlock unreloaded = withoutReloaded(settings);
+        unreloaded.block("accounts").keySet().removeAll(omittedAccounts);
+        return Part.STARTUP.tagOf(hash(List.of(unreloaded, SettingChanges.environmentVariables(settings))));
     }
 
     /** Inserts the line below the header comment. A text that no server can load gets none. */
