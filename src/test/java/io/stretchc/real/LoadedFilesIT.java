@@ -112,9 +112,8 @@ final class LoadedFilesIT {
             await().until(() -> admits("leaked"));
             assertThat(exitCodes()).containsExactly(3, 3, 3);
             compile();
-            apply();
+            assertDiffersUntilApplied();
             assertThat(admits("leaked")).isFalse();
-            assertThat(exitCodes()).containsExactly(0, 0, 0);
             assertThat(serverIds()).as("no server has restarted").isEqualTo(processes);
 
             environment.put("BILLING_PW", "another-value");

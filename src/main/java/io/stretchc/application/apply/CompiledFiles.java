@@ -10,7 +10,9 @@ import io.stretchc.compiler.files.FileChange;
 import io.stretchc.compiler.files.OutputDirectory;
 import io.stretchc.compiler.files.OutputException;
 import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.driver.process.ConfigurationHistory;
 import io.stretchc.language.topology.ServerName;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -66,12 +68,15 @@ record CompiledFiles(OutputDirectory directory, List<FileChange> differences) {
     }
 
     /** Adds the fingerprints to the files that lack them. No file may be outdated. */
-    void addFingerprints() throws OutputException {
+    void addFingerprints() throws OutputException, IOException {
         var texts = new TreeMap<String, String>();
         differences.stream()
                 .filter(change -> Fingerprints.inText(change.before()).isEmpty())
                 .forEach(change -> texts.put(change.path(), withCurrentTags(change)));
         if (!texts.isEmpty()) {
+            // A rollback restores what local processes have loaded.
+            ConfigurationHistory.keepRunningBelow(
+                    directory.root().toAbsolutePath().normalize());
             directory.apply(directory.findPartialChanges(texts));
         }
     }

@@ -36,6 +36,7 @@ import io.stretchc.recovery.run.PlanGoal;
 import io.stretchc.recovery.run.StepLabels;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.Trait;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -135,7 +136,7 @@ record DriverFactory(
         } else if (!options.dryRun()) {
             try {
                 files.addFingerprints();
-            } catch (OutputException e) {
+            } catch (OutputException | IOException e) {
                 throw ApplyFailure.refused(
                         Reason.COMPILED_FILES_OUTDATED,
                         "cannot add fingerprints to the compiled files\n\n%s",

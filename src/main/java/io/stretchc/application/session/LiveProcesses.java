@@ -12,7 +12,10 @@ import io.stretchc.compiler.conf.ConfException;
 import io.stretchc.compiler.conf.ConfReader;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.driver.CompiledServer;
+import io.stretchc.driver.process.ConfigurationHistory;
+import io.stretchc.driver.process.ConfigurationHistory.Contents;
 import io.stretchc.driver.process.ProcessEnvironment;
+import io.stretchc.driver.process.Processes;
 import io.stretchc.importer.ServerConf;
 import io.stretchc.language.topology.Lifecycle;
 import io.stretchc.language.topology.ServerName;
@@ -55,7 +58,7 @@ public record LiveProcesses(Console console, TopologyComparison comparison, Clus
                 || topology.localCluster().isPresent()) {
             return InstalledState.UNKNOWN;
         }
-        Map<Path, ProcessHandle> processes = findServerProcesses();
+        Map<Path, ProcessHandle> processes = Processes.findRunningBelow(Path.of("/"));
         var changes = new TreeMap<ServerName, List<ClassifiedChange>>();
         var loadedFiles = new ArrayList<ServerConf>();
         for (CompiledServer server : CompiledServer.compileAll(target.backbone(), comparison.compiler())) {
@@ -64,11 +67,7 @@ public record LiveProcesses(Console console, TopologyComparison comparison, Clus
                         server.model().name(),
                         new ArrayList<>(Stream.concat(findVariables(running), findFiles(running))
                                 .toList()));
-                if (!isNewer(running.file(), running) && !isNewer(accountsOf(running.file()), running)) {
-                    parse(running.file(), console.environment())
-                            .ifPresent(settings ->
-                                    loadedFiles.add(ServerConf.of(running.file().toString(), settings)));
-                }
+                readLoaded(running).ifPresent(loadedFiles::add);
             });
         }
         new InstalledState(loadedFiles, Map.of(), List.of())
@@ -76,20 +75,6 @@ public record LiveProcesses(Console console, TopologyComparison comparison, Clus
                 .forEach((server, edits) -> changes.computeIfAbsent(server, key -> new ArrayList<>())
                         .addAll(edits));
         return new InstalledState(List.of(), changes, List.of());
-    }
-
-    private static Map<Path, ProcessHandle> findServerProcesses() {
-        var byFile = new TreeMap<Path, ProcessHandle>();
-        try (Stream<ProcessHandle> all = ProcessHandle.allProcesses()) {
-            all.forEach(process -> process.info()
-                    .arguments()
-                    .filter(words -> words.length == 2
-                            && words[0].equals("-c")
-                            && words[1].startsWith("/")
-                            && words[1].endsWith(".conf"))
-                    .ifPresent(words -> byFile.put(Path.of(words[1]), process)));
-        }
-        return byFile;
     }
 
     /** Other clusters on this machine can have the same names, but not the same address. */
@@ -105,7 +90,7 @@ public record LiveProcesses(Console console, TopologyComparison comparison, Clus
         Object address = SettingChanges.read(server.configuration(), "").get("listen");
         List<Running> found = processes.entrySet().stream()
                 .filter(entry -> entry.getKey().endsWith(name + ".conf"))
-                .flatMap(entry -> parse(entry.getKey(), Map.of())
+                .flatMap(entry -> readPresent(entry.getKey())
                         .filter(settings -> Objects.equals(settings.get("listen"), address))
                         .map(settings -> new Running(
                                 server,
@@ -141,9 +126,11 @@ public record LiveProcesses(Console console, TopologyComparison comparison, Clus
         var files = new TreeMap<String, Path>();
         running.server()
                 .includes()
-                .forEach(path -> files.put(path, accountsOf(running.file()).resolveSibling(path)));
-        Path directory = Path.of("/proc", String.valueOf(running.process().pid()), "cwd");
-        running.server().files().forEach(path -> files.put(path, directory.resolve(path)));
+                .forEach(path -> files.put(
+                        path, running.file().resolveSibling("..").resolve(path).normalize()));
+        ProcessEnvironment.directoryOf(running.process())
+                .ifPresent(directory ->
+                        running.server().files().forEach(path -> files.put(path, directory.resolve(path))));
         return files.entrySet().stream()
                 .filter(file -> isNewer(file.getValue(), running))
                 .map(file -> ClassifiedChange.ofInstalled(
@@ -165,17 +152,29 @@ public record LiveProcesses(Console console, TopologyComparison comparison, Clus
         }
     }
 
-    private static Path accountsOf(Path file) {
-        return file.resolveSibling("../accounts.conf").normalize();
-    }
-
-    /** Like a compiled configuration, it is read without the files that it includes for their secrets. */
-    private static Optional<ConfBlock> parse(Path file, Map<String, String> environment) {
+    private static Optional<ConfBlock> readPresent(Path file) {
         try {
-            return Optional.of(ConfReader.forCompiled(Files.readString(accountsOf(file)), environment::get)
-                    .read(file.toString(), Files.readString(file)));
+            return Optional.of(parse(file, new ConfigurationHistory(file).readPresent(), Map.of()));
         } catch (IOException | ConfException e) {
             return Optional.empty();
         }
+    }
+
+    /** Returns the files as the server has loaded them, even if {@code compile} has replaced them since. */
+    private Optional<ServerConf> readLoaded(Running running) {
+        try {
+            Optional<Contents> loaded = new ConfigurationHistory(running.file()).findAt(running.loaded());
+            return loaded.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(ServerConf.of(
+                            running.file().toString(), parse(running.file(), loaded.get(), console.environment())));
+        } catch (IOException | ConfException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Like a compiled configuration, it is read without the files that it includes for their secrets. */
+    private static ConfBlock parse(Path file, Contents contents, Map<String, String> environment) throws ConfException {
+        return ConfReader.forCompiled(contents.accounts(), environment::get).read(file.toString(), contents.server());
     }
 }
