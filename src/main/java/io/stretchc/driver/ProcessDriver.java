@@ -7,7 +7,6 @@ import io.stretchc.driver.ProcessLauncher.Launch;
 import io.stretchc.driver.process.ConfigurationHistory;
 import io.stretchc.driver.process.LocalServer;
 import io.stretchc.driver.process.LocalServerException;
-import io.stretchc.driver.process.ProcessEnvironment;
 import io.stretchc.driver.process.Processes;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
@@ -46,11 +45,9 @@ public final class ProcessDriver implements LocalDriver {
     private final ClusterModel cluster;
     private final Map<ServerName, String> formerConfigurations;
     private final Set<ServerName> newStores;
-    private final Path configDirectory;
-    private final Path binary;
-    private final ServerVersion version;
     private final Path copiesDirectory;
     private final Binaries binaries;
+    private final CompiledProcesses processes;
     private final ProcessLauncher launcher;
     private final Map<ServerName, Restart> restarts = new ConcurrentHashMap<>();
     private final Map<Action, LocalRollback> rollbacks = new ConcurrentHashMap<>();
@@ -83,11 +80,9 @@ public final class ProcessDriver implements LocalDriver {
         this.cluster = cluster;
         this.formerConfigurations = formerConfigurations;
         this.newStores = newStores;
-        this.configDirectory = configDirectory;
-        this.binary = binary;
-        this.version = version;
         this.copiesDirectory = copiesDirectory;
         this.binaries = binaries;
+        this.processes = new CompiledProcesses(cluster, configDirectory, binary, version);
         this.launcher = new ProcessLauncher(cluster, environment);
     }
 
@@ -104,7 +99,8 @@ public final class ProcessDriver implements LocalDriver {
             Action action = step.action();
             ServerName name = action.server();
             if (name != null && !startedEarlier.contains(name)) {
-                findServer(name, Objects.requireNonNullElse(action.role(), Role.SERVER))
+                processes
+                        .findServer(name, Objects.requireNonNullElse(action.role(), Role.SERVER))
                         .filter(server -> Files.isRegularFile(server.configuration()))
                         .flatMap(server -> findProblem(server, action))
                         .ifPresent(problems::add);
@@ -120,7 +116,7 @@ public final class ProcessDriver implements LocalDriver {
                 Restart restart = planRestart(declared, action);
                 return checkStart(restart.started(), restart.after());
             }
-            if (action.startedServer() == null || action.needsEmptyStore() || isRunning(declared)) {
+            if (action.startedServer() == null || action.needsEmptyStore() || processes.isRunning(declared)) {
                 return Optional.empty();
             }
             Launch launch = launchOf(declared);
@@ -147,7 +143,7 @@ public final class ProcessDriver implements LocalDriver {
             if (!Files.isRegularFile(server.configuration())) {
                 return ServerFile.missingFailure(server.configuration());
             }
-            if (isRunning(server)) {
+            if (processes.isRunning(server)) {
                 return new Outcome.Acted("Server " + Messages.quote(action.server()) + " is already running.");
             }
             if (action.blank() && !isEmptyDirectory(server.store())) {
@@ -162,7 +158,7 @@ public final class ProcessDriver implements LocalDriver {
             }
             ProcessLauncher.prepare(server, launch);
             boolean isStandby = server.role().votesOnly();
-            Optional<Map<String, String>> inherited = isStandby ? findSurvivorVariables() : Optional.empty();
+            Optional<Map<String, String>> inherited = isStandby ? processes.findSurvivorVariables() : Optional.empty();
             String remark = isStandby && inherited.isEmpty()
                     ? " It has the variables of this command, because those of no running server can be read."
                     : "";
@@ -173,22 +169,7 @@ public final class ProcessDriver implements LocalDriver {
     }
 
     private Launch launchOf(LocalServer server) throws IOException {
-        return launcher.find(
-                server,
-                possibleProcesses(server).stream()
-                        .flatMap(process -> Processes.findRunningBelow(process.configuration()).values().stream())
-                        .findFirst());
-    }
-
-    /** A standby server must accept the passwords that the running servers do, whichever this command has. */
-    private Optional<Map<String, String>> findSurvivorVariables() {
-        List<LocalServer> regular = cluster.all()
-                .filter(model -> !model.role().votesOnly())
-                .flatMap(model -> possibleProcesses(toLocalServer(model)).stream())
-                .toList();
-        return Processes.findRunning(regular).values().stream()
-                .flatMap(process -> ProcessEnvironment.of(process).stream())
-                .findFirst();
+        return launcher.find(server, processes.findAnyVersion(server));
     }
 
     @Override
@@ -198,12 +179,13 @@ public final class ProcessDriver implements LocalDriver {
             return Optional.empty();
         }
         Role role = Objects.requireNonNullElse(action.role(), Role.SERVER);
-        Path file = serversNamed(server)
+        Path file = processes
+                .serversNamed(server)
                 .filter(s -> action.startedServer() == null || s.role() == role)
                 .map(LocalServer::configuration)
                 .filter(Files::isRegularFile)
                 .findFirst()
-                .orElse(clusterDirectory().resolve(role.directory()).resolve(server + ".conf"));
+                .orElse(processes.clusterDirectory().resolve(role.directory()).resolve(server + ".conf"));
         return Files.isRegularFile(file) ? Optional.empty() : Optional.of(ServerFile.missingFailure(file));
     }
 
@@ -225,9 +207,12 @@ public final class ProcessDriver implements LocalDriver {
         ServerModel undeclared =
                 ServerModel.undeclared(action.server(), action.role(), new SiteName(cluster.name()), "", "");
         return applyOperation(
-                findServer(action.server(), action.role()).orElseGet(() -> toLocalServer(undeclared)), server -> {
+                processes
+                        .findServer(action.server(), action.role())
+                        .orElseGet(() -> processes.toLocalServer(undeclared)),
+                server -> {
                     boolean wasRunning = false;
-                    for (LocalServer process : possibleProcesses(server)) {
+                    for (LocalServer process : processes.possibleProcesses(server)) {
                         wasRunning |= Processes.killAnyVersion(process);
                     }
                     Optional.ofNullable(formerConfigurations.get(action.server()))
@@ -284,8 +269,8 @@ public final class ProcessDriver implements LocalDriver {
                 return ServerFile.missingFailure(declared.configuration());
             }
             Restart restart = planRestart(declared, action);
-            LocalServer process = processOf(restart.stopped());
-            if (isReachable && !isRunning(process)) {
+            LocalServer process = processes.processOf(restart.stopped());
+            if (isReachable && !processes.isRunning(process)) {
                 return new Outcome.Failed(Messages.format(
                         "Cannot restart server `%s`: it is not running on this machine with nats-server %s and the"
                                 + " configuration %s. Restart it on its own host.",
@@ -312,7 +297,7 @@ public final class ProcessDriver implements LocalDriver {
     /** A server that is cut off may run a version that the plan could not see. */
     private void stopAnyVersion(LocalServer server) throws LocalServerException {
         if (!Processes.stopForRestart(server)) {
-            for (LocalServer process : possibleProcesses(server)) {
+            for (LocalServer process : processes.possibleProcesses(server)) {
                 Processes.terminateAnyVersion(process);
             }
         }
@@ -340,8 +325,9 @@ public final class ProcessDriver implements LocalDriver {
 
     @Override
     public List<LocalServer> findCandidates(ServerName name) {
-        return serversNamed(name)
-                .flatMap(server -> possibleProcesses(server).stream())
+        return processes
+                .serversNamed(name)
+                .flatMap(server -> processes.possibleProcesses(server).stream())
                 .toList();
     }
 
@@ -359,10 +345,12 @@ public final class ProcessDriver implements LocalDriver {
 
     @Override
     public Outcome withRunningServer(ServerName name, String remedy, ServerOperation operation) {
-        Optional<LocalServer> found = serversNamed(name).filter(this::isRunning).findFirst();
+        Optional<LocalServer> found =
+                processes.serversNamed(name).filter(processes::isRunning).findFirst();
         if (found.isEmpty()) {
-            return new Outcome.Failed("Server " + Messages.quote(name)
-                    + " is not running on this machine with a configuration from " + configDirectory + "." + remedy);
+            return new Outcome.Failed(
+                    "Server " + Messages.quote(name) + " is not running on this machine with a configuration from "
+                            + processes.configDirectory() + "." + remedy);
         }
         LocalServer server = found.get();
         Optional.ofNullable(formerConfigurations.get(name))
@@ -385,45 +373,23 @@ public final class ProcessDriver implements LocalDriver {
     public Outcome reload(ServerName name) {
         return withRunningServer(name, "", server -> {
             updateFileOfProcess(server);
-            Processes.reload(processOf(server));
+            Processes.reload(processes.processOf(server));
             return new Outcome.Acted("Reloaded the server.");
         });
     }
 
     /** A process reloads the file that it was started with, so that file gets the current configuration. */
     private void updateFileOfProcess(LocalServer server) throws IOException {
-        Path file = processOf(server).configuration();
+        Path file = processes.processOf(server).configuration();
         if (!file.equals(server.configuration())) {
             Files.createDirectories(Objects.requireNonNull(file.getParent()));
             Files.copy(server.configuration(), file, StandardCopyOption.REPLACE_EXISTING);
         }
     }
 
-    private boolean isRunning(LocalServer server) {
-        return !Processes.findRunning(possibleProcesses(server)).isEmpty();
-    }
-
-    /** Returns a server with the configuration file that its process was started with. */
-    private LocalServer processOf(LocalServer server) {
-        return Processes.findRunning(possibleProcesses(server)).keySet().stream()
-                .findFirst()
-                .orElse(server);
-    }
-
-    /** Setting {@code generation} moves the file of a running replacement to the directory of the regular servers. */
-    private List<LocalServer> possibleProcesses(LocalServer server) {
-        if (server.role().votesOnly()) {
-            return List.of(server);
-        }
-        Role other = server.role() == Role.SERVER ? Role.REPLACEMENT : Role.SERVER;
-        Path file = clusterDirectory()
-                .resolve(other.directory())
-                .resolve(server.configuration().getFileName());
-        return List.of(server, server.withConfiguration(file));
-    }
-
     private Outcome withServer(ServerName name, Role role, ServerOperation operation) {
-        return findServer(name, role)
+        return processes
+                .findServer(name, role)
                 .map(server -> applyOperation(server, operation))
                 .orElseGet(() -> new Outcome.Failed(Messages.format("The topology has no server `%s`.", name)));
     }
@@ -444,42 +410,5 @@ public final class ProcessDriver implements LocalDriver {
     private static String describeNoAccess(LocalServer server) {
         return "Cannot access the store or the log of server " + Messages.quote(server.name())
                 + ". Check the permissions and the free space.";
-    }
-
-    /** Finds the running process that matches the name and role, or else the declared server. */
-    private Optional<LocalServer> findServer(ServerName name, Role role) {
-        List<LocalServer> all =
-                serversNamed(name).filter(s -> s.matches(name, role)).toList();
-        return all.stream()
-                .filter(this::isRunning)
-                .findFirst()
-                .or(() -> all.stream().filter(s -> s.role() == role).findFirst());
-    }
-
-    private Stream<LocalServer> serversNamed(ServerName name) {
-        return cluster.all().filter(m -> m.name().equals(name)).map(this::toLocalServer);
-    }
-
-    /** Describes a server as a process. Its ports are left out, since this driver never connects to it, and its store may be relative. */
-    private LocalServer toLocalServer(ServerModel model) {
-        Path root = clusterDirectory();
-        return new LocalServer(
-                model.name(),
-                model.role(),
-                cluster.name(),
-                model.site(),
-                version,
-                binary,
-                root.resolve(model.configPath()),
-                Path.of(model.storeDir()),
-                root.resolveSibling(root.getFileName() + ".logs").resolve(model.name() + ".log"),
-                model.host(),
-                0,
-                List.of(),
-                null);
-    }
-
-    private Path clusterDirectory() {
-        return configDirectory.resolve(cluster.directory()).toAbsolutePath().normalize();
     }
 }

@@ -125,7 +125,10 @@ record HarmRecovery(ApplySession session, Step step, ServedWatch harmed) {
         String done = Messages.format("Server `%s` was rolled back", server());
         if (state == State.INTACT) {
             session.write(new Entry.RollBack(session.clock().now(), step.id(), Entry.RollBack.Stage.HELPED));
-            return done + ", and serves again what it did before this step.";
+            return done + ", and serves again what it did before this step."
+                    + (harmed.shortfalls().stream().anyMatch(shortfall -> shortfall.is(Shortfall.Kind.LOST))
+                            ? " What clients wrote to the emptied streams in between is not in the restored ones."
+                            : "");
         }
         return restored.shortfalls().isEmpty()
                 ? done + ", but the result could not be checked."
