@@ -173,6 +173,7 @@ final class HarmfulChangeIT {
             CommandRun apply = cluster.tryApply();
             assertThat(apply.code()).as("%s", apply).isEqualTo(ExitCode.STOPPED.number());
             assertThat(apply.err()).contains("has lost", "nothing to roll back");
+            assertThat(cluster.tryApply().code()).as("a second run").isEqualTo(ExitCode.STOPPED.number());
             assertThat(cluster.findRestarted(before)).hasSize(1);
         }
     }

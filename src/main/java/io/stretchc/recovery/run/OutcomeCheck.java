@@ -46,10 +46,11 @@ public final class OutcomeCheck {
         this.step = step;
         this.servers = findCheckedServers(session.plan(), step);
         this.sinceReading = new ElapsedTimer(session.clock());
+        Origin origin = session.progress.hasDoneHarm(step.id()) ? Origin.RUN_THAT_FOUND_HARM : Origin.EARLIER_RUN;
         for (ServerName server : servers) {
             session.progress
                     .served(step.id(), server)
-                    .ifPresent(served -> watches.put(server, new ServedWatch(session, served, Origin.EARLIER_RUN)));
+                    .ifPresent(served -> watches.put(server, new ServedWatch(session, served, origin)));
         }
     }
 

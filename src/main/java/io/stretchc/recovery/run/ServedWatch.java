@@ -59,7 +59,9 @@ final class ServedWatch {
     enum Origin {
         THIS_RUN,
         /** The record lacks what is replicated, and nobody has watched the applications since. */
-        EARLIER_RUN
+        EARLIER_RUN,
+        /** Also an earlier run, which has found harm. That nobody has watched since must not make it pass. */
+        RUN_THAT_FOUND_HARM
     }
 
     ServedWatch(ApplySession session, Served before, Origin origin) {
@@ -171,17 +173,13 @@ final class ServedWatch {
 
     private List<Shortfall> findShortfalls(Reading reading, ClusterSnapshot snapshot) {
         Removals removals = session.setup.cluster().removals();
-        return switch (origin) {
-            case THIS_RUN -> new ServedComparison(before, reading, snapshot, removals, planned).findShortfalls();
-            case EARLIER_RUN ->
-                new ServedComparison(
-                                Assignments.addReplicated(before, snapshot),
-                                reading,
-                                snapshot,
-                                removals.with(Removals.Coverage.PARTIAL),
-                                planned)
-                        .findShortfalls();
+        Served earlier = origin == Origin.THIS_RUN ? before : Assignments.addReplicated(before, snapshot);
+        Removals.Coverage coverage = switch (origin) {
+            case THIS_RUN -> removals.coverage();
+            case EARLIER_RUN -> Removals.Coverage.PARTIAL;
+            case RUN_THAT_FOUND_HARM -> Removals.Coverage.COMPLETE;
         };
+        return new ServedComparison(earlier, reading, snapshot, removals.with(coverage), planned).findShortfalls();
     }
 
     private boolean has(Kind kind) {

@@ -174,6 +174,8 @@ public abstract class AbstractScenarioPlanner {
 
     /** Waits for the streams that a server has missed while it was away. One with an unknown configuration is left out. */
     protected final void awaitStreamsAfterAbsence() {
+        context.streams(StreamAssessment::hasNoSurvivor)
+                .forEach(stream -> findings.addLoss(LossReport.forTemporaryOutage(stream)));
         awaitStreams(
                 context.streams(stream -> stream.isBehind() && stream.replicas() > 0),
                 "The returning replica catches up with the messages that it missed.");

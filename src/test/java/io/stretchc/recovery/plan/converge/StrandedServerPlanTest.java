@@ -29,6 +29,19 @@ class StrandedServerPlanTest {
     }
 
     @Test
+    void streamsThatDependOnTheMissingServerDoNotBlockItsRestart() {
+        var single = new ClusterFixture.Stream("us_2");
+        single.replicas = 1;
+        single.subjects = List.of("single");
+        var pair = new ClusterFixture.Stream("us_1", "us_2");
+        pair.replicas = 2;
+        pair.subjects = List.of("pair");
+        ClusterFixture world = ClusterFixture.healthy().with("single", single).with("pair", pair).killed("us_2");
+        assertThat(restarts(world, change("us_1", "us_2"))).hasSize(2);
+        assertThat(restarts(world, new Scenario.Upgrade(OLD, /* direct= */ false))).hasSize(1);
+    }
+
+    @Test
     void aCutOffServerWithUnseenStreamsRestartsOnlyWithApprovalById() {
         ClusterFixture cutOff = ClusterFixture.healthy().partitioned("us_2");
         assertThat(restarts(cutOff, change("us_2")).get(0).risk()).isEqualTo(Risk.DISRUPTIVE);
