@@ -30,8 +30,8 @@ final class HarmfulChange {
         Files.writeString(
                 operator.file(Operator.TOPOLOGY),
                 before.replaceFirst("(?m)^streams:.*\n( .*\n)*", "")
-                        .replace("- name: APP\n", "- name: APP\n    jetstream: false\n")
-                        .replace("{ name: APP,", "{ name: APP, jetstream: false,"));
+                        .replace("- name: APP\n", "- name: APP\n    jetstream: { enabled: false }\n")
+                        .replace("{ name: APP,", "{ name: APP, jetstream: { enabled: false },"));
         compile.run();
         EmptyChangeTable.giveTo(operator);
         operator.plan(options.toArray(String[]::new));

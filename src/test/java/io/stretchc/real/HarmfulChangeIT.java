@@ -56,7 +56,7 @@ final class HarmfulChangeIT {
             cluster.environment.putAll(KEYS);
             EmptyChangeTable.giveTo(cluster);
             assertUndone(cluster, OTHER_STORE, "has lost messages");
-            assertUndone(cluster, Map.of("name: APP,", "name: APP, jetstream: false,"), "is not loaded");
+            assertUndone(cluster, Map.of("name: APP,", "name: APP, jetstream: { enabled: false },"), "is not loaded");
             assertUndone(cluster, Map.of("name: APP,", "name: SHOP,"), "is not loaded");
             assertUndone(cluster, otherRoutePorts(port), "cut off");
             assertUndone(cluster, Map.of("env: STORE_KEY", "env: NEXT_KEY"), "authentication failed");
@@ -140,6 +140,9 @@ final class HarmfulChangeIT {
             CommandRun up = operator.run("lab", "up", Operator.TOPOLOGY, "--ports", String.valueOf(FIRST_PORT + 400));
             assertThat(up.code()).as("%s", up).isZero();
             HarmfulChange.assertUndone(operator, "ORDERS", () -> {});
+            assertThat(operator.planAndApply().steps())
+                    .as("the lab's files still have the change")
+                    .isNotEmpty();
             operator.assertNoChanges();
         } finally {
             operator.run("lab", "down");

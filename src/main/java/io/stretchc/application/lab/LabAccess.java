@@ -19,6 +19,7 @@ import io.stretchc.nats.ClusterConnectionSettings;
 import io.stretchc.nats.ConnectionSettings;
 import io.stretchc.nats.Credentials;
 import io.stretchc.nats.CredentialsException;
+import io.stretchc.platform.system.Directories;
 import io.stretchc.platform.text.Messages;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -120,6 +121,11 @@ public final class LabAccess implements LocalCluster {
     @Override
     public Optional<Path> findAppliedTopology() {
         return Optional.of(home.topologyCopy(lab.name(), lab.backbone())).filter(Files::isRegularFile);
+    }
+
+    @Override
+    public List<Path> findBegunTopologies() {
+        return Directories.list(home.begunTopologies(lab.name(), lab.backbone()));
     }
 
     @Override

@@ -19,6 +19,7 @@ import io.stretchc.lab.process.LabState;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Deploys a new topology to a lab. On real hosts, {@code compile} and copying its output do this. */
 public record LabChange(Console console, LabState lab) {
@@ -40,6 +41,10 @@ public record LabChange(Console console, LabState lab) {
                 compiler::compile,
                 LabKeys.generate());
         try (Lab openLab = open()) {
+            String text = readAgain(console, file.toString());
+            if (text != null) {
+                openLab.recordBegunTopology(text, topology.topology());
+            }
             if (isOneSite) {
                 openLab.changeSite(spec, cluster);
             } else {
@@ -70,11 +75,14 @@ public record LabChange(Console console, LabState lab) {
      */
     public static void recordRunningTopology(Console console, Lab lab, String file, ResolvedTopology topology)
             throws LocalServerException {
-        String text =
-                file.equals("-") ? null : SourceText.read(file, console.in()).text();
+        String text = readAgain(console, file);
         if (text != null) {
             lab.recordRunningTopology(text, topology);
         }
+    }
+
+    private static @Nullable String readAgain(Console console, String file) {
+        return file.equals("-") ? null : SourceText.read(file, console.in()).text();
     }
 
     private Lab open() throws LocalServerException {

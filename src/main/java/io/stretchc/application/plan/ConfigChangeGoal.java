@@ -125,7 +125,11 @@ public record ConfigChangeGoal(Console console, @Nullable String from, List<Stri
             if (from != null) {
                 console.say("`--from` is ignored: a lab compares with the topology that was last applied to it.");
             }
-            return new PreviousConfiguration.AppliedTopology(applied);
+            return new PreviousConfiguration.AppliedTopology(
+                    applied,
+                    topology.localCluster().orElseThrow().findBegunTopologies().stream()
+                            .map(file -> readLabTopology(console, topology, file))
+                            .toList());
         }
         if (from == null) {
             return new PreviousConfiguration.Unknown();
@@ -153,10 +157,12 @@ public record ConfigChangeGoal(Console console, @Nullable String from, List<Stri
     public static @Nullable ResolvedTopology readAppliedTopology(Console console, LiveTopology topology) {
         return topology.localCluster()
                 .flatMap(LocalCluster::findAppliedTopology)
-                .map(Path::toString)
-                .map(file -> TopologyLoader.read(
-                        console, file, topology.topology().backbone().version()))
-                .map(topology::translateAccounts)
+                .map(file -> readLabTopology(console, topology, file))
                 .orElse(null);
+    }
+
+    private static ResolvedTopology readLabTopology(Console console, LiveTopology topology, Path file) {
+        return topology.translateAccounts(TopologyLoader.read(
+                console, file.toString(), topology.topology().backbone().version()));
     }
 }

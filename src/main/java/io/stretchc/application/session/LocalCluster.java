@@ -37,6 +37,9 @@ public interface LocalCluster {
     /** Finds the saved copy of the topology that the servers currently run. */
     Optional<Path> findAppliedTopology();
 
+    /** Returns the copies of the topologies whose changes have begun since, and have not reached all servers. */
+    List<Path> findBegunTopologies();
+
     /**
      * Returns the credentials for the system account and the topology's other accounts, but not for a lab's own
      * tenants.

@@ -35,6 +35,7 @@ import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.diagnosis.ClusterDiagnosis;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -122,7 +123,7 @@ public final class ChangePlanner {
         this.comparison = comparison;
         this.input = input;
         this.hosting = hosting;
-        this.snapshot = input.snapshot();
+        this.snapshot = withoutCutOffMembers(input.snapshot());
         this.target = RunningStandbys.withStandInsAsServers(target, snapshot);
         standIns = ServerModel.names(RunningStandbys.findStandIns(this.target.backbone(), snapshot));
     }
@@ -237,6 +238,17 @@ public final class ChangePlanner {
                 .toList();
     }
 
+    /** A member that only greets reports no setting, which must not be taken for a difference. */
+    private static ClusterSnapshot withoutCutOffMembers(ClusterSnapshot snapshot) {
+        return snapshot.with(
+                snapshot.servers().stream()
+                        .filter(server ->
+                                !server.isGreetingOnly() || !snapshot.meta().hasMember(server.name()))
+                        .toList(),
+                snapshot.meta(),
+                snapshot.streams());
+    }
+
     private ConfBlock compileAccounts() {
         String accounts = comparison.compiler().accounts(target.backbone()).text();
         return ConfNormalizer.normalize(SettingChanges.read(accounts, ""));
@@ -323,7 +335,7 @@ public final class ChangePlanner {
                     claimed.topology(), baseline.changesFromTopology(claimed.name(), running, claimed.revisions()));
         }
         if (previous instanceof PreviousConfiguration.AppliedTopology applied) {
-            return differencesFrom(applied.topology(), comparison.servers(asItRuns(applied.topology()), target));
+            return differencesFrom(applied.topology(), changesFromApplied(applied));
         }
         List<ServerName> absent = Lists.without(absentServers(target), removed);
         if (!absent.isEmpty()) {
@@ -341,6 +353,19 @@ public final class ChangePlanner {
                 retaggedServers(),
                 installed.undeclared(),
                 List.of());
+    }
+
+    /** Each server gets the largest change that any of the topologies it may run needs. */
+    private List<ServerChange> changesFromApplied(PreviousConfiguration.AppliedTopology applied) {
+        var changes = new LinkedHashMap<ServerName, ServerChange>();
+        comparison.servers(asItRuns(applied.topology()), target).forEach(change -> changes.put(change.name(), change));
+        applied.begun().stream()
+                .flatMap(begun -> comparison.servers(asItRuns(begun), target).stream())
+                .filter(change -> change.effect() == Effect.RELOAD || change.effect() == Effect.RESTART)
+                .forEach(change -> changes.computeIfPresent(
+                        change.name(),
+                        (name, known) -> known.effect().compareTo(change.effect()) < 0 ? change : known));
+        return List.copyOf(changes.values());
     }
 
     /** The files of a cluster have no configuration of a stand-in, so its own report counts. */

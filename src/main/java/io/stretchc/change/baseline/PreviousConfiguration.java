@@ -24,6 +24,10 @@ public sealed interface PreviousConfiguration {
     record ClaimedTopology(String name, ResolvedTopology topology, TopologyRevisions revisions)
             implements PreviousConfiguration {}
 
-    /** The topology that stretchc itself last applied to a local cluster. It is trusted without a check. */
-    record AppliedTopology(ResolvedTopology topology) implements PreviousConfiguration {}
+    /**
+     * The topology that stretchc itself last applied to a local cluster. It is trusted without a check.
+     *
+     * @param begun the topologies that were applied in part since; any server may run one of them instead
+     */
+    record AppliedTopology(ResolvedTopology topology, List<ResolvedTopology> begun) implements PreviousConfiguration {}
 }

@@ -10,6 +10,7 @@ import io.stretchc.driver.process.LocalServerException;
 import io.stretchc.driver.process.Processes;
 import io.stretchc.language.topology.GatewaySpec;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.platform.hash.Sha256;
 import io.stretchc.platform.system.OwnerOnly;
 import io.stretchc.platform.text.Messages;
 import java.io.Closeable;
@@ -25,6 +26,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -181,6 +183,18 @@ public final class Lab implements Closeable {
         saveState(compiled.state().withServers(servers).withPartitions(state.partitions()));
     }
 
+    /** Records a topology that servers are about to get, until {@link #recordRunningTopology} replaces it. */
+    public void recordBegunTopology(String text, ResolvedTopology topology) throws LocalServerException {
+        for (LabState.Cluster cluster : state.clusters()) {
+            if (cluster.mirroredSite() == null
+                    || cluster.name().equals(topology.backbone().name())) {
+                Path directory = home.begunTopologies(state.name(), cluster);
+                var unused = directory.toFile().mkdir(); // If that fails, so does the write.
+                write(directory.resolve(HexFormat.of().formatHex(Sha256.bytes(text)) + ".yaml"), text);
+            }
+        }
+    }
+
     /**
      * Records the topology that all servers now run, and drops the stopped servers that it does not have.
      *
@@ -194,6 +208,7 @@ public final class Lab implements Closeable {
         for (LabState.Cluster cluster : state.clusters()) {
             if (cluster.mirroredSite() == null || clusters.contains(cluster.name())) {
                 write(home.topologyCopy(state.name(), cluster), text);
+                LabHome.delete(home.begunTopologies(state.name(), cluster));
             } else {
                 otherSite.addAll(state.serversOf(cluster));
             }

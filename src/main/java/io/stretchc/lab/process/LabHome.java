@@ -44,6 +44,12 @@ public record LabHome(Path labs) {
         return directory(name).resolve(site == null ? "topology.yaml" : "topology-" + site + ".yaml");
     }
 
+    /** Returns the directory with the topologies that only some servers of a cluster may run. */
+    public Path begunTopologies(LabName name, LabState.Cluster cluster) {
+        Path copy = topologyCopy(name, cluster);
+        return copy.resolveSibling(copy.getFileName() + ".begun");
+    }
+
     /** Returns an empty directory for the plan that deploys mirrored clusters, and for its journals. */
     public Path createDeploymentDirectory(LabName name) throws LocalServerException {
         Path deployment = directory(name).resolve("deployment");

@@ -80,7 +80,7 @@ record HarmRecovery(ApplySession session, Step step, ServedWatch harmed) {
                     ? "The rollback has failed. " + failed.why()
                     : "This step has changed neither its configuration nor its binary, so there is nothing to roll"
                             + " back. The cause is in its store, or in an earlier change that takes effect at a start."
- + " This plan does not get past the server as it is. To accept that, create a new plan.";
+                            + " This plan does not get past the server as it is. To accept that, create a new plan.";
         } finally {
             if (driver().finishRollBack(step.action()) instanceof Driver.Outcome.Failed failed) {
                 session.say("Warning: " + failed.why());

@@ -50,7 +50,8 @@ record ServerPlans(Plan plan, ClusterModel cluster) {
                         .collect(Collectors.toSet()),
                 settings.stream().anyMatch(CLIENT_ADDRESS::contains),
                 plan.losses().stream()
-.filter(loss -> !loss.impact().keepsAllMessages() && !loss.impact().isReducedRedundancy())
+                        .filter(loss -> !loss.impact().keepsAllMessages()
+                                && !loss.impact().isReducedRedundancy())
                         .map(loss ->
                                 AssetId.ofStream(loss.id().account(), loss.id().name()))
                         .collect(Collectors.toSet()));

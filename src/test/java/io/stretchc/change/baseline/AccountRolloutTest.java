@@ -213,7 +213,7 @@ class AccountRolloutTest {
         }
         PreviousConfiguration previous = switch (from) {
             case NOTHING -> new PreviousConfiguration.Unknown();
-            case TOPOLOGY -> new PreviousConfiguration.AppliedTopology(before);
+            case TOPOLOGY -> new PreviousConfiguration.AppliedTopology(before, List.of());
             case FILES -> new PreviousConfiguration.ConfigurationFiles("files", files);
         };
         var input = new PlanInput(after, Topologies.source(topology(newAccounts)), world.snapshot(), "sha256:s", null);

@@ -36,9 +36,13 @@ class StrandedServerPlanTest {
         var pair = new ClusterFixture.Stream("us_1", "us_2");
         pair.replicas = 2;
         pair.subjects = List.of("pair");
-        ClusterFixture world = ClusterFixture.healthy().with("single", single).with("pair", pair).killed("us_2");
+        ClusterFixture world = ClusterFixture.healthy()
+                .with("single", single)
+                .with("pair", pair)
+                .killed("us_2");
         assertThat(restarts(world, change("us_1", "us_2"))).hasSize(2);
-        assertThat(restarts(world, new Scenario.Upgrade(OLD, /* direct= */ false))).hasSize(1);
+        assertThat(restarts(world, new Scenario.Upgrade(OLD, /* direct= */ false)))
+                .hasSize(1);
     }
 
     @Test
