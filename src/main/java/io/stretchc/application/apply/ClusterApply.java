@@ -442,7 +442,9 @@ final class ClusterApply implements ApplyTarget {
     public String explain(ApplyFailure failure) {
         String message = new ReplanCommand(options, approved, source.file(), progress).appendTo(failure);
         return ChangedServers.of(lastPlan, progress)
-                .map(servers -> message + "\n\n" + servers.describe(tryToObserve()) + describeWayBack(servers))
+                .map(servers -> servers.describe(tryToObserve()) + describeWayBack(servers))
+                .filter(text -> !text.isEmpty())
+                .map(text -> message + "\n\n" + text)
                 .orElse(message);
     }
 

@@ -6,6 +6,7 @@ import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.journal.Progress;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.risk.MemoryLosses;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.Trait;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param uncertain those whose step has begun, and has neither ended nor been rolled back
  * @param rolledBack those that have their previous configuration and binary again
  * @param untouched those that no step has reached
+ * @param stopped those that any step has stopped or restarted, even without a change
  * @param previousVersion the version that an upgrade replaces; null for a change of configurations
  */
 public record ChangedServers(
@@ -30,9 +33,10 @@ public record ChangedServers(
         SortedSet<ServerName> uncertain,
         SortedSet<ServerName> rolledBack,
         SortedSet<ServerName> untouched,
+        SortedSet<ServerName> stopped,
         @Nullable ServerVersion previousVersion) {
 
-    /** Returns empty if no such step has begun. */
+    /** Returns empty if no step has touched a running server. */
     public static Optional<ChangedServers> of(Plan plan, Progress progress) {
         List<Step> steps = plan.steps().stream()
                 .filter(step -> changesServer(step.action()))
@@ -42,6 +46,10 @@ public record ChangedServers(
                 new TreeSet<>(),
                 new TreeSet<>(),
                 new TreeSet<>(),
+                plan.steps().stream()
+                        .filter(step -> progress.wasCalled(step.id()))
+                        .flatMap(step -> MemoryLosses.findStoppedServers(step.action()).stream())
+                        .collect(Collectors.toCollection(TreeSet::new)),
                 steps.stream()
                         .flatMap(step -> step.action().replacedVersion().stream())
                         .findFirst()
@@ -82,6 +90,7 @@ public record ChangedServers(
         var touched = new TreeSet<>(changed);
         touched.addAll(uncertain);
         touched.addAll(rolledBack);
+        touched.addAll(stopped);
         return touched;
     }
 
