@@ -206,12 +206,14 @@ final class StatusRemediesIT {
             Path consumer = cluster.streamDirectory(server, "OWN", "JOBS").resolve("obs/single");
             cluster.stop(server);
             Files.move(consumer, home.resolve("single"));
-            Files.createFile(consumer); // the next attempt to create the consumer fails, and deletes this file
+            Files.createFile(consumer); // the server fails to load the consumer
             cluster.start(server);
             assertThat(awaitTrouble(cluster, "consumer_away").path("next").toString())
                     .contains("restart")
                     .doesNotContain("consumer rm");
             cluster.stop(server);
+            Files.deleteIfExists(consumer);
+            Files.move(home.resolve("single"), consumer);
             cluster.start(server);
             awaitHealthy(cluster);
 

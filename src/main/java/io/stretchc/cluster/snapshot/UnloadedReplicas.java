@@ -184,7 +184,10 @@ public final class UnloadedReplicas {
                                 || ServerHealth.UNANSWERED.equals(server.live().health()));
     }
 
-    /** Returns whether no server runs a consumer, and one of its stream that cannot tell may have failed to load it. */
+    /**
+     * Returns whether no server runs a consumer, and one of its stream may have failed to load it without saying so. One
+     * that has just started may not have reported the error yet.
+     */
     public boolean isSuspected(StreamState stream, ConsumerState consumer) {
         return consumer.isListedOnly()
                 && serversOf(stream, consumer.name()).isEmpty()
@@ -192,7 +195,7 @@ public final class UnloadedReplicas {
                         .allMatch(member -> serversRunning(member).findAny().isPresent())
                 && stream.members().stream()
                         .flatMap(this::serversRunning)
-                        .anyMatch(server -> !reportsLoadErrors(server));
+                        .anyMatch(server -> !reportsLoadErrors(server) || server.hasJustStarted());
     }
 
     private Stream<ServerState> serversRunning(Member member) {
