@@ -7,19 +7,22 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which configuration changes nats-server applies on a reload, and which need a restart. {@code ReloadTableIT} and
- * {@code AccountReloadIT} measure this on real servers and write {@code reload.txt}.
+ * What each change of a configuration takes: a reload, a restart or several stages, or whether it is destructive. Tests
+ * measure this on real servers and write {@code changes.txt}, whose comment describes the measurements.
  *
- * @param versions the measured versions, in ascending order
- * @param rows the result for each measured version, by setting and kind of change
+ * @param versions the versions on which reloads were measured, in ascending order
+ * @param rows the result of a reload for each of these versions, by setting and kind of change
+ * @param effects what each change does to a cluster with data
  */
-public record ReloadTable(List<ServerVersion> versions, Map<String, List<String>> rows) {
+public record ReloadTable(List<ServerVersion> versions, Map<String, List<String>> rows, ChangeEffects effects) {
+    /** The result for a version on which the change was not measured. */
+    public static final String UNMEASURED = "?";
+
     /** The result for a version that does not have the setting. */
     public static final String ABSENT = "-";
 
@@ -33,23 +36,39 @@ public record ReloadTable(List<ServerVersion> versions, Map<String, List<String>
     public static final String INERT = "inert";
 
     /**
-     * Parses the table. After comments and a header, each line has a setting, the kind of change, the result for each
-     * version, and the reason that the newest server gave for refusing the reload.
+     * Parses the table, which may be empty. After comments and a header, each line has parts that a bar separates: a
+     * setting and the kind of change with the result of a reload for each version, the effect for each version, and notes.
      */
     public static ReloadTable parse(String text) {
-        List<String[]> lines = text.lines()
-                .filter(l -> !l.startsWith("#") && !l.isBlank())
-                .map(l -> l.trim().split(" +", -1))
-                .toList();
-        List<ServerVersion> versions = Arrays.stream(lines.get(0))
-                .map(ServerVersion::parse)
-                .flatMap(Optional::stream)
-                .toList();
+        List<ServerVersion> versions = List.of();
+        List<ServerVersion> effectVersions = List.of();
         var rows = new HashMap<String, List<String>>();
-        for (String[] line : lines.subList(1, lines.size())) {
-            rows.put(line[0] + " " + line[1], List.of(line).subList(2, 2 + versions.size()));
+        var effects = new HashMap<String, List<String>>();
+        for (String line :
+                text.lines().filter(l -> !l.startsWith("#") && !l.isBlank()).toList()) {
+            String[] parts = line.split("\\|", -1);
+            List<String> words = words(parts[0]);
+            List<String> reloads = words.subList(2, words.size());
+            if (versions.isEmpty()) {
+                versions = parseVersions(reloads);
+                effectVersions = parseVersions(words(parts[1]));
+                continue;
+            }
+            String row = words.get(0) + " " + words.get(1);
+            if (!reloads.contains(UNMEASURED)) {
+                rows.put(row, reloads);
+            }
+            effects.put(row, words(parts[1]));
         }
-        return new ReloadTable(versions, rows);
+        return new ReloadTable(versions, rows, new ChangeEffects(effectVersions, effects));
+    }
+
+    private static List<String> words(String text) {
+        return Arrays.stream(text.split(" ", -1)).filter(w -> !w.isEmpty()).toList();
+    }
+
+    private static List<ServerVersion> parseVersions(List<String> words) {
+        return words.stream().map(w -> ServerVersion.parse(w).orElseThrow()).toList();
     }
 
     /**
@@ -122,8 +141,12 @@ public record ReloadTable(List<ServerVersion> versions, Map<String, List<String>
         return rows.getOrDefault(setting + " " + change, rows.get(setting + " changed"));
     }
 
-    /** Returns whether a column is for the version itself or, if that was not measured, for one of its neighbours. */
     private boolean isRelevant(int column, @Nullable ServerVersion version) {
+        return isRelevant(versions, column, version);
+    }
+
+    /** Returns whether a column is for the version itself or, if that was not measured, for one of its neighbours. */
+    static boolean isRelevant(List<ServerVersion> versions, int column, @Nullable ServerVersion version) {
         if (version == null) {
             return true;
         }

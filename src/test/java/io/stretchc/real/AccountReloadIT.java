@@ -41,7 +41,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Measures the rows of {@code reload.txt} for accounts; {@code -Dgolden=write} rewrites them, and {@code
+ * Measures the rows of {@code changes.txt} for accounts; {@code -Dgolden=write} rewrites them, and {@code
  * -Dreload.version=V} selects one version. A reload counts only if clients then observe exactly what they do on servers
  * that were started with the new files.
  */

@@ -14,7 +14,9 @@ import java.net.SocketException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import javax.net.ssl.SSLContext;
 import org.awaitility.core.ConditionFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A NATS client without threads or buffers of its own. After {@link #flush}, it has every message that its server had
@@ -28,16 +30,45 @@ final class ProbeClient implements AutoCloseable {
     /** A message. Its reply subject is empty if it has none. */
     record Delivery(String subscription, String subject, String reply, String payload) {}
 
+    /**
+     * How a client logs in.
+     *
+     * @param credentials the fields for its {@code CONNECT}
+     * @param tls null for a plain connection
+     * @param isHandshakeFirst whether TLS begins before the server's greeting
+     */
+    record Login(String credentials, @Nullable SSLContext tls, boolean isHandshakeFirst) {}
+
     private final int port;
-    private final String user;
+    private final Login login;
     private final List<Delivery> received = new ArrayList<>();
     private Socket socket = new Socket();
     private BufferedReader in = new BufferedReader(Reader.nullReader());
     private boolean isConnected;
 
     ProbeClient(int port, String user) {
+        this(port, new Login(credentials(user, PASSWORD), null, /* isHandshakeFirst= */ false));
+    }
+
+    ProbeClient(int port, Login login) {
         this.port = port;
-        this.user = user;
+        this.login = login;
+    }
+
+    static String credentials(String user, String password) {
+        return "\"user\":\"%s\",\"pass\":\"%s\"".formatted(user, password);
+    }
+
+    boolean isOpen() throws IOException {
+        flush();
+        return isConnected;
+    }
+
+    private void startReading(@Nullable SSLContext tls) throws IOException {
+        if (tls != null) {
+            socket = tls.getSocketFactory().createSocket(socket, "localhost", port, /* autoClose= */ true);
+        }
+        in = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
     }
 
     /** Connects unless the connection is still open, and returns whether the server accepts the user. */
@@ -47,9 +78,12 @@ final class ProbeClient implements AutoCloseable {
             socket = new Socket(InetAddress.getLoopbackAddress(), port);
             socket.setSoTimeout(TIMEOUT_MILLIS);
             socket.setTcpNoDelay(true);
-            in = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
+            startReading(login.isHandshakeFirst() ? login.tls() : null);
             isConnected = in.readLine() != null;
-            send("CONNECT {\"verbose\":false,\"user\":\"%s\",\"pass\":\"%s\"}".formatted(user, PASSWORD));
+            if (login.tls() != null && !login.isHandshakeFirst()) {
+                startReading(login.tls());
+            }
+            send("CONNECT {\"verbose\":false,%s}".formatted(login.credentials()));
             flush();
         }
         return isConnected;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.golden.GoldenFile;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.release.ChangeEffects.Effect;
 import java.nio.file.Path;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -18,11 +19,12 @@ class ReloadTableTest {
     private static final ReloadTable TABLE = ReloadTable.parse("""
         # a comment
 
-        setting  change   2.9.10   2.10.27  2.12.15  reason
-        tags     changed  reload   reload   reload
-        max      raised   restart  restart  reload   config reload not supported
-        new      added    -        reload   reload
-        remote   removed  restart  restart  crash    panic
+        setting  change   2.9.10   2.10.27  2.12.15 | 2.10.27 2.15.4 | reason
+        tags     changed  reload   reload   reload  | safe safe |
+        max      raised   restart  restart  reload  | destructive safe | config reload not supported
+        new      added    -        reload   reload  | ? staged |
+        remote   removed  restart  restart  crash   | ? ? | panic
+        other    changed  ?        ?        ?       | safe safe |
         """);
 
     @ParameterizedTest
@@ -52,6 +54,31 @@ class ReloadTableTest {
         assertThat(verdict("tags", "changed", null).isReloadable()).isTrue();
         assertThat(verdict("max", "raised", null).isReloadable()).isFalse();
         assertThat(namedVersions(verdict("max", "raised", null))).isEqualTo("2.9.10 2.10.27");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "max, raised, 2.15.4, SAFE",
+        "max, raised, 2.10.27, DESTRUCTIVE",
+        "max, raised, 2.12.15, DESTRUCTIVE",
+        "max, changed, 2.15.4, SAFE",
+        "max, added, 2.15.4, UNKNOWN",
+        "new, added, 2.10.27, STAGED",
+        "remote, removed, 2.15.4, UNKNOWN",
+        "unlisted, changed, 2.15.4, UNKNOWN"
+    })
+    void effectIsTheWorstOfTheNearestMeasurements(String setting, String change, String release, Effect expected) {
+        assertThat(TABLE.effects()
+                        .of(setting, change, ServerVersion.parse(release).orElseThrow()))
+                .isEqualTo(expected);
+    }
+
+    @Test
+    void anEmptyTableKnowsNoEffectAndNoReload() {
+        ReloadTable empty = ReloadTable.parse("");
+
+        assertThat(empty.effects().of("tags", "changed", null)).isEqualTo(Effect.UNKNOWN);
+        assertThat(empty.verdict("tags", "changed", null).isReloadable()).isFalse();
     }
 
     @Test

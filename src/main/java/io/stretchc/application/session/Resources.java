@@ -24,7 +24,7 @@ public final class Resources {
 
     /** The table of which settings a server can reload without a restart. */
     public static ReloadTable reloads() {
-        return ReloadTable.parse(PackagedText.read("release/reload.txt"));
+        return ReloadTable.parse(PackagedText.read("release/changes.txt"));
     }
 
     /** The template of a page, with the style sheet of all pages. */

@@ -27,6 +27,7 @@ import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.ConfigurationChange;
 import io.stretchc.recovery.plan.DroppedSettings;
 import io.stretchc.recovery.plan.ObservedConfiguration;
+import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Planner;
@@ -34,6 +35,7 @@ import io.stretchc.recovery.plan.Refusal;
 import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.recovery.plan.diagnosis.ClusterDiagnosis;
+import io.stretchc.recovery.plan.warning.ServerWarning;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -184,6 +186,9 @@ public final class ChangePlanner {
                     .map(found::withWarning)
                     .orElse(found);
         }
+        if (result instanceof PlanResult.Planned found) {
+            result = withUnknownEffectsBesideLosses(found);
+        }
         if (hosting == Hosting.LOCAL) {
             return resultOf(result);
         }
@@ -247,6 +252,16 @@ public final class ChangePlanner {
                         .toList(),
                 snapshot.meta(),
                 snapshot.streams());
+    }
+
+    /** A plan shows its unknown effects in place of an empty loss report, so one with entries needs a warning. */
+    private static PlanResult withUnknownEffectsBesideLosses(PlanResult.Planned planned) {
+        Plan plan = planned.plan();
+        List<String> unknown =
+                ConfigurationChange.findUnknownEffects(plan.scenario().configurationChanges());
+        return unknown.isEmpty() || (plan.losses().isEmpty() && plan.consumers().isEmpty())
+                ? planned
+                : planned.withWarning(new ServerWarning.EffectUnknown(unknown));
     }
 
     private ConfBlock compileAccounts() {
@@ -455,13 +470,15 @@ public final class ChangePlanner {
                     .map(warning -> new Refusal(Refusal.Reason.UNSUPPORTED_CHANGE, warning.text(), ""))
                     .toList();
         }
-        List<StreamsAtRisk> risks = StreamsAtRisk.of(snapshot, target, changes);
+        List<StreamsAtRisk> risks = StreamsAtRisk.of(comparison.effectsOn(target), snapshot, target, changes);
         if (!risks.isEmpty()) {
             return risks.stream()
                     .map(risk -> new Refusal(Refusal.Reason.UNSUPPORTED_CHANGE, risk.sentence(), risk.remedy()))
                     .toList();
         }
-        var obstacles = new ArrayList<>(TopologyComparison.findRolloutObstacles(changes, target.backbone()));
+        var obstacles = new ArrayList<>(comparison.findRolloutObstacles(changes, target).stream()
+                .map(Warning::text)
+                .toList());
         for (ServerChange change : changes) {
             change.sharesAddressWith()
                     .filter(former -> snapshot.server(former).isPresent())
@@ -523,7 +540,7 @@ public final class ChangePlanner {
         if (previous != null && changes.stream().anyMatch(ServerChange::accountsChange)) {
             found.addAll(ConfigurationChanges.ofAccounts(comparison.accounts(asItRuns(previous), target)));
         }
-        return List.copyOf(found);
+        return ConfigurationChanges.withUnknownEffects(found, changes, comparison.effectsOn(target));
     }
 
     private List<ServerName> filterRunning(List<ServerName> servers) {

@@ -1,7 +1,10 @@
 package io.stretchc.change.baseline;
 
+import io.stretchc.change.diff.ChangedKey;
+import io.stretchc.change.diff.MeasuredEffects;
 import io.stretchc.change.diff.PermissionChange;
 import io.stretchc.change.diff.ServerChange;
+import io.stretchc.change.diff.ServerChange.ClassifiedChange;
 import io.stretchc.change.diff.TopologyDiff;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.SettingChange.How;
@@ -9,6 +12,8 @@ import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.ConfigurationChange;
 import io.stretchc.recovery.plan.ObservedConfiguration;
+import io.stretchc.recovery.plan.context.Lists;
+import io.stretchc.release.ChangeEffects;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,7 +37,7 @@ final class ConfigurationChanges {
         for (ServerChange server : servers) {
             List<String> known = observedSettings.getOrDefault(server.name(), List.of());
             server.settings().stream()
-                    .map(ServerChange.ClassifiedChange::change)
+                    .map(ClassifiedChange::change)
                     .filter(change -> !known.contains(change.name()))
                     .forEach(change -> serversByChange
                             .computeIfAbsent(change, key -> new ArrayList<>())
@@ -41,6 +46,32 @@ final class ConfigurationChanges {
         return serversByChange.entrySet().stream()
                 .map(entry -> ConfigurationChange.of(List.copyOf(entry.getValue()), entry.getKey()))
                 .toList();
+    }
+
+    /** Marks the changes whose effect is unknown, and adds those of them that the list does not have. */
+    static List<ConfigurationChange> withUnknownEffects(
+            List<ConfigurationChange> listed, List<ServerChange> servers, MeasuredEffects effects) {
+        var unknown = new LinkedHashMap<String, ConfigurationChange>();
+        for (ServerChange server : servers) {
+            for (ClassifiedChange setting : Lists.concat(server.settings(), server.accountSettings())) {
+                List<String> keys = effects.find(ChangeEffects.Effect.UNKNOWN, setting).stream()
+                        .map(ChangedKey::name)
+                        .toList();
+                if (!keys.isEmpty()) {
+                    unknown.putIfAbsent(
+                            setting.change().name(),
+                            ConfigurationChange.of(List.of(server.name()), setting.change())
+                                    .withUnknownEffects(keys));
+                }
+            }
+        }
+        var all = new ArrayList<ConfigurationChange>();
+        for (ConfigurationChange change : listed) {
+            ConfigurationChange marked = unknown.remove(change.setting());
+            all.add(marked == null ? change : change.withUnknownEffects(marked.unknownEffects()));
+        }
+        all.addAll(unknown.values());
+        return List.copyOf(all);
     }
 
     static List<ConfigurationChange> ofAccounts(TopologyDiff.Accounts accounts) {

@@ -11,7 +11,6 @@ import io.stretchc.compiler.resolve.RouteAuthorization;
 import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
-import io.stretchc.language.topology.Setting;
 import io.stretchc.language.topology.StreamSpec;
 import io.stretchc.release.KnownVersions;
 import java.util.ArrayList;
@@ -19,7 +18,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -38,20 +36,23 @@ final class ChangeWarnings {
     private ChangeWarnings() {}
 
     static List<Warning> of(
+            MeasuredEffects effects,
             ResolvedTopology before,
             ResolvedTopology after,
             List<ServerChange> servers,
             List<TopologyDiff.Accounts> accounts,
             List<StreamChange> streams) {
         var collector = new ChangeWarnings();
-        StreamsAtRisk.of(before, after, servers).forEach(s -> collector.warnings.add(s.toWarning()));
+        after.clusters()
+                .forEach(cluster -> collector.warnings.addAll(EncryptionChanges.warnings(effects, cluster, servers)));
+        StreamsAtRisk.of(effects, before, after, servers).forEach(s -> collector.warnings.add(s.toWarning()));
         collector.warnings.addAll(ClusterChanges.warnings(before, after));
         collector.checkClusterSettings(before, after);
         collector.checkMembership(servers);
-        collector.warnings.addAll(routeWarnings(servers));
-        after.clusters().forEach(cluster -> seedRouteWarning(servers, cluster).ifPresent(collector.warnings::add));
+        after.clusters()
+                .forEach(cluster -> collector.warnings.addAll(new StagedChanges(effects, cluster, servers).warnings()));
+        collector.checkUnknownEffects(effects.findUnknown(servers));
         Warning.ofNewSecretFiles(before.backbone(), after.backbone()).ifPresent(collector.warnings::add);
-        gatewayWarning(servers, after.backbone()).ifPresent(collector::add);
         collector.checkAddressVariables(before.backbone(), after);
         collector.checkAddresses(servers);
         collector.checkLimits(servers, accounts);
@@ -63,9 +64,13 @@ final class ChangeWarnings {
 
     /** Returns the warnings for a change of an observed cluster. */
     static List<Warning> of(
-            ClusterSnapshot snapshot, ResolvedTopology after, List<ServerChange> servers, List<StreamChange> streams) {
+            MeasuredEffects effects,
+            ClusterSnapshot snapshot,
+            ResolvedTopology after,
+            List<ServerChange> servers,
+            List<StreamChange> streams) {
         var collector = new ChangeWarnings();
-        StreamsAtRisk.of(snapshot, after, servers).forEach(s -> collector.warnings.add(s.toWarning()));
+        StreamsAtRisk.of(effects, snapshot, after, servers).forEach(s -> collector.warnings.add(s.toWarning()));
         collector.warnings.addAll(ClusterChanges.warnings(snapshot, after));
         collector.checkMembership(servers);
         collector.checkStreams(streams, snapshot.oldestVersion().orElse(null));
@@ -205,94 +210,10 @@ final class ChangeWarnings {
         return servers.stream().filter(s -> s.effect() == effect).count();
     }
 
-    /**
-     * Warns of changes to what both ends of a route must share. A server with new route credentials had no routes after
-     * its reload (2.12.15, 2.15.3; 2.10.27 kept them). One that restarted with a new CA and certificate, or with TLS,
-     * had none on any of these versions. With the steps that the warnings name, all routes stayed.
-     */
-    static List<Warning> routeWarnings(List<ServerChange> servers) {
-        var changed = new TreeSet<String>();
-        servers.forEach(s -> s.settings().forEach(j -> changed.add(j.change().kind())));
-        var warnings = new ArrayList<Warning>();
-        if (changed.stream().anyMatch(k -> k.matches("cluster\\.authorization\\.(user|password|token)"))) {
-            warnings.add(new RouteWarning.RouteCredentialsChanged());
+    private void checkUnknownEffects(List<String> settings) {
+        if (!settings.isEmpty()) {
+            add(new SettingWarning.EffectUnknown(settings));
         }
-        if (changed.contains("cluster.tls.ca_file")
-                && (changed.contains("cluster.tls.cert_file") || changed.contains("cluster.tls.certs"))) {
-            warnings.add(new RouteWarning.RouteCertificatesChanged());
-        }
-        if (changed.contains("cluster.tls") && count(servers, Effect.RESTART) > 0) {
-            warnings.add(new RouteWarning.RouteTlsSwitched());
-        }
-        return warnings;
-    }
-
-    /**
-     * Warns if route authorization is switched on or off while not every server lists every other. The first server that
-     * required credentials then had no routes (2.15.4); with a full mesh, all routes returned (2.10.27, 2.15.4).
-     */
-    static Optional<Warning> seedRouteWarning(List<ServerChange> servers, ClusterModel cluster) {
-        boolean isSwitched = servers.stream()
-                .anyMatch(server ->
-                        server.cluster().equals(cluster.name()) && server.changesSetting("cluster.authorization"));
-        return isSwitched && cluster.routes().size() < cluster.servers().size()
-                ? Optional.of(new RouteWarning.RouteAuthorizationWithSeeds())
-                : Optional.empty();
-    }
-
-    /** Warns if all hosts get a new value for the route password. On some only, that repairs a server's copy of it. */
-    static Optional<Warning> routePasswordWarning(List<ServerChange> servers, ClusterModel cluster) {
-        var affected = new TreeSet<ServerName>();
-        for (ServerChange server : servers) {
-            cluster.server(server.name())
-                    .flatMap(RouteAuthorization::findPasswordVariable)
-                    .map(SettingChange::nameOfVariable)
-                    .filter(name -> server.changesSetting(name) && !server.changesSetting("cluster.authorization"))
-                    .ifPresent(name -> affected.add(server.name()));
-        }
-        return affected.size() > 1 && affected.size() == cluster.servers().size()
-                ? Optional.of(new RouteWarning.RouteCredentialsChanged())
-                : Optional.empty();
-    }
-
-    /**
-     * Warns of changes to what both ends of a gateway must share. A gateway carries messages in one direction, so each
-     * server needs one of its own to every other cluster. A change in only one cluster repairs its copy of the settings.
-     */
-    static Optional<Warning> gatewayWarning(List<ServerChange> servers, ClusterModel cluster) {
-        var settings = new TreeSet<String>();
-        var affectedClusters = new TreeSet<String>();
-        for (ServerChange change : servers) {
-            cluster.server(change.name()).ifPresent(server -> {
-                List<String> shared = findSharedGatewaySettings(change, server);
-                settings.addAll(shared);
-                if (!shared.isEmpty()) {
-                    affectedClusters.add(server.cluster());
-                }
-            });
-        }
-        return affectedClusters.size() > 1
-                ? Optional.of(new RouteWarning.GatewaySecurityChanged(List.copyOf(settings)))
-                : Optional.empty();
-    }
-
-    private static List<String> findSharedGatewaySettings(ServerChange change, ServerModel server) {
-        var settings = new ArrayList<String>();
-        boolean changesPasswordValue =
-                server.extra().block("gateway").block("authorization").get("password")
-                                instanceof Setting.Variable password
-                        && change.changesSetting(SettingChange.nameOfVariable(password.name()));
-        if (changesPasswordValue
-                || Stream.of("", ".user", ".password")
-                        .anyMatch(key -> change.changesSetting("gateway.authorization" + key))) {
-            settings.add("gateway.authorization");
-        }
-        boolean replacesCa = change.changesSetting("gateway.tls.ca_file")
-                && (change.changesSetting("gateway.tls.cert_file") || change.changesSetting("gateway.tls.certs"));
-        if (replacesCa || change.changesSetting("gateway.tls")) {
-            settings.add("tls.gateway");
-        }
-        return settings;
     }
 
     private void checkAddresses(List<ServerChange> servers) {

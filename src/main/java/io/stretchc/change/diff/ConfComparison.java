@@ -163,13 +163,8 @@ public final class ConfComparison {
         ReloadClassifier classifier = compiled.classifierFor(running, cluster.version(), reloads);
         List<SettingChange> changes = compiled.changesFrom(running, routes);
         // How the gateways are written matters only to a server that must reload.
-        var settings = new ArrayList<>(classifier.classifyAll(
-                changes.isEmpty()
-                        ? changes
-                        : RewrittenGateways.addTo(changes, running, SettingChanges.read(text, ""))));
-        if (!settings.isEmpty()) {
-            EncryptionChanges.between(running.settings(), compiled.settings()).ifPresent(settings::add);
-        }
+        List<ClassifiedChange> settings = classifier.classifyAll(
+                changes.isEmpty() ? changes : RewrittenGateways.addTo(changes, running, SettingChanges.read(text, "")));
         return ServerChange.ofSettings(compiled.server().name(), cluster.name(), settings, List.of());
     }
 

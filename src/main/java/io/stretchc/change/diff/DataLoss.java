@@ -58,9 +58,9 @@ public sealed interface DataLoss extends CriticalWarning {
         @Override
         public String detail() {
             return Messages.joinLines("""
-                    The JetStream encryption key is removed or replaced. To rotate it (2.10 and later), set the new
-                    key as `key` and the old one as `prev_key`, apply, and then remove `prev_key`. To turn
-                    encryption off, add new servers without a key, and then remove the old ones.""");
+                    The JetStream encryption key is removed or replaced. `prev_key` does not help: a clustered server
+                    converts its streams and then fails to start. Replace the servers instead: add servers with new
+                    names and the new key, or without one, and remove the old ones. A plan moves the streams.""");
         }
 
         @Override

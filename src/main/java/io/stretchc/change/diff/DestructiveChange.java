@@ -2,18 +2,22 @@ package io.stretchc.change.diff;
 
 import io.stretchc.compiler.compile.SettingChange.How;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.release.ChangeEffects;
+import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The changes of a topology after which nats-server deletes existing streams, or no longer serves them. All were
- * measured on 2.10.27, 2.12.15 and 2.15.3, with the same result.
+ * Which streams a destructive change hits, and the way out. A constant applies only while the table lists its row as
+ * destructive.
  */
 @SuppressWarnings("ImmutableEnumChecker") // the lists and sets are never changed
 public enum DestructiveChange {
     /** New gateways connect the cluster to another one. */
     GATEWAY(
+            new Row("gateway[to_running_cluster]", How.ADDED),
             "gateway, gateway.gateways.*",
             EnumSet.of(How.ADDED),
             AffectedServers.ALL,
@@ -30,6 +34,7 @@ public enum DestructiveChange {
 
     /** A cluster that the topology adds to a super-cluster already runs, outside its meta group. */
     RUNNING_CLUSTER(
+            new Row("gateway[to_running_cluster]", How.ADDED),
             "",
             EnumSet.noneOf(How.class),
             AffectedServers.ALL,
@@ -43,6 +48,7 @@ public enum DestructiveChange {
 
     /** A standalone server joins a cluster. */
     INTO_A_CLUSTER(
+            new Row("cluster", How.ADDED),
             "cluster",
             EnumSet.of(How.ADDED),
             AffectedServers.ALL,
@@ -56,6 +62,7 @@ public enum DestructiveChange {
 
     /** A clustered server becomes standalone. */
     OUT_OF_A_CLUSTER(
+            new Row("cluster", How.REMOVED),
             "cluster",
             EnumSet.of(How.REMOVED),
             AffectedServers.ALL,
@@ -70,6 +77,7 @@ public enum DestructiveChange {
 
     /** JetStream is switched off on a server. */
     JETSTREAM(
+            new Row("jetstream", How.REMOVED),
             "jetstream",
             EnumSet.of(How.REMOVED),
             AffectedServers.WITH_REPLICAS,
@@ -82,6 +90,7 @@ public enum DestructiveChange {
 
     /** A server gets another store directory. */
     STORE_DIR(
+            new Row("jetstream.store_dir", How.CHANGED),
             "jetstream.store_dir",
             EnumSet.allOf(How.class),
             AffectedServers.NEEDED_FOR_QUORUM,
@@ -96,6 +105,7 @@ public enum DestructiveChange {
 
     /** The storage limit of a server falls below its usage. */
     LIMIT(
+            new Row("jetstream.max_file_store[exceeded]", How.LOWERED),
             "jetstream.max_file_store, jetstream.max_memory_store",
             EnumSet.of(How.ADDED, How.LOWERED),
             AffectedServers.OVER_LIMIT,
@@ -109,6 +119,7 @@ public enum DestructiveChange {
 
     /** An account is removed or loses JetStream. */
     ACCOUNT(
+            new Row("accounts.*.jetstream", How.REMOVED),
             "",
             EnumSet.noneOf(How.class),
             AffectedServers.ALL,
@@ -119,7 +130,37 @@ public enum DestructiveChange {
             """
             Keep the account. To rename it, add the new account, back up the streams with `stretchc backup`,
             and restore them into the new account with `nats stream restore`. Then delete the old
-            streams with `nats stream rm`, and remove the old account.""");
+            streams with `nats stream rm`, and remove the old account."""),
+
+    /** The first account is added beside the global one. */
+    GLOBAL_ACCOUNT(
+            new Row("accounts.*[beside_global]", How.ADDED),
+            "",
+            EnumSet.noneOf(How.class),
+            AffectedServers.ALL,
+            "All streams of {} would become unavailable.",
+            """
+            The global account has JetStream only beside the system account. A server stops serving its streams
+            when it next starts. They stay on disk, and are available again if you revert the change.""",
+            """
+            To add an account, move the streams: save each with `nats stream
+            backup`, delete it with `nats stream rm`, apply this change, and run `nats stream restore` as a user of
+            the new account."""),
+
+    /** Any other change that is destructive in a cluster, such as a new name for the system account. */
+    OTHER(
+            null,
+            "",
+            EnumSet.noneOf(How.class),
+            AffectedServers.ALL,
+            "Streams would become unavailable if {} changed.",
+            "After this change, nats-server no longer serves the streams that it has stored.",
+            """
+            Keep the old value. To change it, build a new cluster, and move the streams there with `stretchc backup`
+            and `stretchc restore-stream`.""");
+
+    /** A row of the table. */
+    private record Row(String key, How how) {}
 
     /** The servers on which the change puts streams at risk. */
     enum AffectedServers {
@@ -133,6 +174,7 @@ public enum DestructiveChange {
         OVER_LIMIT
     }
 
+    private final @Nullable Row row;
     private final List<String> settings;
     private final Set<How> how;
     final AffectedServers affectedServers;
@@ -143,23 +185,39 @@ public enum DestructiveChange {
     /**
      * Creates a constant.
      *
+     * @param row the row of the table that measures it; null if any destructive one may
      * @param settings the kinds of settings whose change indicates it, joined by commas; empty if no setting does
      * @param impact the harm, in one sentence; here and in the cause, braces stand for the servers or accounts
      * @param remedy how to make the change without losing a stream
      */
     DestructiveChange(
+            @Nullable Row row,
             String settings,
             Set<How> how,
             AffectedServers affectedServers,
             String impact,
             String cause,
             String remedy) {
+        this.row = row;
         this.settings = List.of(settings.split(", ", -1));
         this.how = how;
         this.affectedServers = affectedServers;
         this.impact = impact;
         this.cause = Messages.joinLines(cause);
         this.remedy = Messages.joinLines(remedy);
+    }
+
+    /** Returns whether the table lists this change as destructive. */
+    boolean isMeasured(MeasuredEffects effects) {
+        return row == null || effects.is(ChangeEffects.Effect.DESTRUCTIVE, row.key(), row.how());
+    }
+
+    /** Returns whether a constant besides {@link #OTHER} describes the change of a key. */
+    static boolean describes(ChangedKey changed) {
+        return Set.of("accounts", "accounts.*").contains(changed.key())
+                || Arrays.stream(values())
+                        .anyMatch(
+                                change -> change.row != null && change.row.key().equals(changed.key()));
     }
 
     boolean appliesTo(ServerChange server) {
@@ -178,7 +236,10 @@ public enum DestructiveChange {
     }
 
     private String name(List<String> affected) {
-        return Messages.quoteAfterNoun(this == ACCOUNT ? "account" : "server", affected);
+        if (this == OTHER) {
+            return Messages.quoteAfterNoun("setting", affected);
+        }
+        return Messages.quoteAfterNoun(this == ACCOUNT || this == GLOBAL_ACCOUNT ? "account" : "server", affected);
     }
 
     /** Returns the keys of a topology whose change leads to this one. */
@@ -190,7 +251,8 @@ public enum DestructiveChange {
             case JETSTREAM -> Set.of("jetstream");
             case STORE_DIR -> Set.of("store_dir");
             case LIMIT -> Set.of("limits");
-            case ACCOUNT -> Set.of("accounts", "jetstream");
+            case ACCOUNT, GLOBAL_ACCOUNT -> Set.of("accounts", "jetstream");
+            case OTHER -> Set.of("extra", "accounts", "cluster");
         };
     }
 

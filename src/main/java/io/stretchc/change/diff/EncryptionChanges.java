@@ -1,89 +1,105 @@
 package io.stretchc.change.diff;
 
+import static io.stretchc.release.ChangeEffects.Effect.DESTRUCTIVE;
+
 import io.stretchc.change.diff.ServerChange.ClassifiedChange;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.compile.SettingChange.How;
 import io.stretchc.compiler.conf.ConfBlock;
+import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.Setting;
+import io.stretchc.release.KnownSettings;
 import io.stretchc.release.ReloadTable;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Predicate;
 
-/**
- * Finds changes after which a server could not decrypt its store. Adding a key, changing the cipher, and changing the
- * key while the old one is {@code prev_key} are safe: the server converts its store when it starts (2.10.27, 2.15.3).
- */
+/** Finds the servers that could not decrypt their stores after a change. */
 final class EncryptionChanges {
-    private static final String KEY_LOST = "jetstream.encryption";
+    private static final String JETSTREAM = "jetstream";
+    private static final String KEY_NAME = "encryption_key";
+    private static final String KEY = JETSTREAM + "." + KEY_NAME;
+    private static final String ROTATED_KEY = KEY + "[with_prev_key]";
+    private static final String TPM = "jetstream.tpm";
     private static final String KEY_UNVERIFIED = "jetstream.encryption_unverified";
-    private static final Set<String> KEY_SETTINGS = Set.of("key", "ek", "encryption_key", "tpm");
-    private static final Set<String> PREVIOUS_KEY_SETTINGS = Set.of("prev_key", "prev_ek", "prev_encryption_key");
 
     private EncryptionChanges() {}
 
-    /** Returns the change that loses the key between two configurations; empty if the store stays readable. */
-    static Optional<ClassifiedChange> between(ConfBlock before, ConfBlock after) {
-        Object old = findSetting(before, KEY_SETTINGS);
-        Object key = findSetting(after, KEY_SETTINGS);
-        if (old == null || !after.containsKey("jetstream")) {
-            return Optional.empty();
+    /** Tells a rotation from another change of the key. The settings of a TPM in use stand for the key that it holds. */
+    static ChangedKey withCircumstance(ChangedKey changed, ConfBlock before, ConfBlock after) {
+        ConfBlock old = before.block(JETSTREAM);
+        if (changed.isWithin(TPM) && old.containsKey("tpm")) {
+            return new ChangedKey(changed.name(), KEY, How.CHANGED);
         }
-        if (key == null) {
-            return Optional.of(keyChange(KEY_LOST, How.REMOVED));
-        }
-        boolean kept = mayBeSame(old, key) || mayBeSame(old, findSetting(after, PREVIOUS_KEY_SETTINGS));
-        return kept ? Optional.empty() : Optional.of(keyChange(KEY_LOST, How.CHANGED));
+        boolean isRotation = changed.key().equals(KEY)
+                && changed.how() == How.CHANGED
+                && Objects.equals(old.get(KEY_NAME), after.block(JETSTREAM).get("prev_key"));
+        return isRotation ? new ChangedKey(changed.name(), ROTATED_KEY, How.CHANGED) : changed;
+    }
+
+    /** Returns whether {@link #warnings} explains a destructive change of this key. */
+    static boolean explains(ChangedKey changed) {
+        return changed.key().equals(KEY) || changed.key().equals(ROTATED_KEY);
     }
 
     /**
      * Returns the change for an unexplained difference, which may be the key; empty if the server has no encryption.
+     *
+     * @param after a normalized configuration
      */
     static Optional<ClassifiedChange> unverified(ConfBlock after) {
-        return Optional.ofNullable(findSetting(after, KEY_SETTINGS)).map(key -> keyChange(KEY_UNVERIFIED, How.CHANGED));
+        if (!after.block(JETSTREAM).containsKey(KEY_NAME)
+                && !after.block(JETSTREAM).containsKey("tpm")) {
+            return Optional.empty();
+        }
+        return Optional.of(ClassifiedChange.withoutKeys(
+                new SettingChange(KEY_UNVERIFIED, KEY_UNVERIFIED, How.CHANGED, "(the key in use)", ""),
+                ReloadTable.Verdict.restart("the store cannot be read without its key")));
     }
 
     /** Returns the warnings that explain why no plan makes these changes. */
-    static List<Warning> warnings(List<ServerChange> servers) {
+    static List<Warning> warnings(MeasuredEffects effects, ClusterModel after, List<ServerChange> changes) {
+        List<ServerChange> servers = changes.stream()
+                .filter(change -> change.cluster().equals(after.name()))
+                .toList();
+        boolean needsItsKey = effects.is(DESTRUCTIVE, KEY, How.CHANGED);
         var warnings = new ArrayList<Warning>();
-        List<ServerName> lost = affectedServers(servers, KEY_LOST);
+        List<ServerName> lost = findServers(
+                servers,
+                server -> effects.find(DESTRUCTIVE, server).anyMatch(EncryptionChanges::explains)
+                        || (needsItsKey && changesValueOfKey(server, after)));
         if (!lost.isEmpty()) {
             warnings.add(new DataLoss.EncryptionKeyLost(lost));
         }
-        List<ServerName> unverified = affectedServers(servers, KEY_UNVERIFIED);
+        List<ServerName> unverified =
+                findServers(servers, server -> needsItsKey && server.changesSetting(KEY_UNVERIFIED));
         if (!unverified.isEmpty()) {
             warnings.add(new IncompleteComparison.EncryptionKeyUnverified(unverified));
         }
         return warnings;
     }
 
-    private static List<ServerName> affectedServers(List<ServerChange> servers, String kind) {
-        return servers.stream()
-                .filter(s -> s.changesSetting(kind))
-                .map(ServerChange::name)
+    /** Only a driver that inspects hosts sees that the variable with the key gets another value. */
+    private static boolean changesValueOfKey(ServerChange change, ClusterModel after) {
+        List<String> changedVariables = change.settings().stream()
+                .map(ClassifiedChange::change)
+                .filter(setting -> setting.how() != How.ADDED)
+                .map(SettingChange::kind)
                 .toList();
+        return after.server(change.name()).stream()
+                .flatMap(server -> server.extra().block(JETSTREAM).entries().stream())
+                .filter(entry -> KnownSettings.canonicalName(JETSTREAM, entry).equals(KEY_NAME))
+                .anyMatch(entry -> entry.value() instanceof Setting.Variable key
+                        && changedVariables.contains(SettingChange.nameOfVariable(key.name()))
+                        && change.settings().stream()
+                                .flatMap(setting -> setting.keys().stream())
+                                .noneMatch(EncryptionChanges::explains));
     }
 
-    /** A key in a running configuration cannot be compared with a variable that only the server knows. */
-    private static boolean mayBeSame(Object old, @Nullable Object key) {
-        return old.equals(key) || (old instanceof String && key instanceof ConfBlock.UnresolvedVariable);
-    }
-
-    private static @Nullable Object findSetting(ConfBlock configuration, Set<String> names) {
-        return configuration.block("jetstream").entrySet().stream()
-                .filter(entry -> names.contains(entry.getKey().toLowerCase(Locale.ROOT)))
-                .map(Map.Entry::getValue)
-                .findFirst()
-                .orElse(null);
-    }
-
-    private static ClassifiedChange keyChange(String kind, How how) {
-        return new ClassifiedChange(
-                new SettingChange(kind, kind, how, "(the key in use)", ""),
-                new ReloadTable.Verdict(/* isReloadable= */ false, "the store cannot be read without its key"));
+    private static List<ServerName> findServers(List<ServerChange> servers, Predicate<ServerChange> test) {
+        return servers.stream().filter(test).map(ServerChange::name).toList();
     }
 }

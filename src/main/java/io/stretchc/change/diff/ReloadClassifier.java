@@ -4,11 +4,14 @@ import io.stretchc.change.diff.ServerChange.ClassifiedChange;
 import io.stretchc.change.diff.ServerChange.ReloadGap;
 import io.stretchc.compiler.compile.SettingChange;
 import io.stretchc.compiler.conf.ConfBlock;
+import io.stretchc.compiler.conf.ConfNormalizer;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.language.topology.ServerVersion;
+import io.stretchc.recovery.plan.context.Lists;
 import io.stretchc.release.ReloadTable;
 import io.stretchc.release.ReloadTable.Verdict;
 import io.stretchc.release.ServerFact;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,9 +21,11 @@ final class ReloadClassifier {
     private final @Nullable ServerVersion version;
     private final ClusterModel cluster;
     private final ReloadRows rows;
+    private final ConfBlock before;
+    private final ConfBlock after;
 
     /**
-     * Creates a classifier for two normalized configurations, of which only the accounts matter.
+     * Creates a classifier for two normalized configurations.
      *
      * @param version the version that would reload; null if it is unknown
      */
@@ -33,14 +38,54 @@ final class ReloadClassifier {
         this.table = table;
         this.version = version;
         this.cluster = cluster;
+        this.before = before;
+        this.after = after;
         rows = new ReloadRows(
                 before.block("accounts"),
                 after.block("accounts"),
                 cluster.servers().size() > 1);
     }
 
+    /** Classifies some of the differences between the two configurations. */
     List<ClassifiedChange> classifyAll(List<SettingChange> changes) {
-        return changes.stream().map(this::classify).toList();
+        if (changes.isEmpty()) {
+            return List.of();
+        }
+        var keys = new ChangedKeys(before, after);
+        var classified = new ArrayList<ClassifiedChange>();
+        for (SettingChange change : changes) {
+            List<ChangedKey> own = keys.within(change.name());
+            classified.add(own.isEmpty() ? classify(change) : classify(change, own));
+        }
+        return classified;
+    }
+
+    /**
+     * Classifies all differences between two configurations as they are written. Keys that the normalized ones have
+     * under another name are counted with the first change.
+     */
+    List<ClassifiedChange> classifyWritten(List<SettingChange> changes, ConfBlock old, ConfBlock now) {
+        if (changes.isEmpty()) {
+            return List.of();
+        }
+        var keys = new ChangedKeys(ConfNormalizer.normalize(old), ConfNormalizer.normalize(now));
+        var classified = new ArrayList<ClassifiedChange>();
+        for (SettingChange change : changes) {
+            List<ChangedKey> renamed = classified.isEmpty() ? keys.besides(changes) : List.of();
+            classified.add(classify(change, Lists.concat(keys.within(change.name()), renamed)));
+        }
+        return classified;
+    }
+
+    /** A server reloads a new or removed block only if it reloads every setting in it. */
+    private ClassifiedChange classify(SettingChange change, List<ChangedKey> keys) {
+        ClassifiedChange whole = classify(change).withKeys(keys);
+        return keys.stream()
+                .filter(key -> whole.verdict().isReloadable() && key.name().startsWith(change.name() + "."))
+                .flatMap(key -> key.findRestartVerdict(table, version).stream())
+                .findFirst()
+                .map(restart -> new ClassifiedChange(change, restart, ReloadGap.NONE, keys))
+                .orElse(whole);
     }
 
     private ClassifiedChange classify(SettingChange change) {

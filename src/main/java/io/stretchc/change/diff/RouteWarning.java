@@ -1,6 +1,7 @@
 package io.stretchc.change.diff;
 
 import io.stretchc.change.diff.Warning.Kind;
+import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
 import java.util.List;
 
@@ -52,6 +53,39 @@ public sealed interface RouteWarning extends Warning {
                     Route TLS cannot be turned on or off in a change that also restarts servers. A restarted server
                     would be partitioned from the others. Apply the change of `tls` on its own first: it only needs
                     a reload, which keeps the routes open.""");
+        }
+    }
+
+    /** Other settings of the routes change while servers restart, although only a reload keeps them connected. */
+    record ReloadNeededFirst(List<String> settings) implements RouteWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                    %s cannot be changed in a change that also restarts servers. A restarted server would be partitioned
+                    from the others. Apply that on its own first: it only needs a reload.""", settings);
+        }
+    }
+
+    /** These servers get new route addresses, and so do all that they list. */
+    record RouteAddressesChanged(List<ServerName> servers) implements RouteWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                    The route addresses of %s cannot be changed in one step. The first restarted server would be
+                    partitioned, because it lists only addresses on which nobody listens yet. Apply two separate changes:
+                    first keep the old address of one server in each cluster, then change that one. With seed routes,
+                    apply `routes.mode: full_mesh` before.""", Messages.quoteAfterNoun("server", servers));
+        }
+    }
+
+    /** Servers with the old and the new values of these settings do not work together, and no stages avoid that. */
+    record OutageNeeded(List<String> settings) implements RouteWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                    %s cannot be changed one server at a time. Updated servers would not work with the others, and
+                    streams would become unavailable. Plan an outage, which empties memory streams: stop all servers,
+                    and start them with their compiled configurations.""", settings);
         }
     }
 

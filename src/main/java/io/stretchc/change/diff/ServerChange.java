@@ -81,10 +81,29 @@ public record ServerChange(
         ALL_CLIENTS
     }
 
-    /** A setting that differs, and whether a running server can reload it. */
-    public record ClassifiedChange(SettingChange change, ReloadTable.Verdict verdict, ReloadGap gap) {
+    /**
+     * A setting that differs, and whether a running server can reload it.
+     *
+     * @param keys the keys that change with it, under which the table lists its effects; none if it is no setting
+     */
+    public record ClassifiedChange(
+            SettingChange change, ReloadTable.Verdict verdict, ReloadGap gap, List<ChangedKey> keys) {
+        /** Creates the change of a setting whose contents are not known. */
         public ClassifiedChange(SettingChange change, ReloadTable.Verdict verdict) {
             this(change, verdict, ReloadGap.NONE);
+        }
+
+        public ClassifiedChange(SettingChange change, ReloadTable.Verdict verdict, ReloadGap gap) {
+            this(change, verdict, gap, List.of(new ChangedKey(change.name(), change.kind(), change.how())));
+        }
+
+        /** Creates a change that gives no setting another meaning. */
+        static ClassifiedChange withoutKeys(SettingChange change, ReloadTable.Verdict verdict) {
+            return new ClassifiedChange(change, verdict, ReloadGap.NONE, List.of());
+        }
+
+        ClassifiedChange withKeys(List<ChangedKey> changed) {
+            return new ClassifiedChange(change, verdict, gap, changed);
         }
 
         /** Returns the change of the binary; empty if the versions are equal, or if either is unknown. */
@@ -92,7 +111,7 @@ public record ServerChange(
             if (before == null || after == null || before.equals(after)) {
                 return Optional.empty();
             }
-            return Optional.of(new ClassifiedChange(
+            return Optional.of(withoutKeys(
                     SettingChange.changed("server_version", before.toString(), after.toString()),
                     new ReloadTable.Verdict(/* isReloadable= */ false, "a new binary needs a restart")));
         }
@@ -106,14 +125,14 @@ public record ServerChange(
                     /* isReloadable= */ false, "environment variables are only read at startup");
             return SettingChanges.environmentVariables(after).stream()
                     .filter(v -> !known.contains(v) && !after.containsKey("include"))
-                    .map(v -> new ClassifiedChange(
+                    .map(v -> withoutKeys(
                             new SettingChange("environment", "environment", SettingChange.How.ADDED, "", v), restart))
                     .toList();
         }
 
         /** Returns the change of a pod that was created before its StatefulSet changed. */
         public static ClassifiedChange ofPodTemplate() {
-            return new ClassifiedChange(
+            return withoutKeys(
                     SettingChange.changed("pod template", "(of the running pod)", "(of the StatefulSet)"),
                     new ReloadTable.Verdict(/* isReloadable= */ false, "only a new pod gets a new template"));
         }
@@ -121,7 +140,7 @@ public record ServerChange(
         /** Classifies a change that only a driver can find, such as that of a variable or a file. */
         public static ClassifiedChange ofInstalled(SettingChange change, boolean needsRestart) {
             String basis = needsRestart ? "a server reads it only at startup" : "a reload reads the file again";
-            return new ClassifiedChange(change, new ReloadTable.Verdict(!needsRestart, basis));
+            return withoutKeys(change, new ReloadTable.Verdict(!needsRestart, basis));
         }
 
         /** Looks up whether a server of this version can reload a setting. */

@@ -78,13 +78,26 @@ final class ServerComparison {
         newAccounts = compiler.accounts(after).text();
         ConfBlock old = SettingChanges.read(oldAccounts, "");
         ConfBlock now = SettingChanges.read(newAccounts, "");
+        expandJetStream(old.block("accounts"), now.block("accounts"));
+        expandJetStream(now.block("accounts"), old.block("accounts"));
         classifier = new ReloadClassifier(
                 reloads, before.version(), after, ConfNormalizer.normalize(old), ConfNormalizer.normalize(now));
-        this.accountChanges = new ArrayList<>(classifier.classifyAll(differences.apply(old, now)));
+        this.accountChanges = new ArrayList<>(classifier.classifyWritten(differences.apply(old, now), old, now));
         accountChanges.addAll(ClassifiedChange.ofNewVariables(now, SettingChanges.environmentVariables(old)));
         permissionChanges = PermissionComparison.between(old, now);
         accountVariables = SettingChanges.environmentVariables(old);
         accountVariables.addAll(SettingChanges.environmentVariables(now));
+    }
+
+    /** Writes {@code jetstream: enabled} as an empty block where the other accounts have limits, so that each is compared. */
+    private static void expandJetStream(ConfBlock accounts, ConfBlock others) {
+        for (String name : accounts.keySet()) {
+            ConfBlock account = accounts.block(name);
+            if (account.get("jetstream") instanceof String
+                    && !others.block(name).block("jetstream").isEmpty()) {
+                account.put("jetstream", new ConfBlock());
+            }
+        }
     }
 
     /** Returns the changes of the servers of the new topology, followed by the removed servers. */
@@ -156,7 +169,6 @@ final class ServerComparison {
             settings.addAll(compareSettings(
                     RouteLists.withAddresses(old, before, before.server(name).orElseThrow()),
                     RouteLists.withAddresses(now, after, after.server(name).orElseThrow())));
-            EncryptionChanges.between(old, now).ifPresent(settings::add);
             SortedSet<String> knownVariables = SettingChanges.environmentVariables(old);
             knownVariables.addAll(accountVariables);
             settings.addAll(ClassifiedChange.ofNewVariables(now, knownVariables));
@@ -179,10 +191,10 @@ final class ServerComparison {
         if (!changes.isEmpty() && Respelling.isOnlyDifference(old, now)) {
             var reload = ReloadTable.Verdict.reload("only the spelling changes, and with it the digest");
             return changes.stream()
-                    .map(change -> new ClassifiedChange(change, reload))
+                    .map(change -> ClassifiedChange.withoutKeys(change, reload))
                     .toList();
         }
-        return classifier.classifyAll(changes);
+        return classifier.classifyWritten(changes, old, now);
     }
 
     /**

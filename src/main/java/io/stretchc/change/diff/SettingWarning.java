@@ -114,6 +114,21 @@ public sealed interface SettingWarning extends Warning {
         }
     }
 
+    /** No test has made these changes on a cluster with data. */
+    record EffectUnknown(List<String> settings) implements SettingWarning {
+        @Override
+        public Kind kind() {
+            return Kind.UNSEEN;
+        }
+
+        @Override
+        public String text() {
+            return Messages.format("""
+                    The effect on streams and consumers is unknown, because no change of %s has been measured. Before you
+                    apply it, back up the streams with `stretchc backup`.""", settings);
+        }
+    }
+
     /** Servers listen on, or advertise, other addresses. */
     record AddressesChanged(List<ServerName> servers) implements SettingWarning {
         @Override

@@ -13,6 +13,7 @@ import io.stretchc.language.topology.Bytes;
 import io.stretchc.language.topology.Limits;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Topology;
+import io.stretchc.release.ChangeEffects;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Streams that a change would make nats-server delete or stop serving.
  *
- * @param affected the names of the accounts for {@link DestructiveChange#ACCOUNT}, and otherwise of the servers
+ * @param affected the names of the accounts or settings if the change is about those, and otherwise of the servers
  */
 public record StreamsAtRisk(DestructiveChange change, List<String> affected) {
     /** Returns what happens to which streams. */
@@ -48,7 +49,8 @@ public record StreamsAtRisk(DestructiveChange change, List<String> affected) {
     }
 
     /** Returns the risks of a change between two topologies, for any streams that may exist. */
-    static List<StreamsAtRisk> of(ResolvedTopology before, ResolvedTopology after, List<ServerChange> servers) {
+    static List<StreamsAtRisk> of(
+            MeasuredEffects effects, ResolvedTopology before, ResolvedTopology after, List<ServerChange> servers) {
         if (before.backbone().voters().isEmpty()) {
             return List.of();
         }
@@ -58,11 +60,12 @@ public record StreamsAtRisk(DestructiveChange change, List<String> affected) {
                 .map(AccountName::text)
                 .filter(a -> servesAccount(before.source(), a))
                 .toList();
-        return of(servers, accounts, after, (server, scope) -> scope != AffectedServers.OVER_LIMIT);
+        return of(effects, servers, accounts, after, (server, scope) -> scope != AffectedServers.OVER_LIMIT);
     }
 
     /** Returns the risks of a change for the observed streams. */
-    public static List<StreamsAtRisk> of(ClusterSnapshot snapshot, ResolvedTopology after, List<ServerChange> servers) {
+    public static List<StreamsAtRisk> of(
+            MeasuredEffects effects, ClusterSnapshot snapshot, ResolvedTopology after, List<ServerChange> servers) {
         boolean reconfiguresServers = servers.stream()
                 .anyMatch(s -> s.effect() == ServerChange.Effect.RELOAD || s.effect() == ServerChange.Effect.RESTART);
         List<String> accounts = reconfiguresServers
@@ -70,10 +73,11 @@ public record StreamsAtRisk(DestructiveChange change, List<String> affected) {
                 : List.of();
         var risks = new ArrayList<StreamsAtRisk>();
         if (!accounts.isEmpty()) {
-            risks.addAll(of(servers, accounts, after, (server, scope) -> isAffected(snapshot, after, server, scope)));
+            risks.addAll(of(
+                    effects, servers, accounts, after, (server, scope) -> isAffected(snapshot, after, server, scope)));
         }
         List<String> outsiders = findRunningOutsiders(snapshot, after.backbone(), servers);
-        if (!outsiders.isEmpty()) {
+        if (!outsiders.isEmpty() && DestructiveChange.RUNNING_CLUSTER.isMeasured(effects)) {
             risks.add(new StreamsAtRisk(DestructiveChange.RUNNING_CLUSTER, outsiders));
         }
         return risks;
@@ -103,6 +107,7 @@ public record StreamsAtRisk(DestructiveChange change, List<String> affected) {
     }
 
     private static List<StreamsAtRisk> of(
+            MeasuredEffects effects,
             List<ServerChange> servers,
             Collection<String> accounts,
             ResolvedTopology after,
@@ -122,10 +127,29 @@ public record StreamsAtRisk(DestructiveChange change, List<String> affected) {
         }
         var unreachable = new TreeSet<>(accounts);
         unreachable.removeIf(a -> servesAccount(after.source(), a));
+        if (unreachable.remove(AccountName.GLOBAL.text())) {
+            risks.add(new StreamsAtRisk(DestructiveChange.GLOBAL_ACCOUNT, List.of(AccountName.GLOBAL.text())));
+        }
         if (!unreachable.isEmpty()) {
             risks.add(new StreamsAtRisk(DestructiveChange.ACCOUNT, List.copyOf(unreachable)));
         }
-        return risks;
+        List<String> others = findOtherDestructiveSettings(effects, servers);
+        if (!others.isEmpty() && after.backbone().servers().size() > 1) {
+            risks.add(new StreamsAtRisk(DestructiveChange.OTHER, others));
+        }
+        return risks.stream().filter(risk -> risk.change.isMeasured(effects)).toList();
+    }
+
+    /** {@link ClusterChanges} explains a new name of the cluster, and {@link EncryptionChanges} a new key. */
+    private static List<String> findOtherDestructiveSettings(MeasuredEffects effects, List<ServerChange> servers) {
+        return servers.stream()
+                .filter(server -> server.effect() != ServerChange.Effect.IMPOSSIBLE)
+                .flatMap(server -> effects.find(ChangeEffects.Effect.DESTRUCTIVE, server))
+                .filter(key -> !DestructiveChange.describes(key) && !EncryptionChanges.explains(key))
+                .map(ChangedKey::name)
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     private static boolean isAffected(
@@ -155,18 +179,21 @@ public record StreamsAtRisk(DestructiveChange change, List<String> affected) {
     }
 
     /**
-     * Returns whether clients of an account can reach its streams. The global account has JetStream only if no other
-     * account does.
+     * Returns whether clients of an account can reach its streams. The global account has JetStream only if there is
+     * no other besides the system account.
      */
     private static boolean servesAccount(Topology topology, String account) {
-        List<String> served = topology.access().accounts().stream()
-                .filter(a -> !a.system() && a.jetstream().enabled())
-                .map(AccountSpec::name)
-                .map(AccountName::text)
+        List<AccountSpec> named = topology.access().accounts().stream()
+                .filter(a -> !a.system() && !a.isGlobal())
                 .toList();
-        return topology.access().operator() != null
-                || served.contains(account)
-                || (served.isEmpty() && account.equals(AccountName.GLOBAL.text()));
+        if (topology.access().operator() != null) {
+            return true;
+        }
+        return account.equals(AccountName.GLOBAL.text())
+                ? named.isEmpty()
+                : named.stream()
+                        .anyMatch(a ->
+                                a.name().text().equals(account) && a.jetstream().enabled());
     }
 
     Warning toWarning() {

@@ -65,8 +65,7 @@ public record TopologyComparison(
             }
         }
         List<StreamChange> streams = new StreamComparison(before, after, snapshot).streams();
-        var warnings = new ArrayList<>(EncryptionChanges.warnings(servers));
-        warnings.addAll(ChangeWarnings.of(before, after, servers, accounts, streams));
+        var warnings = new ArrayList<>(ChangeWarnings.of(effectsOn(after), before, after, servers, accounts, streams));
         SurvivalTable survivalBefore = survival.apply(before);
         SurvivalTable survivalAfter = survival.apply(after);
         warnings.addAll(ToleranceComparison.warnings(survivalBefore, survivalAfter));
@@ -123,19 +122,17 @@ public record TopologyComparison(
         return changed;
     }
 
-    /** Returns why servers cannot take these changes one at a time; empty if they can. */
-    public static List<String> findRolloutObstacles(List<ServerChange> servers, ClusterModel after) {
-        var warnings = new ArrayList<>(rolloutWarnings(servers));
-        ChangeWarnings.seedRouteWarning(servers, after).ifPresent(warnings::add);
-        ChangeWarnings.routePasswordWarning(servers, after).ifPresent(warnings::add);
-        ChangeWarnings.gatewayWarning(servers, after).ifPresent(warnings::add);
-        return warnings.stream().map(Warning::text).toList();
+    /** Returns what changes do to servers of the version that a topology declares. */
+    public MeasuredEffects effectsOn(ResolvedTopology topology) {
+        return new MeasuredEffects(reloads.effects(), topology.backbone().version());
     }
 
-    /** Returns the warnings about the changes that servers cannot take one at a time. */
-    public static List<Warning> rolloutWarnings(List<ServerChange> servers) {
+    /** Returns why the servers of the backbone cannot take these changes one at a time; empty if they can. */
+    public List<Warning> findRolloutObstacles(List<ServerChange> servers, ResolvedTopology after) {
+        MeasuredEffects effects = effectsOn(after);
         return Stream.concat(
-                        ChangeWarnings.routeWarnings(servers).stream(), EncryptionChanges.warnings(servers).stream())
+                        new StagedChanges(effects, after.backbone(), servers).warnings().stream(),
+                        EncryptionChanges.warnings(effects, after.backbone(), servers).stream())
                 .toList();
     }
 
@@ -161,7 +158,7 @@ public record TopologyComparison(
         List<ServerChange> servers =
                 before == null ? comparison.servers() : comparison.addObservedDifferences(servers(before, after));
         List<StreamChange> streams = new StreamComparison(null, after, snapshot).streams();
-        var warnings = new ArrayList<>(ChangeWarnings.of(snapshot, after, servers, streams));
+        var warnings = new ArrayList<>(ChangeWarnings.of(effectsOn(after), snapshot, after, servers, streams));
         warnings.addAll(comparison.warnings());
         ServerVersion runningVersion = snapshot.oldestVersion().orElse(null);
         SurvivalTable survivalAfter = survival.apply(after);

@@ -14,13 +14,34 @@ import java.util.List;
  * @param servers the servers that have this change; empty for a change of the accounts, which all servers share
  * @param before the old value, or the removed items of a list; empty if there is none
  * @param after the new value, or the added items of a list; empty if there is none
+ * @param unknownEffects this setting, or those in it, if the effect of their change on data has not been measured
  */
 public record ConfigurationChange(
         @JsonProperty("servers") @Stored(optional = true) List<ServerName> servers,
         @JsonProperty("setting") String setting,
         @JsonProperty("change") SettingChange.How how,
         @JsonProperty("before") @Stored(optional = true) String before,
-        @JsonProperty("after") @Stored(optional = true) String after) {
+        @JsonProperty("after") @Stored(optional = true) String after,
+
+        @JsonProperty("unknown_effects") @Stored(optional = true)
+        List<String> unknownEffects) {
+
+    public ConfigurationChange(
+            List<ServerName> servers, String setting, SettingChange.How how, String before, String after) {
+        this(servers, setting, how, before, after, List.of());
+    }
+
+    /** Returns the settings of these changes whose effect is unknown. */
+    public static List<String> findUnknownEffects(List<ConfigurationChange> changes) {
+        return changes.stream()
+                .flatMap(change -> change.unknownEffects.stream())
+                .distinct()
+                .toList();
+    }
+
+    public ConfigurationChange withUnknownEffects(List<String> settings) {
+        return new ConfigurationChange(servers, setting, how, before, after, settings);
+    }
 
     public static ConfigurationChange of(List<ServerName> servers, SettingChange change) {
         return new ConfigurationChange(

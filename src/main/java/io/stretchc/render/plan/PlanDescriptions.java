@@ -7,7 +7,9 @@ import static io.stretchc.recovery.steps.Trait.WAITS;
 
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.recovery.plan.ConfigurationChange;
 import io.stretchc.recovery.plan.Plan;
+import io.stretchc.recovery.plan.warning.ServerWarning;
 import io.stretchc.recovery.steps.Action;
 import io.stretchc.recovery.steps.Risk;
 import io.stretchc.recovery.steps.Step;
@@ -48,6 +50,11 @@ public final class PlanDescriptions {
 
     /** Returns the text that is shown instead of an empty loss report. */
     static String describeEmptyLossReport(Plan plan) {
+        List<String> unknown =
+                ConfigurationChange.findUnknownEffects(plan.scenario().configurationChanges());
+        if (!unknown.isEmpty()) {
+            return "Unknown. " + new ServerWarning.EffectUnknown(unknown).text();
+        }
         List<ServerName> emptiedServers = plan.steps().stream()
                 .filter(step -> step.action().is(EMPTIES_STORE))
                 .flatMap(step -> Stream.ofNullable(step.action().server()))

@@ -12,9 +12,15 @@ import org.jspecify.annotations.Nullable;
 /** Comparisons of topologies for tests. */
 public final class Diffs {
     /** The packaged table. */
-    static final ReloadTable RELOADS = ReloadTable.parse(Topologies.resource("release/reload.txt"));
+    static final ReloadTable RELOADS = ReloadTable.parse(Topologies.resource("release/changes.txt"));
+
+    static final MeasuredEffects EFFECTS = new MeasuredEffects(RELOADS.effects(), null);
 
     private Diffs() {}
+
+    static List<Warning> obstacles(List<ServerChange> changes, ResolvedTopology after) {
+        return comparison().findRolloutObstacles(changes, after);
+    }
 
     /** Compares two topologies given as text. */
     public static TopologyDiff of(String before, String after, @Nullable ClusterSnapshot seen) {

@@ -24,6 +24,7 @@ class EncryptionChangesTest {
     @CsvSource(delimiter = '|', textBlock = """
             key: { env: A } | ''
             key: { env: A } | key: { env: B }
+            key: { env: A } | key: { env: B }, prev_key: { env: A }
             key: { env: A } | prev_key: { env: A }
             EK: { env: A }  | key: { env: B }, prev_key: { env: C }
             """)
@@ -31,7 +32,7 @@ class EncryptionChangesTest {
         var lost = new DataLoss.EncryptionKeyLost(
                 List.of(new ServerName("a1"), new ServerName("a2"), new ServerName("a3")));
 
-        assertThat(obstacles(before, after)).containsExactly(lost.text());
+        assertThat(obstacles(before, after)).containsExactly(lost);
         assertThat(Diffs.of(TOPOLOGY.formatted(before), TOPOLOGY.formatted(after), null)
                         .warnings())
                 .contains(lost);
@@ -41,7 +42,6 @@ class EncryptionChangesTest {
     @CsvSource(delimiter = '|', textBlock = """
             ''                                    | key: { env: A }
             key: { env: A }                       | encryption_key: { env: A }, cipher: aes
-            key: { env: A }                       | key: { env: B }, prev_key: { env: A }
             key: { env: B }, prev_key: { env: A } | key: { env: B }
             """)
     void aKeyChangeThatTheServerCanConvertIsAllowed(String before, String after) {
@@ -59,14 +59,12 @@ class EncryptionChangesTest {
                 Diffs.comparison().survival(),
                 name -> "b");
 
-        assertThat(TopologyComparison.rolloutWarnings(comparison.servers(world.snapshot(), topology)))
+        assertThat(comparison.findRolloutObstacles(comparison.servers(world.snapshot(), topology), topology))
                 .containsExactly(new IncompleteComparison.EncryptionKeyUnverified(List.of(new ServerName("a1"))));
     }
 
-    private static List<String> obstacles(String before, String after) {
-        return TopologyComparison.findRolloutObstacles(
-                Diffs.comparison().servers(topology(before), topology(after)),
-                topology(after).backbone());
+    private static List<Warning> obstacles(String before, String after) {
+        return Diffs.obstacles(Diffs.comparison().servers(topology(before), topology(after)), topology(after));
     }
 
     private static ResolvedTopology topology(String jetstream) {

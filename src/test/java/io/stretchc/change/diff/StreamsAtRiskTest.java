@@ -66,7 +66,7 @@ final class StreamsAtRiskTest {
     void addingTheFirstAccountWarnsOfTheStreamsOfTheGlobalAccount() {
         String before = TOPOLOGY.replaceAll("(?m)^ *- \\{ name: APP.*\n", "").replace("account: APP", "account: $G");
 
-        assertThat(streamWarnings(before, TOPOLOGY)).containsExactly(risk(DestructiveChange.ACCOUNT, "$G"));
+        assertThat(streamWarnings(before, TOPOLOGY)).containsExactly(risk(DestructiveChange.GLOBAL_ACCOUNT, "$G"));
     }
 
     @Test
@@ -94,8 +94,9 @@ final class StreamsAtRiskTest {
                         .toList(),
                 snapshot.gaps());
 
-        assertThat(StreamsAtRisk.of(snapshot, moved, changes)).hasSize(1);
-        assertThat(StreamsAtRisk.of(onlyReplicated, moved, changes)).isEmpty();
+        assertThat(StreamsAtRisk.of(Diffs.EFFECTS, snapshot, moved, changes)).hasSize(1);
+        assertThat(StreamsAtRisk.of(Diffs.EFFECTS, onlyReplicated, moved, changes))
+                .isEmpty();
     }
 
     /** Streams in memory have a limit of their own. */
@@ -107,11 +108,12 @@ final class StreamsAtRiskTest {
                 Topologies.resolve(before.replace("10GB", "9GB").replace("2GB", "1MB"));
         List<ServerChange> changes = Diffs.comparison().servers(topology, lower);
         ClusterFixture world = ClusterFixture.of(topology).with("THREE", new ClusterFixture.Stream("n1", "n2", "n3"));
-        assertThat(StreamsAtRisk.of(world.snapshot(), lower, changes)).isEmpty();
+        assertThat(StreamsAtRisk.of(Diffs.EFFECTS, world.snapshot(), lower, changes))
+                .isEmpty();
 
         world.server("n2").memory = 2_000_000;
 
-        assertThat(StreamsAtRisk.of(world.snapshot(), lower, changes))
+        assertThat(StreamsAtRisk.of(Diffs.EFFECTS, world.snapshot(), lower, changes))
                 .containsExactly(new StreamsAtRisk(DestructiveChange.LIMIT, List.of("n2")));
     }
 
@@ -123,7 +125,10 @@ final class StreamsAtRiskTest {
         world.server("n2").memory = 2_000_000;
 
         assertThat(StreamsAtRisk.of(
-                        world.snapshot(), limited, Diffs.comparison().servers(topology, limited)))
+                        Diffs.EFFECTS,
+                        world.snapshot(),
+                        limited,
+                        Diffs.comparison().servers(topology, limited)))
                 .hasSize(1);
     }
 }

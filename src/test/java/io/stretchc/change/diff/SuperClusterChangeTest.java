@@ -204,7 +204,8 @@ final class SuperClusterChangeTest {
         ResolvedTopology after = Topologies.resolve(THREE);
         ClusterSnapshot snapshot = observe(world);
 
-        assertThat(StreamsAtRisk.of(snapshot, after, Diffs.comparison().servers(snapshot, after)))
+        assertThat(StreamsAtRisk.of(
+                        Diffs.EFFECTS, snapshot, after, Diffs.comparison().servers(snapshot, after)))
                 .containsExactly(new StreamsAtRisk(DestructiveChange.RUNNING_CLUSTER, List.of("south1")));
     }
 
@@ -260,10 +261,9 @@ final class SuperClusterChangeTest {
         ResolvedTopology after = Topologies.resolve(THREE + CREDENTIALS);
         List<ServerChange> changes = Diffs.comparison().servers(Topologies.resolve(THREE), after);
 
-        assertThat(TopologyComparison.findRolloutObstacles(changes, after.backbone()))
-                .containsExactly(new RouteWarning.GatewaySecurityChanged(List.of("gateway.authorization")).text());
-        assertThat(TopologyComparison.findRolloutObstacles(changes.subList(0, 1), after.backbone()))
-                .isEmpty();
+        assertThat(Diffs.obstacles(changes, after))
+                .containsExactly(new RouteWarning.GatewaySecurityChanged(List.of("gateway.authorization")));
+        assertThat(Diffs.obstacles(changes.subList(0, 1), after)).isEmpty();
     }
 
     @Test

@@ -523,19 +523,18 @@ class TopologyComparisonTest {
         ResolvedTopology closed = Topologies.resolve(
                 yaml.replace("routes: {", "routes: { authorization: { user: r, password: { env: P } },"));
 
-        assertThat(TopologyComparison.findRolloutObstacles(Diffs.comparison().servers(open, closed), closed.backbone()))
+        assertThat(Diffs.obstacles(Diffs.comparison().servers(open, closed), closed))
                 .hasSize(obstacles);
-        assertThat(TopologyComparison.findRolloutObstacles(Diffs.comparison().servers(closed, open), open.backbone()))
+        assertThat(Diffs.obstacles(Diffs.comparison().servers(closed, open), open))
                 .hasSize(obstacles);
     }
 
     @ParameterizedTest
     @CsvSource({"1, 0", "6, 1"})
     void newValueOfTheRoutePasswordCannotBeRolledOutToAllServers(int servers, int obstacles) {
-        ClusterModel cluster = Topologies.resolve(Topologies.STRETCH.replace(
-                        "  domain: hub\n",
-                        "  domain: hub\n  routes: { authorization: { user: r, password: { env: P } } }\n"))
-                .backbone();
+        ResolvedTopology topology = Topologies.resolve(Topologies.STRETCH.replace(
+                "  domain: hub\n", "  domain: hub\n  routes: { authorization: { user: r, password: { env: P } } }\n"));
+        ClusterModel cluster = topology.backbone();
         var secret = ServerChange.ClassifiedChange.ofInstalled(
                 SettingChange.changed(SettingChange.nameOfVariable("P"), "old", "new"), /* needsRestart= */ true);
         List<ServerChange> changes = cluster.servers().stream()
@@ -543,6 +542,6 @@ class TopologyComparisonTest {
                 .map(server -> ServerChange.ofSettings(server.name(), cluster.name(), List.of(secret), List.of()))
                 .toList();
 
-        assertThat(TopologyComparison.findRolloutObstacles(changes, cluster)).hasSize(obstacles);
+        assertThat(Diffs.obstacles(changes, topology)).hasSize(obstacles);
     }
 }

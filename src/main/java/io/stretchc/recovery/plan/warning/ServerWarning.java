@@ -146,6 +146,15 @@ public sealed interface ServerWarning extends PlanWarning {
         }
     }
 
+    record EffectUnknown(List<String> settings) implements ServerWarning {
+        @Override
+        public String text() {
+            return Messages.format("""
+                The effect of the change of %s on streams and consumers has not been measured. Back up the streams first with
+                `stretchc backup`.""", settings);
+        }
+    }
+
     record ReloadMayBeInsufficient(List<ServerName> servers, List<UncheckedChange> changes) implements ServerWarning {
         /** A change that needs a restart, and that servers do not report. */
         public enum UncheckedChange {

@@ -1,0 +1,202 @@
+package io.stretchc.change.diff;
+
+import static io.stretchc.release.ChangeEffects.Effect.STAGED;
+
+import io.stretchc.change.diff.ServerChange.ClassifiedChange;
+import io.stretchc.change.diff.ServerChange.Effect;
+import io.stretchc.compiler.compile.SettingChange;
+import io.stretchc.compiler.compile.SettingChange.How;
+import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.HostPort;
+import io.stretchc.compiler.resolve.RouteAuthorization;
+import io.stretchc.compiler.resolve.ServerModel;
+import io.stretchc.language.topology.ServerName;
+import io.stretchc.language.topology.Setting;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Finds the changes that servers cannot take one at a time, and the stages in which they can. The table says which
+ * changes these are. One without stages of its own needs an outage.
+ */
+final class StagedChanges {
+    private static final String ROUTE_ADDRESS = "cluster.listen";
+    private static final String ROUTE_PASSWORD = "cluster.authorization.password";
+    private static final Set<String> ROUTE_CREDENTIALS = Set.of("cluster.authorization.user", ROUTE_PASSWORD);
+    private static final String ROUTE_CA = "cluster.tls.ca_file" + ChangedKeys.WITH_CERTIFICATE;
+    private static final String GATEWAY = "gateway.";
+    private static final String GATEWAY_PASSWORD = "gateway.authorization.password";
+
+    private final MeasuredEffects effects;
+    private final ClusterModel cluster;
+    private final List<ServerChange> servers;
+
+    /** Creates the search among the changes of those servers that the cluster has afterwards. */
+    StagedChanges(MeasuredEffects effects, ClusterModel cluster, List<ServerChange> changes) {
+        this.effects = effects;
+        this.cluster = cluster;
+        servers = changes.stream()
+                .filter(change -> change.cluster().equals(cluster.name())
+                        && cluster.server(change.name()).isPresent())
+                .toList();
+    }
+
+    List<Warning> warnings() {
+        SortedSet<String> keys = servers.stream()
+                .flatMap(server -> effects.find(STAGED, server))
+                .map(ChangedKey::key)
+                .collect(Collectors.toCollection(TreeSet::new));
+        var warnings = new ArrayList<Warning>();
+        if (keys.removeAll(ROUTE_CREDENTIALS) || changesRoutePasswordValue()) {
+            warnings.add(new RouteWarning.RouteCredentialsChanged());
+        }
+        if (keys.remove(ROUTE_CA)) {
+            warnings.add(new RouteWarning.RouteCertificatesChanged());
+        }
+        SortedSet<String> reloadOnly = findChangesThatARestartBreaks();
+        if (reloadOnly.remove("cluster.tls")) {
+            warnings.add(new RouteWarning.RouteTlsSwitched());
+        }
+        if (!reloadOnly.isEmpty()) {
+            warnings.add(new RouteWarning.ReloadNeededFirst(List.copyOf(reloadOnly)));
+        }
+        if (switchesRouteAuthorizationWithSeeds()) {
+            warnings.add(new RouteWarning.RouteAuthorizationWithSeeds());
+        }
+        if (keys.remove(ROUTE_ADDRESS)) {
+            findIsolatedServers().ifPresent(warnings::add);
+        }
+        keys.removeIf(key -> key.startsWith(GATEWAY));
+        findGatewayWarning().ifPresent(warnings::add);
+        if (!keys.isEmpty() && cluster.servers().size() > 1) {
+            warnings.add(new RouteWarning.OutageNeeded(List.copyOf(keys)));
+        }
+        return warnings;
+    }
+
+    /** On only some hosts, a new value of the variable repairs their copy of it. */
+    private boolean changesRoutePasswordValue() {
+        long affected = servers.stream()
+                .filter(change -> !change.changesSetting("cluster.authorization"))
+                .filter(change -> RouteAuthorization.findPasswordVariable(modelOf(change))
+                        .map(SettingChange::nameOfVariable)
+                        .filter(change::changesSetting)
+                        .isPresent())
+                .count();
+        return affected > 1 && affected == cluster.servers().size() && effects.is(STAGED, ROUTE_PASSWORD, How.CHANGED);
+    }
+
+    /** A reload keeps the routes open, whereas a restarted server must agree with the others on their settings. */
+    private SortedSet<String> findChangesThatARestartBreaks() {
+        boolean restarts = servers.stream().anyMatch(server -> server.effect() == Effect.RESTART);
+        return servers.stream()
+                .flatMap(server -> server.settings().stream())
+                .flatMap(setting -> setting.keys().stream())
+                .filter(key -> restarts && effects.is(STAGED, key.key() + "[restarted]", key.how()))
+                .map(ChangedKey::key)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private boolean switchesRouteAuthorizationWithSeeds() {
+        return cluster.routes().size() < cluster.servers().size()
+                && changesOf("cluster.authorization").findAny().isPresent()
+                && effects.is(STAGED, "cluster.authorization[with_seeds]", How.ADDED);
+    }
+
+    /**
+     * Nobody knows the new address of a restarted server, so it must open the routes itself. It cannot if all servers
+     * that it lists get new addresses too, on which they do not listen yet.
+     */
+    private Optional<Warning> findIsolatedServers() {
+        List<ServerModel> moved =
+                servers.stream().filter(this::movesRoutes).map(this::modelOf).toList();
+        Set<HostPort> newAddresses = Stream.concat(
+                        moved.stream(),
+                        servers.stream()
+                                .filter(change -> change.effect() == Effect.NEW || change.effect() == Effect.RENAMED)
+                                .map(this::modelOf))
+                .map(ServerModel::routeAddress)
+                .collect(Collectors.toSet());
+        List<ServerName> isolated = moved.stream()
+                .filter(server -> cluster.servers().size() > 1 && newAddresses.containsAll(cluster.routesOf(server)))
+                .map(ServerModel::name)
+                .toList();
+        return isolated.isEmpty() ? Optional.empty() : Optional.of(new RouteWarning.RouteAddressesChanged(isolated));
+    }
+
+    /** A server that listens on more or fewer interfaces keeps the address under which the others know it. */
+    private boolean movesRoutes(ServerChange change) {
+        String address = modelOf(change).routeAddress().toString();
+        boolean isNewlyListed =
+                changesOf("cluster.routes").anyMatch(urls -> urls.after().contains(address));
+        return change.settings().stream()
+                .map(ClassifiedChange::change)
+                .filter(setting -> setting.kind().equals(ROUTE_ADDRESS))
+                .anyMatch(listen -> isNewlyListed || !portOf(listen.before()).equals(portOf(listen.after())));
+    }
+
+    private static String portOf(String address) {
+        return address.substring(address.lastIndexOf(':') + 1);
+    }
+
+    /**
+     * A gateway carries messages in one direction, so each server needs one of its own to every other cluster. A change
+     * in only one cluster repairs its copy of the settings.
+     */
+    private Optional<Warning> findGatewayWarning() {
+        var shared = new TreeSet<String>();
+        var changedClusters = new TreeSet<String>();
+        for (ServerChange change : servers) {
+            List<String> settings = findSharedGatewaySettings(change);
+            if (!settings.isEmpty()) {
+                shared.addAll(settings);
+                changedClusters.add(modelOf(change).cluster());
+            }
+        }
+        return changedClusters.size() > 1
+                ? Optional.of(new RouteWarning.GatewaySecurityChanged(List.copyOf(shared)))
+                : Optional.empty();
+    }
+
+    private List<String> findSharedGatewaySettings(ServerChange change) {
+        if (change.changesSetting("gateway")) {
+            return List.of(); // It has no gateways before, or none afterwards.
+        }
+        var keys = new ArrayList<>(
+                effects.find(STAGED, change).map(ChangedKey::key).toList());
+        if (modelOf(change).extra().block("gateway").block("authorization").get("password")
+                        instanceof Setting.Variable password
+                && change.changesSetting(SettingChange.nameOfVariable(password.name()))
+                && effects.is(STAGED, GATEWAY_PASSWORD, How.CHANGED)) {
+            keys.add(GATEWAY_PASSWORD);
+        }
+        return keys.stream()
+                .filter(key -> key.startsWith(GATEWAY))
+                .map(StagedChanges::nameInTopology)
+                .toList();
+    }
+
+    private static String nameInTopology(String key) {
+        if (key.startsWith("gateway.tls")) {
+            return "tls.gateway";
+        }
+        return key.startsWith("gateway.authorization") ? "gateway.authorization" : key;
+    }
+
+    private Stream<SettingChange> changesOf(String kind) {
+        return servers.stream()
+                .flatMap(server -> server.settings().stream())
+                .map(ClassifiedChange::change)
+                .filter(change -> change.kind().equals(kind));
+    }
+
+    private ServerModel modelOf(ServerChange change) {
+        return cluster.server(change.name()).orElseThrow();
+    }
+}
