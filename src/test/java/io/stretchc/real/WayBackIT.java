@@ -99,6 +99,7 @@ final class WayBackIT {
         assertThat(plan.code()).as("%s", plan).isZero();
         CommandRun apply = cluster.run("apply", "back.yaml", "--approve", PlanFiles.readId(cluster.file("back.yaml")));
         assertThat(apply.code()).as("%s", apply).isZero();
+        assertThat(apply.err()).doesNotContain("lost all replicas", "partly applied");
         cluster.assertIntact();
         assertThat(cluster.run("status", Operator.TOPOLOGY).out()).doesNotContain("half applied");
         Files.delete(cluster.file(Operator.PLAN + ".journal.jsonl"));

@@ -128,7 +128,7 @@ public final class ObservedProgress {
         for (int group = lastGroupWithEvidence() + 1; group < groups.size(); group++) {
             Step step = groups.get(group).chains().get(0).get(0);
             ServerName server = step.action().restartedServer();
-            if (server != null && snapshot.server(server).isEmpty()) {
+            if (server != null && snapshot.server(server).isEmpty() && !PlanGoal.isRestartOfStrandedServer(step)) {
                 Map<Subject, StepEffect> expected = lastEffects(stepsBefore(group));
                 expected.remove(new ServerSubject(server.peerId()));
                 return areVisible(expected) && !wasRemoved(server)

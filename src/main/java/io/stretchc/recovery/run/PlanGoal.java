@@ -1,5 +1,6 @@
 package io.stretchc.recovery.run;
 
+import io.stretchc.recovery.steps.Step;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -80,7 +81,17 @@ public final class PlanGoal {
 
     /** Returns whether servers return with their old stores, even if the plan need not start them. */
     boolean keepsStores() {
-        return scenario.keepStores();
+        return scenario.keepStores() || restartsStrandedServer();
+    }
+
+    /** Returns whether the plan begins with a server that was down or cut off when it was created. */
+    boolean restartsStrandedServer() {
+        return plan.steps().stream().anyMatch(PlanGoal::isRestartOfStrandedServer);
+    }
+
+    /** Every other restart has preconditions, since the cluster must be able to do without a running server. */
+    static boolean isRestartOfStrandedServer(Step step) {
+        return step.action().restartedServer() != null && step.before().isEmpty();
     }
 
     /** Returns the servers that can be stopped after the plan. */

@@ -85,7 +85,8 @@ public final class SuccessorPlanner {
         Plan rest = planAndSimulate(input, scenario, current).orElse(null);
         if (rest == null
                 || dropsUnobservableWork(rest, pending, snapshot)
-                || leavesServerStopped(rest, current, progress)) {
+                || leavesServerStopped(rest, current, progress)
+                || (PlanGoal.of(rest).restartsStrandedServer() && !PlanGoal.of(current).restartsStrandedServer())) {
             return new Result.None();
         }
         excesses.addAll(approval.findExcesses(Risks.ofNewPlan(rest), pending, snapshot));
