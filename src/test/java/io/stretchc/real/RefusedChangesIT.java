@@ -50,13 +50,17 @@ final class RefusedChangesIT {
     @Tag("long")
     @Tag("effects")
     void theEncryptionKeyIsRotatedByReplacingTheServers() throws IOException {
-        Operator operator = deploy(topology(servers(1, OLD_KEY), "APP"));
+        Operator operator = deploy(topology(servers(OLD_KEY), "APP"));
 
         assertRefused(
                 operator,
-                topology(servers(1, "key: { env: NEW_KEY }, prev_key: { env: OLD_KEY }"), "APP"),
+                topology(servers("key: { env: NEW_KEY }, prev_key: { env: OLD_KEY }"), "APP"),
                 "Replace the servers");
-        change(operator, topology(servers(4, "key: { env: NEW_KEY }"), "APP"));
+        String rotated = topology(servers(OLD_KEY), "APP");
+        for (int n = 1; n <= 3; n++) {
+            rotated = rotated.replace(server(n, OLD_KEY), server(n + 3, "key: { env: NEW_KEY }"));
+            change(operator, rotated);
+        }
 
         assertThat(TestProcesses.findUnder(home)).hasSize(3);
         assertDataIsKept(4, "app");
@@ -65,7 +69,7 @@ final class RefusedChangesIT {
     @Test
     @Tag("slow")
     void allRouteAddressesChangeInTwoPlans() throws IOException {
-        String old = topology(servers(1, ""), "APP");
+        String old = topology(servers(""), "APP");
         String allButOne = withNewRoutePort(withNewRoutePort(old, 1), 2);
         Operator operator = deploy(old);
 
@@ -81,7 +85,7 @@ final class RefusedChangesIT {
     @Tag("long")
     @Tag("effects")
     void routeCredentialsChangeInTwoPlans() throws IOException {
-        String open = topology(servers(1, ""), "APP");
+        String open = topology(servers(""), "APP");
         String closed = open.replace(
                 "name: C,", "name: C, routes: { authorization: { user: route, password: { env: OLD_KEY } } },");
         Operator operator = deploy(closed);
@@ -98,7 +102,7 @@ final class RefusedChangesIT {
     @Tag("effects")
     void theStreamsOfTheGlobalAccountMoveToANewOne() throws Exception {
         assumeTrue(NatsCli.find().isPresent(), "no nats CLI on PATH, and STRETCHC_NATS_CLI names none");
-        String global = topology(servers(1, ""), "$G");
+        String global = topology(servers(""), "$G");
         String both = global + ACCOUNT.formatted("SHOP", "shop");
         Operator operator = deploy(global);
 
@@ -135,11 +139,13 @@ final class RefusedChangesIT {
                 """.formatted(VERSION, servers) + ACCOUNT.formatted(account, "app");
     }
 
-    private static String servers(int first, String jetstream) {
-        return IntStream.range(first, first + 3)
-                .mapToObj(n -> "{ name: n%s, ports: { client: %s, cluster: %s }, extra: { jetstream: { %s } } }"
-                        .formatted(n, CLIENT_PORT + n, ROUTE_PORT + n, jetstream))
-                .collect(Collectors.joining(", "));
+    private static String servers(String jetstream) {
+        return IntStream.rangeClosed(1, 3).mapToObj(n -> server(n, jetstream)).collect(Collectors.joining(", "));
+    }
+
+    private static String server(int n, String jetstream) {
+        return "{ name: n%s, ports: { client: %s, cluster: %s }, extra: { jetstream: { %s } } }"
+                .formatted(n, CLIENT_PORT + n, ROUTE_PORT + n, jetstream);
     }
 
     private static String withNewRoutePort(String topology, int server) {

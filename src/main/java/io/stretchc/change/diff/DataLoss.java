@@ -59,8 +59,8 @@ public sealed interface DataLoss extends CriticalWarning {
         public String detail() {
             return Messages.joinLines("""
                     The JetStream encryption key is removed or replaced. `prev_key` does not help: a clustered server
-                    converts its streams and then fails to start. Replace the servers instead: add servers with new
-                    names and the new key, or without one, and remove the old ones. A plan moves the streams.""");
+                    converts its streams and then fails to start. Replace the servers instead, one in each plan:
+                    give a server a new name, its own host or ports, and the new key or none. The plan moves its streams.""");
         }
 
         @Override

@@ -31,6 +31,9 @@ record ServerPlans(Plan plan, ClusterModel cluster) {
                 accounts()
                         .filter(account ->
                                 !account.system() && account.jetstream().enabled())
+                        // The global account has JetStream only beside the system account.
+                        .filter(account ->
+                                !account.isGlobal() || accounts().allMatch(other -> other.system() || other.isGlobal()))
                         .map(account -> account.name().text())
                         // With an operator, a server loads an account on its first use. Its streams still count.
                         .filter(account -> cluster.access().operator() == null)
