@@ -111,9 +111,11 @@ public final class RunningSettings {
                     ExpectedDigests.fingerprintsOf(topology, model::equals),
                     Map.of(name, names),
                     /* coversAllSettings= */ false);
-            return comparison
-                    .describeDifference(model, server)
-                    .or(() -> comparison.describeMissingFingerprints(model, server));
+            Optional<String> unloaded = comparison.describeUnloadedFiles(model, server);
+            // Of hand-written files, the settings that differ say more than their missing fingerprints.
+            return unloaded.isPresent() && !server.live().loadedFiles().isEmpty()
+                    ? unloaded
+                    : comparison.describeDifference(model, server).or(() -> unloaded);
         } catch (ConfException e) {
             return Optional.empty(); // a configuration file of the lab is missing
         }

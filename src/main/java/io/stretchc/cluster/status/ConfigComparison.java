@@ -58,11 +58,17 @@ public record ConfigComparison(
         return digest != null && digest.equals(compiledDigest(model));
     }
 
-    /** Says that a server does not run the compiled files, if it lacks their fingerprints and their digest. */
-    public Optional<String> describeMissingFingerprints(ServerModel model, ServerState server) {
-        return !hasCompiledDigest(model, server) && server.live().lacksFingerprints(compiledFingerprints(model))
+    /**
+     * Says that a server has not loaded both compiled files, if neither its digest nor its fingerprints show that. The
+     * text is the same for either file, so that a step does not take the deployment of only one for progress.
+     */
+    public Optional<String> describeUnloadedFiles(ServerModel model, ServerState server) {
+        Fingerprints compiled = compiledFingerprints(model);
+        boolean isUnloaded = server.live().lacksFingerprints(compiled)
+                || !server.live().loadedFiles().partsDifferingFrom(compiled).isEmpty();
+        return isUnloaded && !hasCompiledDigest(model, server)
                 ? Optional.of(Messages.format(
-                        "It does not report the fingerprints of `%s` and `accounts.conf`.", model.configPath()))
+                        "It does not report the fingerprints of both `%s` and `accounts.conf`.", model.configPath()))
                 : Optional.empty();
     }
 
