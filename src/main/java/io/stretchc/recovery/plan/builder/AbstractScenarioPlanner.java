@@ -202,6 +202,12 @@ public abstract class AbstractScenarioPlanner {
         }
     }
 
+    /** Whether a restart brings back a stream that a server may have failed to load cannot be known beforehand. */
+    protected final void leaveSuspectedStreamsToOwners() {
+        leaveToOwners(stream -> context.unloaded().isSuspected(stream.state())
+                && context.declarationOf(stream).isPresent());
+    }
+
     private void leaveToOwners(Predicate<StreamAssessment> isLeft) {
         context.streams(isLeft)
                 .forEach(stream -> findings.leaveToOwner(

@@ -702,6 +702,9 @@ public final class ConvergePlanner extends AbstractScenarioPlanner {
     private void addWarnings() {
         if (change.lostServers().isEmpty()) {
             leaveLostStreamsToOwners();
+            if (!change.restart().isEmpty()) {
+                leaveSuspectedStreamsToOwners();
+            }
         } else {
             leaveUnrecoveredStreamsToOwners();
         }
