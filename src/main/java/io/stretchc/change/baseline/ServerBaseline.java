@@ -291,9 +291,7 @@ final class ServerBaseline {
                 .filter(name -> !inspected.contains(name)
                         && Objects.requireNonNull(againstTarget.get(name)).verdict() == Verdict.IDENTIFIED)
                 .toList();
-        return names.isEmpty() ? Optional.empty() : Optional.of(Messages.format("""
-                        Not checked on %s: the values of secrets, and manual edits of the compiled files that
-                        [it has|they have] loaded.""", names));
+        return LiveMatch.describeUncheckedSecrets(names);
     }
 
     /** Returns what these servers run now, which {@code apply} checks before it replaces their configurations. */

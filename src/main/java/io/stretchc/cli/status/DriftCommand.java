@@ -12,8 +12,10 @@ import io.stretchc.application.session.LiveTopology;
 import io.stretchc.application.session.MirroredFile;
 import io.stretchc.application.session.MissingReply;
 import io.stretchc.change.baseline.ChangePlanner;
+import io.stretchc.change.baseline.InstalledState;
 import io.stretchc.change.diff.ChangeReview;
 import io.stretchc.change.diff.IncompleteComparison;
+import io.stretchc.change.diff.LiveMatch;
 import io.stretchc.change.diff.ServerChange;
 import io.stretchc.change.diff.TopologyComparison;
 import io.stretchc.change.diff.TopologyDiff;
@@ -41,6 +43,7 @@ import io.stretchc.render.diff.TextDiff;
 import io.stretchc.render.status.MirroredDriftView;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -154,9 +157,7 @@ public final class DriftCommand extends AbstractCommand {
                 .withoutUnreachable(unreachable);
         TopologyDiff diff = declared.hosts()
                 .map(hosts -> addHostDifferences(console, reported, hosts, snapshot, desired))
-                .orElseGet(() -> new LiveProcesses(console, comparison, snapshot)
-                        .read(declared)
-                        .addTo(reported, comparison, snapshot, desired));
+                .orElseGet(() -> addProcessDifferences(console, reported, declared, snapshot, desired));
         Optional<MissingReply> missing = MissingReply.find(declared, snapshot).or(() -> findUncompared(diff, desired));
         if (missing.isPresent() && unreachable.isEmpty() && !diff.hasDifferences()) {
             throw missing.get().toFault();
@@ -199,6 +200,27 @@ public final class DriftCommand extends AbstractCommand {
                     + Stretchc.plan().withOutputFile("plan.yaml").render(clusterArguments));
         }
         return diff.hasDifferences() ? ExitCode.DIFFERENT : ExitCode.OK;
+    }
+
+    private static TopologyDiff addProcessDifferences(
+            Console console,
+            TopologyDiff reported,
+            LiveTopology declared,
+            ClusterSnapshot snapshot,
+            ResolvedTopology desired) {
+        TopologyComparison comparison = Comparisons.of(console);
+        InstalledState installed = new LiveProcesses(console, comparison, snapshot).read(declared);
+        TopologyDiff diff = installed.addTo(reported, comparison, snapshot, desired);
+        if (!diff.hasDifferences() && declared.localCluster().isEmpty()) {
+            Set<ServerName> inspected = installed.findLoaded(snapshot);
+            LiveMatch.describeUncheckedSecrets(LiveMatch.of(comparison, snapshot, desired).entrySet().stream()
+                            .filter(match -> match.getValue().verdict() == LiveMatch.Verdict.IDENTIFIED)
+                            .map(Map.Entry::getKey)
+                            .filter(server -> !inspected.contains(server))
+                            .toList())
+                    .ifPresent(console::say);
+        }
+        return diff;
     }
 
     private static TopologyDiff addHostDifferences(
