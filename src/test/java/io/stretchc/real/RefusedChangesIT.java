@@ -74,6 +74,7 @@ final class RefusedChangesIT {
         Operator operator = deploy(old);
 
         assertRefused(operator, withNewRoutePort(allButOne, 3), "keep the old address of one server");
+        assertRefused(operator, topology(replacements(), "APP"), "move the servers one at a time");
         change(operator, allButOne);
         change(operator, withNewRoutePort(allButOne, 3));
 
@@ -141,6 +142,10 @@ final class RefusedChangesIT {
 
     private static String servers(String jetstream) {
         return IntStream.rangeClosed(1, 3).mapToObj(n -> server(n, jetstream)).collect(Collectors.joining(", "));
+    }
+
+    private static String replacements() {
+        return IntStream.rangeClosed(4, 6).mapToObj(n -> server(n, "")).collect(Collectors.joining(", "));
     }
 
     private static String server(int n, String jetstream) {

@@ -99,6 +99,11 @@ public record ConfigChangeGoal(Console console, @Nullable String from, List<Stri
     }
 
     @Override
+    public Optional<String> findPreviousFile() {
+        return Optional.ofNullable(from);
+    }
+
+    @Override
     public boolean coversWholeTopology(PlanResult result) {
         return targets.isEmpty();
     }

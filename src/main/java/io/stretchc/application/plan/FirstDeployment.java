@@ -1,12 +1,18 @@
 package io.stretchc.application.plan;
 
 import io.stretchc.application.session.CommandExitException;
+import io.stretchc.application.session.Console;
 import io.stretchc.application.session.ExitCode;
+import io.stretchc.application.session.FileArgument;
 import io.stretchc.application.session.LiveTopology;
+import io.stretchc.application.session.TopologyLoader;
 import io.stretchc.cluster.host.ServerLocation;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.compiler.resolve.ClusterModel;
+import io.stretchc.compiler.resolve.HostPort;
+import io.stretchc.compiler.resolve.ServerModel;
 import io.stretchc.language.topology.Lifecycle;
+import io.stretchc.platform.text.Messages;
 import io.stretchc.recovery.plan.PlanInput;
 import io.stretchc.recovery.plan.PlanResult;
 import io.stretchc.recovery.plan.Planner;
@@ -15,7 +21,9 @@ import io.stretchc.recovery.plan.Scenario;
 import io.stretchc.recovery.simulate.PlanVerifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The first deployment with a driver that inspects no hosts. The process driver finds its stores on this machine. The
@@ -70,6 +78,31 @@ public final class FirstDeployment {
                     It does not work with mirrored clusters, a lab or --snapshot. The process, SSH and Kubernetes drivers
                     recognize a new cluster without it.""");
         }
+    }
+
+    /**
+     * Refuses a first deployment if the servers that {@code --from} describes may run unseen. Only the addresses of the
+     * new topology were tried, so their silence says nothing about a cluster that has none of them.
+     */
+    static Optional<PlanResult> refuseBeside(String from, ClusterModel cluster, Console console) {
+        if (!FileArgument.kindOf(from).describesServers()
+                && !Collections.disjoint(
+                        clientAddresses(cluster),
+                        clientAddresses(TopologyLoader.read(console, from, cluster.version())
+                                .backbone()))) {
+            return Optional.empty();
+        }
+        return Optional.of(new PlanResult.Refused(
+                List.of(Refusal.of(Refusal.Reason.UNSUPPORTED_CHANGE, """
+                This plan would deploy a second, empty cluster: no server runs at an address of the topology, and the
+                servers of %s may run elsewhere.
+
+                To keep the streams, replace or move the servers one at a time, with one plan for each. To deploy an
+                empty cluster, run this command without `--from`.""", Messages.quote(from)))));
+    }
+
+    private static List<HostPort> clientAddresses(ClusterModel cluster) {
+        return cluster.servers().stream().map(ServerModel::clientAddress).toList();
     }
 
     /** Plans the start of all servers, and the creation of the streams. */

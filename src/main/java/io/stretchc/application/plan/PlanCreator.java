@@ -108,6 +108,11 @@ public final class PlanCreator {
             return false;
         }
 
+        /** Returns the file that describes what the servers run now, if the operator has named one. */
+        default Optional<String> findPreviousFile() {
+            return Optional.empty();
+        }
+
         /** Returns what the operator has said about unreachable servers, if they leave the scenario to stretchc. */
         default Optional<RecommendationPresenter.Answers> findAnswers() {
             return Optional.empty();
@@ -325,6 +330,13 @@ public final class PlanCreator {
 
     private Outcome complete(Goal goal, LiveTopology topology, ClusterPlanning.Result planning) {
         PlanResult result = RejectedStreams.refuseIfSent(planning.result(), topology.topology());
+        if (result instanceof PlanResult.Planned planned
+                && planned.plan().scenario().isFirstDeployment()) {
+            result = goal.findPreviousFile()
+                    .flatMap(from -> FirstDeployment.refuseBeside(
+                            from, topology.topology().backbone(), console))
+                    .orElse(result);
+        }
         if (goal.coversWholeTopology(result)) {
             result = mentionVersionDifference(result, topology, planning.input());
         }

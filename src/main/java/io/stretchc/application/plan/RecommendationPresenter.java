@@ -107,6 +107,11 @@ public record RecommendationPresenter(
     }
 
     @Override
+    public Optional<String> findPreviousFile() {
+        return change.findPreviousFile();
+    }
+
+    @Override
     public Optional<Answers> findAnswers() {
         return Optional.of(answers);
     }
