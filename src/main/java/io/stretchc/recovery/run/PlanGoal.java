@@ -1,6 +1,5 @@
 package io.stretchc.recovery.run;
 
-import io.stretchc.recovery.steps.Step;
 import io.stretchc.compiler.resolve.ClusterModel;
 import io.stretchc.compiler.resolve.Role;
 import io.stretchc.compiler.resolve.ServerModel;
@@ -11,6 +10,7 @@ import io.stretchc.recovery.plan.ConfigurationChange;
 import io.stretchc.recovery.plan.ObservedConfiguration;
 import io.stretchc.recovery.plan.Plan;
 import io.stretchc.recovery.plan.Scenario;
+import io.stretchc.recovery.steps.Step;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;

@@ -86,7 +86,8 @@ public final class SuccessorPlanner {
         if (rest == null
                 || dropsUnobservableWork(rest, pending, snapshot)
                 || leavesServerStopped(rest, current, progress)
-                || (PlanGoal.of(rest).restartsStrandedServer() && !PlanGoal.of(current).restartsStrandedServer())) {
+                || (PlanGoal.of(rest).restartsStrandedServer()
+                        && !PlanGoal.of(current).restartsStrandedServer())) {
             return new Result.None();
         }
         excesses.addAll(approval.findExcesses(Risks.ofNewPlan(rest), pending, snapshot));
