@@ -79,7 +79,7 @@ final class ServerRuntimesIT {
             return new ProcessDriver(
                     Topologies.resolve(topology).backbone(),
                     Map.of(),
-                    Set.of(),
+                    /* newStores= */ Set.of(SERVER),
                     compile(topology, home),
                     findBinary(VERSION),
                     VERSION,
