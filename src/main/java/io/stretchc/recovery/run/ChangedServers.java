@@ -1,6 +1,7 @@
 package io.stretchc.recovery.run;
 
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
+import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.text.Messages;
@@ -107,11 +108,7 @@ public record ChangedServers(
     public String describe(Optional<ClusterSnapshot> snapshot) {
         var sentences = new ArrayList<String>();
         List<ServerName> down = touched().stream()
-                .filter(server -> snapshot.isPresent()
-                        && snapshot.get()
-                                .server(server)
-                                .filter(state -> !state.isGreetingOnly())
-                                .isEmpty())
+                .filter(server -> snapshot.isPresent() && isDownOrCutOff(server, snapshot.get()))
                 .toList();
         if (snapshot.isEmpty()) {
             sentences.add("Which servers run was not checked.");
@@ -132,5 +129,15 @@ public record ChangedServers(
             sentences.add(Messages.format("Not changed: %s.", untouched));
         }
         return String.join(" ", sentences);
+    }
+
+    /** The snapshot may have been taken through the server that is cut off. It then shows no other. */
+    private static boolean isDownOrCutOff(ServerName server, ClusterSnapshot snapshot) {
+        List<ServerName> responding = snapshot.servers().stream()
+                .filter(state -> !state.isGreetingOnly())
+                .map(ServerState::name)
+                .toList();
+        return !responding.contains(server)
+                || (responding.size() == 1 && snapshot.meta().size() > 1);
     }
 }
