@@ -243,6 +243,7 @@ lifecycle:
   copy: [copy-store, "nats@x"]
   reload: [reload-nats, "nats@x"]
   revert: [reload-nats, "nats@x"]
+  check: [check-nats, "nats@x"]
   set_aside: [move-store, "nats@x"]
   deploy: [deploy-nats, "nats@x"]
   install: [install-nats, "nats@x"]

@@ -1,5 +1,6 @@
 package io.stretchc.recovery.run;
 
+import io.stretchc.cluster.served.AssetId;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.language.topology.Tag;
 import io.stretchc.recovery.simulate.StreamGroup;
@@ -151,6 +152,8 @@ final class SimulatedApplications {
     void delete(StreamGroup stream) {
         cluster.log("* an application deletes " + stream.id());
         deleted.add(stream.id());
+        cluster.deletedByClients.add(
+                AssetId.ofStream(stream.id().account(), stream.id().name()));
         durables.remove(stream.id());
         servers.delete(stream.id());
     }
@@ -165,6 +168,8 @@ final class SimulatedApplications {
             String name = pick(List.copyOf(own.keySet()));
             cluster.log("* an application deletes the consumer " + name + " of " + stream.id());
             own.remove(name);
+            cluster.deletedByClients.add(
+                    new AssetId(stream.id().account(), stream.id().name(), name));
             servers.consumers.delete(stream.id(), name);
         }
     }

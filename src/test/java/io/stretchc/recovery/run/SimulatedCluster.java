@@ -4,7 +4,9 @@ import io.stretchc.cluster.observe.ClusterQuery;
 import io.stretchc.cluster.observe.ClusterQuery.Reply;
 import io.stretchc.cluster.observe.JetStreamApiError;
 import io.stretchc.cluster.observe.QueryFault;
+import io.stretchc.cluster.served.AssetId;
 import io.stretchc.cluster.served.Reading;
+import io.stretchc.cluster.served.Removals;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
@@ -103,6 +105,9 @@ public final class SimulatedCluster implements Cluster, Clock {
 
     /** The paths of the consumers whose deletion by a client was observed. */
     final Set<String> deletedConsumers = new HashSet<>();
+
+    /** What applications have asked to delete. */
+    final Set<AssetId> deletedByClients = new HashSet<>();
 
     final Set<String> rebootedHosts = new HashSet<>();
 
@@ -489,5 +494,10 @@ public final class SimulatedCluster implements Cluster, Clock {
     @Override
     public Reading readServed(ServerState server) {
         return SimulatedServed.read(server, latestStreams);
+    }
+
+    @Override
+    public Removals removals() {
+        return new Removals(Removals.Coverage.PARTIAL, Set.copyOf(deletedByClients), Set.of(), Set.of());
     }
 }

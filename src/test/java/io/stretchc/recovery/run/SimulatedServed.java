@@ -5,8 +5,10 @@ import io.stretchc.cluster.served.Logins;
 import io.stretchc.cluster.served.Reading;
 import io.stretchc.cluster.served.Served;
 import io.stretchc.cluster.served.ServedStream;
+import io.stretchc.cluster.served.ServedStream.Consumer;
 import io.stretchc.cluster.served.ServedStream.Contents;
 import io.stretchc.cluster.served.ServedStream.Copies;
+import io.stretchc.cluster.served.ServedStream.Position;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamConfig;
 import io.stretchc.cluster.snapshot.StreamState;
@@ -31,7 +33,7 @@ final class SimulatedServed {
                         Objects.toString(stream.live().raftGroup(), ""),
                         copiesOf(stream),
                         new Contents(replica.messages(), replica.startSequence(), replica.lastSequence(), null, null),
-                        List.of()));
+                        consumersOf(stream, server)));
                 configs.put(AssetId.ofStream(stream.account(), stream.name()), stream.config());
             });
         }
@@ -49,6 +51,18 @@ final class SimulatedServed {
                 Instant.EPOCH,
                 0,
                 configs);
+    }
+
+    private static List<Consumer> consumersOf(StreamState stream, ServerState server) {
+        return stream.consumers().stream()
+                .filter(consumer -> consumer.members().stream().anyMatch(member -> member.is(server.name())))
+                .map(consumer -> new Consumer(
+                        consumer.name(),
+                        "",
+                        consumer.members().size() > 1 ? Copies.REPLICATED : Copies.ONLY_ON_DISK,
+                        /* expires= */ !consumer.durable(),
+                        Position.NONE))
+                .toList();
     }
 
     private static Copies copiesOf(StreamState stream) {
