@@ -119,7 +119,8 @@ public final class ProcessDriver implements LocalDriver {
             if (action.startedServer() == null || action.needsEmptyStore() || processes.isRunning(declared)) {
                 return Optional.empty();
             }
-            Launch launch = launchOf(declared);
+            Launch launch =
+                    launchOf(declared).with(findInheritedVariables(declared).orElse(Map.of()));
             return checkStart(declared.runningIn(launch.directory()), launch);
         } catch (LocalServerException e) {
             return Optional.of(
@@ -151,21 +152,25 @@ public final class ProcessDriver implements LocalDriver {
                         "Server `%s` must start with an empty store, but %s contains files. Rename that directory.",
                         action.server(), server.store()));
             }
-            Launch launch = launchOf(server);
+            Optional<Map<String, String>> inherited = findInheritedVariables(server);
+            Launch launch = launchOf(server).with(inherited.orElse(Map.of()));
             Optional<HostProblem> problem = action.blank() ? Optional.empty() : checkStart(server, launch);
             if (problem.isPresent()) {
                 return new Outcome.Failed(problem.get().text());
             }
             ProcessLauncher.prepare(server, launch);
-            boolean isStandby = server.role().votesOnly();
-            Optional<Map<String, String>> inherited = isStandby ? processes.findSurvivorVariables() : Optional.empty();
-            String remark = isStandby && inherited.isEmpty()
+            String remark = server.role().votesOnly() && inherited.isEmpty()
                     ? " It has the variables of this command, because those of no running server can be read."
                     : "";
-            launcher.start(server, launch.with(inherited.orElse(Map.of())));
+            launcher.start(server, launch);
             return new Outcome.Acted(
                     "Started server " + Messages.quote(action.server()) + "." + remark + " Log: " + server.log());
         });
+    }
+
+    /** A standby server starts with the variables of a survivor, which this command need not have. */
+    private Optional<Map<String, String>> findInheritedVariables(LocalServer server) {
+        return server.role().votesOnly() ? processes.findSurvivorVariables() : Optional.empty();
     }
 
     private Launch launchOf(LocalServer server) throws IOException {

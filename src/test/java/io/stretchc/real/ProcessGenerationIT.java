@@ -73,7 +73,7 @@ final class ProcessGenerationIT {
         return new ProcessDriver(
                 Topologies.resolve(TOPOLOGY.formatted(generation)).backbone(),
                 Map.of(),
-                Set.of(),
+                /* newStores= */ Set.of(NAME),
                 home,
                 binary,
                 ServerVersion.parse(VERSION).orElseThrow(),

@@ -58,7 +58,7 @@ final class ProcessStandbyIT {
         var driver = new ProcessDriver(
                 Topologies.resolve(TOPOLOGY).backbone(),
                 Map.of(),
-                Set.of(),
+                /* newStores= */ Set.of(new ServerName("vote")),
                 home,
                 binary,
                 ServerVersion.parse(VERSION).orElseThrow(),
