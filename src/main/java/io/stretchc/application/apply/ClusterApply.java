@@ -456,7 +456,7 @@ final class ClusterApply implements ApplyTarget {
         }
     }
 
-    /** The way back of a mirrored site is that of the whole plan, which has other arguments. */
+    /** A mirrored site is rolled back with the whole plan, which has other arguments. */
     private String describeWayBack(ChangedServers servers) {
         if (!servers.isHalfApplied() || isStage || options.file().equals("-")) {
             return "";

@@ -103,7 +103,7 @@ public record LoadFailures(ResolvedTopology topology, ClusterSnapshot snapshot, 
                                 .flatMap(consumer -> check.checkConsumer(start, stream, consumer).stream()));
     }
 
-    /** Returns the way back. It names the previous version if the topology or another server shows it. */
+    /** Returns the remedy. It names the previous version if the topology or another server shows it. */
     public Remedy remedy() {
         String ofVersion = findPreviousVersion()
                 .map(version -> "If the version is the cause, go back with `stretchc plan --upgrade-to " + version

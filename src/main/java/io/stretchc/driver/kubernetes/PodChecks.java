@@ -148,7 +148,7 @@ final class PodChecks {
         }
     }
 
-    /** The next pod reads the Secrets anew, and they may have lost a variable or a file since this one started. */
+    /** The next pod reads the Secrets again, and they may have lost a variable or a file since this one started. */
     private void checkInstalledConfiguration(ServerPod server, KubernetesSite.Objects objects) throws HostException {
         Optional<String> installed = objects.secret().file(server.pod());
         if (installed.isPresent()) {

@@ -38,7 +38,7 @@ record LoadGuard(ResolvedTopology topology, PlanGoal goal) {
                         Apply stopped before step %s. These are affected: %s.
 
                         Change those settings with `nats stream edit` or `nats consumer edit`, then run this command again.
-                        Or plan the way back to the previous version or limit.""",
+                        Or plan a rollback to the previous version or limit.""",
                         name,
                         StepLabels.idAndTitle(step),
                         Rejection.summarize(rejections));

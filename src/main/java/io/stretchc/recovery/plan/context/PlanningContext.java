@@ -660,7 +660,7 @@ public final class PlanningContext {
         return unloaded;
     }
 
-    /** Returns the refusal that names the unloaded replicas, and the way back. */
+    /** Returns the refusal that names the unloaded replicas, and how to roll back. */
     public Refusal refuseForUnloadedReplicas() {
         var failures = new LoadFailures(input.topology(), snapshot, unloaded);
         return new Refusal(Refusal.Reason.NOT_SERVED, failures.describe(), failures.remedy());
