@@ -442,7 +442,7 @@ final class ClusterApply implements ApplyTarget {
     public String explain(ApplyFailure failure) {
         String message = new ReplanCommand(options, approved, source.file(), progress).appendTo(failure);
         return ChangedServers.of(lastPlan, progress)
-                .map(servers -> servers.describe(tryToObserve()) + describeWayBack(servers))
+                .map(servers -> servers.describe(tryToObserve()) + describeRollbackAdvice(servers))
                 .filter(text -> !text.isEmpty())
                 .map(text -> message + "\n\n" + text)
                 .orElse(message);
@@ -457,11 +457,11 @@ final class ClusterApply implements ApplyTarget {
     }
 
     /** A mirrored site is rolled back with the whole plan, which has other arguments. */
-    private String describeWayBack(ChangedServers servers) {
+    private String describeRollbackAdvice(ChangedServers servers) {
         if (!servers.isHalfApplied() || isStage || options.file().equals("-")) {
             return "";
         }
-        WayBack back = WayBack.of(servers, JournalFile.topologyCopyPath(options.file()));
+        RollbackAdvice back = RollbackAdvice.of(servers, JournalFile.topologyCopyPath(options.file()));
         return "\n" + back.text() + "\n  " + back.command(options.commandArguments(source.file()));
     }
 

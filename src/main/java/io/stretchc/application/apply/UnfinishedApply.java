@@ -146,7 +146,7 @@ public final class UnfinishedApply {
         String question = Messages.format("Plan %s is half applied.", Plan.shortId(saved.id())) + " "
                 + servers.describe(Optional.of(snapshot));
         String condition = progress.stopped().isPresent() ? "once the cause is fixed" : "if it is no longer running";
-        WayBack back = WayBack.of(servers, JournalFile.topologyCopyPath(planFile));
+        RollbackAdvice back = RollbackAdvice.of(servers, JournalFile.topologyCopyPath(planFile));
         return List.of(
                 new NextStep(
                                 NextStep.Kind.MANUAL,

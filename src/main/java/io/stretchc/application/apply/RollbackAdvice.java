@@ -13,16 +13,16 @@ import java.util.stream.Collectors;
  * @param text what to do before the command, which it introduces
  * @param options those of {@code plan}
  */
-record WayBack(String text, List<String> options) {
+record RollbackAdvice(String text, List<String> options) {
 
     /** @param topologyCopy the topology of the plan, as {@code apply} has saved it */
-    static WayBack of(ChangedServers servers, Path topologyCopy) {
+    static RollbackAdvice of(ChangedServers servers, Path topologyCopy) {
         ServerVersion version = servers.previousVersion();
         return version == null
-                ? new WayBack(
+                ? new RollbackAdvice(
                         "To go back, restore the previous topology, compile it, and apply this plan:",
                         List.of("--from", topologyCopy.toString()))
-                : new WayBack("To go back, apply this plan:", List.of("--upgrade-to", version.toString()));
+                : new RollbackAdvice("To go back, apply this plan:", List.of("--upgrade-to", version.toString()));
     }
 
     /** @param clusterArguments the topology file and the connection options, quoted for a shell */

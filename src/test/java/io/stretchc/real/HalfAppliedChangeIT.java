@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** From a half-applied change or upgrade, the commands that stretchc prints lead back. */
-final class WayBackIT {
+final class HalfAppliedChangeIT {
     private static final int FIRST_PORT = 30_000;
 
     @Test
@@ -31,7 +31,7 @@ final class WayBackIT {
             assertThat(status).contains("half applied", "stretchc apply " + cluster.file(Operator.PLAN));
 
             cluster.revert();
-            followWayBack(cluster, status);
+            followRollbackAdvice(cluster, status);
         }
     }
 
@@ -51,7 +51,7 @@ final class WayBackIT {
             assertThat(apply.err()).contains("was not rolled back", "Down or cut off");
             cluster.environment.remove(EmptyChangeTable.VARIABLE);
             cluster.revert();
-            followWayBack(cluster, apply.err());
+            followRollbackAdvice(cluster, apply.err());
         }
     }
 
@@ -63,7 +63,8 @@ final class WayBackIT {
             cluster.environment.remove("STRETCHC_NATS_SERVER");
             kill(cluster, pauseAfterSecondRestart(cluster, "--upgrade-to", "2.15.4"));
 
-            followWayBack(cluster, cluster.run("status", Operator.TOPOLOGY).out());
+            followRollbackAdvice(
+                    cluster, cluster.run("status", Operator.TOPOLOGY).out());
 
             assertThat(cluster.observe().servers())
                     .hasSize(3)
@@ -88,7 +89,7 @@ final class WayBackIT {
         await().until(() -> cluster.processesOf(server).isEmpty());
     }
 
-    private static void followWayBack(EditedCluster cluster, String advice) throws IOException {
+    private static void followRollbackAdvice(EditedCluster cluster, String advice) throws IOException {
         List<String> command = advice.lines()
                 .map(String::strip)
                 .filter(line -> line.startsWith("stretchc plan ") && line.endsWith("-o back.yaml"))
