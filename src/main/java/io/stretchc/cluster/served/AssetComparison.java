@@ -11,6 +11,7 @@ import io.stretchc.cluster.snapshot.ServerHealth;
 import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.language.topology.ServerName;
 import io.stretchc.platform.text.Messages;
+import io.stretchc.release.ServerFact;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,7 +28,10 @@ final class AssetComparison {
     private final Removals removals;
     private final boolean hasRestarted;
     private final @Nullable ServerHealth health;
+    private final boolean checksAllAssets;
     private final Map<AssetId, String> healthErrors = new HashMap<>();
+    private final Map<AssetId, ServedStream> presentStreams = new HashMap<>();
+    private final boolean hasKeptStore;
     private final List<Shortfall> found = new ArrayList<>();
 
     AssetComparison(ServedComparison input) {
@@ -38,6 +42,11 @@ final class AssetComparison {
         this.hasRestarted = !input.before().process().equals(input.after().process());
         this.health =
                 snapshot.server(server).map(state -> state.live().health()).orElse(null);
+        this.checksAllAssets = snapshot.server(server)
+                .filter(state -> ServerFact.HEALTH_CHECK_CHANGES_NOTHING.isTrueFor(state.version()))
+                .isPresent();
+        input.after().streams().forEach(stream -> presentStreams.put(stream.id(), stream));
+        this.hasKeptStore = input.before().streams().stream().anyMatch(this::isStillOnDisk);
         if (health != null) {
             health.errors()
                     .forEach(error -> healthErrors.put(
@@ -46,16 +55,14 @@ final class AssetComparison {
     }
 
     List<Shortfall> findShortfalls() {
-        var present = new HashMap<AssetId, ServedStream>();
-        input.after().streams().forEach(stream -> present.put(stream.id(), stream));
         for (ServedStream earlier : input.before().streams()) {
-            ServedStream stream = present.get(earlier.id());
+            ServedStream stream = presentStreams.get(earlier.id());
             if (isDiscardedAsPlanned(earlier.copies())) {
                 continue;
             }
             if (stream == null) {
                 checkAbsence(earlier.id(), earlier.copies());
-            } else if (isSame(earlier.id(), earlier.identity(), stream.identity())) {
+            } else if (!wasReplaced(earlier.id(), earlier.identity(), stream.identity())) {
                 compareMessages(earlier, stream);
                 compareConsumers(earlier, stream);
             }
@@ -67,12 +74,23 @@ final class AssetComparison {
         return hasRestarted && copies == Copies.ONLY_IN_MEMORY;
     }
 
-    /** An application can delete a stream or consumer, and create another of the same name. */
-    private boolean isSame(AssetId asset, String earlierIdentity, String identity) {
+    private boolean isStillOnDisk(ServedStream earlier) {
+        ServedStream stream = presentStreams.get(earlier.id());
+        return stream != null
+                && earlier.copies() == Copies.ONLY_ON_DISK
+                && earlier.identity().equals(stream.identity());
+    }
+
+    /**
+     * An application can delete a stream or consumer, and create another of the same name. But many also create what
+     * they miss, which must not hide a loss.
+     */
+    private boolean wasReplaced(AssetId asset, String earlierIdentity, String identity) {
         if (earlierIdentity.isEmpty() || identity.isEmpty()) {
-            return !removals.wasDeleted(asset);
+            return removals.wasDeleted(asset);
         }
-        return earlierIdentity.equals(identity);
+        boolean mayBeUnseen = !sawAllRequests() && (hasKeptStore || !snapshot.hasNoMetaGroup());
+        return !earlierIdentity.equals(identity) && (removals.wasDeleted(asset) || mayBeUnseen);
     }
 
     /** What the cluster still assigns to the server is missing. For the rest, only a client's request is an excuse. */
@@ -85,7 +103,10 @@ final class AssetComparison {
         }
     }
 
-    /** A server of a meta group fails its health check for whatever is assigned to it and not loaded. */
+    /**
+     * A server fails its health check for whatever is assigned to it and not loaded. A standalone one does so only for
+     * what is in its store, so another stream must show that it still has that.
+     */
     private boolean mayHaveBeenDeletedUnseen(Copies copies) {
         if (sawAllRequests()) {
             return false;
@@ -94,10 +115,16 @@ final class AssetComparison {
             return true; // The other servers no longer have it either.
         }
         if (snapshot.hasNoMetaGroup()) {
-            return input.now().apiRequests() > 0 && removals.coverage() == Removals.Coverage.UNTIL_RESTART;
+            return hasKeptStore
+                    && input.now().apiRequests() > 0
+                    && removals.coverage() == Removals.Coverage.UNTIL_RESTART;
         }
         boolean areAllPeersUp = snapshot.voters().size() >= snapshot.meta().size();
-        return health != null && health.answered() && health.errors().isEmpty() && areAllPeersUp;
+        return checksAllAssets
+                && health != null
+                && health.answered()
+                && health.errors().isEmpty()
+                && areAllPeersUp;
     }
 
     private boolean sawAllRequests() {
@@ -204,10 +231,15 @@ final class AssetComparison {
                 if (!had.expires() || healthErrors.containsKey(id)) {
                     checkAbsence(id, had.copies());
                 }
-            } else if (isSame(id, had.identity(), has.identity()) && !removals.wasDeleted(id)) {
+            } else if (mustKeepPosition(id, had, has)) {
                 comparePositions(id, had, has);
             }
         }
+    }
+
+    private boolean mustKeepPosition(AssetId id, Consumer earlier, Consumer consumer) {
+        boolean mayHaveExpired = earlier.expires() && !earlier.identity().equals(consumer.identity());
+        return !mayHaveExpired && !removals.wasDeleted(id) && !wasReplaced(id, earlier.identity(), consumer.identity());
     }
 
     /** Either number alone can fall in a restart: a server does not save how far it has skipped ahead. */

@@ -110,9 +110,18 @@ class ServedComparisonTest {
     }
 
     @Test
-    void anotherStreamOfTheSameNameIsNotCompared() {
+    void anotherStreamOfTheSameNameIsALossUnlessAClientHasDeletedTheFirst() {
         var recreated = new ServedStream("APP", "NOTES", "other", Copies.ONLY_ON_DISK, Contents.NONE, List.of());
+        assertThat(compare(notes(THIRTY), recreated)).containsExactly(Kind.LOST);
+
+        removals = new Removals(Coverage.COMPLETE, Set.of(NOTES), Set.of(), Set.of());
         assertThat(compare(notes(THIRTY), recreated)).isEmpty();
+    }
+
+    @Test
+    void anotherRaftGroupWithTheSameMessagesIsNoLoss() {
+        var regrouped = new ServedStream("APP", "NOTES", "other", Copies.ONLY_ON_DISK, THIRTY, List.of());
+        assertThat(compare(notes(THIRTY), regrouped)).isEmpty();
     }
 
     @ParameterizedTest
