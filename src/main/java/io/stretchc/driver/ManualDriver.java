@@ -9,9 +9,11 @@ import io.stretchc.recovery.steps.ConfigureServer;
 import io.stretchc.recovery.steps.RestartServer;
 import io.stretchc.recovery.steps.RetagServer;
 import io.stretchc.recovery.steps.StartServer;
+import io.stretchc.recovery.steps.Step;
 import io.stretchc.recovery.steps.StopServer;
 import io.stretchc.recovery.steps.UpgradeServer;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -30,6 +32,17 @@ public record ManualDriver(Plan plan, ManualInstructions instructions, Predicate
     @Override
     public Set<Capability> capabilities() {
         return Set.of();
+    }
+
+    /** Only the operator can see a server's store and variables. */
+    @Override
+    public List<HostProblem> preflight(List<Step> steps) {
+        if (steps.stream().allMatch(step -> step.action().restartedServer() == null)) {
+            return List.of();
+        }
+        return List.of(HostProblem.of(plan.cluster(), HostProblem.Kind.NOT_CHECKED, """
+                It was not checked that the servers can start with their stores, because their restarts are manual. \
+                Before you stop one, run `nats-server -t -c FILE` with its binary, directory and variables."""));
     }
 
     @Override
