@@ -1,5 +1,8 @@
 package io.stretchc.real;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stretchc.cli.Main;
 import io.stretchc.recovery.codec.JournalCodec;
 import io.stretchc.recovery.journal.Entry;
 import io.stretchc.recovery.journal.Progress;
@@ -24,6 +27,7 @@ import org.awaitility.Awaitility;
  */
 public final class RestartBench {
     private static final int FIRST_PORT = 30_300;
+    private static final String LOG = "apply.log";
     private static final Pattern READING = Pattern.compile("reading what is served took (\\d+) ms");
 
     private record Run(long checkMillis, long totalMillis) {
@@ -35,7 +39,7 @@ public final class RestartBench {
     private RestartBench() {}
 
     @SuppressWarnings("SystemOut") // a report for the person who runs it
-    public static void main(String[] arguments) throws IOException {
+    public static void main(String[] arguments) throws IOException, InterruptedException {
         Awaitility.setDefaultTimeout(Duration.ofMinutes(5));
         for (String size : System.getProperty("bench.streams", "10,1000").split(",", -1)) {
             Path home = Files.createTempDirectory("stretchc-restart-bench").toRealPath();
@@ -67,9 +71,12 @@ public final class RestartBench {
         }
     }
 
-    private static Run restart(EditedCluster cluster) throws IOException {
+    private static Run restart(EditedCluster cluster) throws IOException, InterruptedException {
         cluster.plan("--restart");
-        long checkMillis = READING.matcher(cluster.apply("--verbose").err())
+        // Only the end of a command's output is kept in memory.
+        Process apply = cluster.start(Main.class, cluster.applyArguments("--verbose"), LOG);
+        assertThat(apply.waitFor()).as("see %s", cluster.file(LOG)).isZero();
+        long checkMillis = READING.matcher(Files.readString(cluster.file(LOG)))
                 .results()
                 .mapToLong(match -> Long.parseLong(match.group(1)))
                 .sum();
