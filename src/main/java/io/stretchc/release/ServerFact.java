@@ -132,6 +132,8 @@ public enum ServerFact {
     STREAM_IMPORTS_SURVIVE_RELOAD,
     /** HEALTHZ can check one account, and lists every stream that fails. */
     HEALTH_CHECK_BY_ACCOUNT,
+    /** HEALTHZ can check one stream, and only reports it if the server does not run it. */
+    HEALTH_CHECK_STARTS_NO_STREAM,
     /** HEALTHZ only reports. Before, it restarts or resets the streams and consumers that it finds inconsistent. */
     HEALTH_CHECK_CHANGES_NOTHING,
     /** The streams of an expired account work again when it is renewed. Before, their servers must restart. */

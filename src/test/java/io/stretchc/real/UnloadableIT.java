@@ -144,6 +144,53 @@ final class UnloadableIT {
         }
     }
 
+    @Test
+    @Tag("slow")
+    void restartIsNoSuccessWhileAnOlderServerLeavesAStreamUnloaded(@TempDir Path home) throws Exception {
+        restartWithoutRaisingLimits("2.10.27", home);
+    }
+
+    @ParameterizedTest
+    @Tag("long")
+    @ValueSource(strings = {"2.9.25", "2.11.17"})
+    void restartIsNoSuccessOnOtherOlderVersions(String version, @TempDir Path home) throws Exception {
+        restartWithoutRaisingLimits(version, home);
+    }
+
+    /** 2.9.25 cannot be asked which streams it should run, so they only look lost. */
+    private static void restartWithoutRaisingLimits(String version, Path home) throws Exception {
+        try (var cluster = new FaultyCluster(new FaultyCluster.Shape(version, 3, FIRST_PORT), home)) {
+            cluster.createStream("AUDIT", "subjects: [audit], num_replicas: 1");
+            await().until(() -> cluster.publish("audit", 10));
+            cluster.createStream("ORDERS", "subjects: [orders], num_replicas: 3, max_bytes: 100000");
+            cluster.createConsumer("ORDERS", "billing", "");
+            consumeFirstOfTwo(cluster, "billing");
+            String holder = cluster.peersOf("AUDIT").get(0);
+            awaitEstablished();
+            cluster.declareAccountKeys(LOW_LIMITS);
+            for (String server : SERVERS) {
+                cluster.restartByHand(server, version);
+            }
+            assertStatusAdvisesGoingBack(
+                    cluster,
+                    version.equals("2.9.25")
+                            ? "may only have failed to load it"
+                            : "`%s` has not loaded stream `APP/AUDIT`".formatted(holder));
+
+            CommandRun planned = cluster.plan("--restart");
+            assertThat(planned.code()).as("%s", planned).isZero();
+            CommandRun applied = cluster.applyLastPlan();
+
+            assertThat(applied.code()).as("%s", applied).isEqualTo(3);
+            assertThat(applied.err()).contains("APP/AUDIT", "APP/ORDERS/billing");
+
+            cluster.declareAccountKeys("");
+            planAndApply(cluster, "--restart");
+            assertThat(cluster.findUnreadable("AUDIT", 1)).isEmpty();
+            assertSecondIsNext(cluster, "billing");
+        }
+    }
+
     /** The meta leader deletes a stream or consumer that a server rejects within five seconds of its creation. */
     private static void awaitEstablished() {
         Instant established = Instant.now().plusSeconds(5);

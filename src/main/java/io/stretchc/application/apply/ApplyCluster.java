@@ -21,6 +21,7 @@ import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ReplicaGroup;
 import io.stretchc.cluster.snapshot.ServerState;
 import io.stretchc.cluster.snapshot.StreamState;
+import io.stretchc.cluster.snapshot.UnloadedReplicas;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.driver.HostException;
 import io.stretchc.driver.Hosts;
@@ -197,7 +198,8 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
             return observation.take();
         }
         ClusterSnapshot snapshot = UnsettledGroups.observeAndConfirm(this::pause, observation);
-        return needs.unloaded() && lacksDeclared(snapshot) ? lookWithListings() : snapshot;
+        boolean mayLackUnloaded = lacksDeclared(snapshot) || UnloadedReplicas.needsListings(snapshot);
+        return needs.unloaded() && mayLackUnloaded ? lookWithListings() : snapshot;
     }
 
     /** What is declared, but runs nowhere, may only wait for a restart to load it. The listings tell it from new. */
@@ -211,7 +213,7 @@ public final class ApplyCluster implements Cluster, AutoCloseable {
                         .isEmpty());
     }
 
-    /** Takes a snapshot as {@code plan} does, with the streams and consumers that only the meta leader knows. */
+    @Override
     public ClusterSnapshot lookWithListings() throws QueryFault {
         Observer observer = new Observer(
                         systemConnection(),

@@ -1,14 +1,18 @@
 package io.stretchc.cluster.observe;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.stretchc.cluster.snapshot.ClusterSnapshot;
 import io.stretchc.cluster.snapshot.ServerHealth;
 import io.stretchc.cluster.snapshot.ServerHealth.Failure;
 import io.stretchc.cluster.snapshot.ServerState;
+import io.stretchc.cluster.snapshot.StreamState;
 import io.stretchc.release.ServerFact;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
@@ -29,27 +33,52 @@ record HealthProbe(ClusterQuery system, Timeouts timeouts) {
     /** Nor has it one for a replica that the server has failed to load (2.12.15, 2.15.4). */
     private static final Pattern LOAD_ERROR = Pattern.compile("' is not current: (stream|consumer) assignment error: ");
 
+    /** The status of a check of one stream, on a server that is not among its peers. */
+    private static final int NOT_ASSIGNED = 404;
+
     /** Without a meta leader, servers check nothing else, and an outage must not be prolonged. */
     ClusterSnapshot probe(ClusterSnapshot snapshot) throws QueryFault {
         if (snapshot.meta().live().leader() == null && !snapshot.hasNoMetaGroup()) {
             return snapshot;
         }
         boolean isAnyPeerDown = snapshot.voters().size() < snapshot.meta().size();
+        List<StreamState> unserved = snapshot.streams().stream()
+                .filter(stream -> !isAnyPeerDown && stream.members().isEmpty() && snapshot.isInActiveAccount(stream))
+                .toList();
         var tasks = new ArrayList<Callable<ServerState>>();
         for (ServerState server : snapshot.servers()) {
-            boolean isChecked = snapshot.covers(server.cluster())
-                    && server.jetstream() == ServerState.JetStream.ENABLED
-                    && ServerFact.HEALTH_CHECK_CHANGES_NOTHING.isTrueFor(server.version());
-            if (!isChecked) {
+            List<ObjectNode> requests = findSafeRequests(server, snapshot, unserved);
+            if (!snapshot.covers(server.cluster())
+                    || server.jetstream() != ServerState.JetStream.ENABLED
+                    || requests.isEmpty()) {
                 tasks.add(() -> server);
             } else if (isAnyPeerDown) {
-                tasks.add(() -> server.withHealth(withoutGroupErrors(check(server))));
+                tasks.add(() -> server.withHealth(withoutGroupErrors(check(server, requests))));
             } else {
-                tasks.add(() -> server.withHealth(checkAndConfirm(server)));
+                tasks.add(() -> server.withHealth(checkAndConfirm(server, requests)));
             }
         }
         return snapshot.with(
                 JetStreamReader.runInParallel(tasks, Math.max(1, tasks.size())), snapshot.meta(), snapshot.streams());
+    }
+
+    /** An older server may reset a Raft group that it checks, so it is asked only about the streams that none runs. */
+    private static List<ObjectNode> findSafeRequests(
+            ServerState server, ClusterSnapshot snapshot, List<StreamState> unserved) {
+        if (ServerFact.HEALTH_CHECK_CHANGES_NOTHING.isTrueFor(server.version())
+                || (snapshot.hasNoMetaGroup() && ServerFact.HEALTH_CHECK_BY_ACCOUNT.isTrueFor(server.version()))) {
+            return List.of(createRequest());
+        }
+        if (!ServerFact.HEALTH_CHECK_STARTS_NO_STREAM.isTrueFor(server.version())) {
+            return List.of();
+        }
+        return unserved.stream()
+                .map(stream -> createRequest().put("account", stream.account()).put("stream", stream.name()))
+                .toList();
+    }
+
+    private static ObjectNode createRequest() {
+        return JsonNodeFactory.instance.objectNode().put("details", true);
     }
 
     /** While a peer is down, its groups fail the check on other servers too. That is no news, and not worth a wait. */
@@ -61,13 +90,13 @@ record HealthProbe(ClusterQuery system, Timeouts timeouts) {
                         .toList());
     }
 
-    private ServerHealth checkAndConfirm(ServerState server) throws QueryFault {
-        ServerHealth first = check(server);
+    private ServerHealth checkAndConfirm(ServerState server, List<ObjectNode> requests) throws QueryFault {
+        ServerHealth first = check(server, requests);
         if (first.errors().stream().allMatch(Failure::stopped)) {
             return first;
         }
         system.pause(SECOND_CHECK_DELAY);
-        ServerHealth second = check(server);
+        ServerHealth second = check(server, requests);
         if (!second.answered()) {
             return first;
         }
@@ -79,18 +108,24 @@ record HealthProbe(ClusterQuery system, Timeouts timeouts) {
                         .toList());
     }
 
-    private ServerHealth check(ServerState server) throws QueryFault {
-        JsonNode result = ServerReplyParser.request(system, server, "HEALTHZ", "{\"details\":true}", timeouts.request())
-                .tree()
-                .path("data");
-        if (!result.path("status").isTextual()) {
-            return ServerHealth.UNANSWERED;
+    private ServerHealth check(ServerState server, List<ObjectNode> requests) throws QueryFault {
+        var errors = new ArrayList<Failure>();
+        for (ObjectNode request : requests) {
+            JsonNode result = ServerReplyParser.request(
+                            system, server, "HEALTHZ", request.toString(), timeouts.request())
+                    .tree()
+                    .path("data");
+            if (!result.path("status").isTextual()) {
+                return ServerHealth.UNANSWERED;
+            }
+            if (result.path("status_code").asInt() != NOT_ASSIGNED) {
+                result.path("errors").forEach(error -> errors.add(parseFailure(error)));
+            }
         }
         return new ServerHealth(
                 /* answered= */ true,
-                result.path("errors")
-                        .valueStream()
-                        .map(HealthProbe::parseFailure)
+                errors.stream()
+                        .distinct()
                         .sorted(Comparator.comparing(Failure::text))
                         .toList());
     }

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * version or of a limit. They look lost, but their data is in the store, and returns with a restart that accepts them.
  *
  * <p>Newer servers report the error in their health check. For older ones, the evidence is a replica that has not
- * appeared since its server started. If no server runs the stream or consumer at all, they leave only a suspicion.
+ * appeared since its server started, or a health check that names a stream that no server runs. Where there is neither,
+ * only a suspicion remains.
  */
 public final class UnloadedReplicas {
     /** A leader hears from a running replica every second, and a server starts its Raft groups within a few. */
@@ -131,6 +132,12 @@ public final class UnloadedReplicas {
         return ServerFact.LOAD_ERRORS_REPORTED.isTrueFor(server.version()) && (health == null || health.answered());
     }
 
+    /** Returns whether a server is too old to report what it has not loaded, so that only the meta leader lists it. */
+    public static boolean needsListings(ClusterSnapshot snapshot) {
+        return snapshot.voters().stream()
+                .anyMatch(server -> !ServerFact.LOAD_ERRORS_REPORTED.isTrueFor(server.version()));
+    }
+
     public List<Unloaded> all() {
         return byStream.values().stream().flatMap(List::stream).toList();
     }
@@ -179,9 +186,17 @@ public final class UnloadedReplicas {
                 && !isOffline(stream)
                 && snapshot.isInActiveAccount(stream)
                 && snapshot.voters().size() >= snapshot.meta().size()
-                && snapshot.voters().stream()
-                        .anyMatch(server -> !ServerFact.HEALTH_CHECK_CHANGES_NOTHING.isTrueFor(server.version())
-                                || ServerHealth.UNANSWERED.equals(server.live().health()));
+                && !snapshot.voters().stream().allMatch(UnloadedReplicas::wouldNameUnloadedStreams);
+    }
+
+    private static boolean wouldNameUnloadedStreams(ServerState server) {
+        ServerHealth health = server.live().health();
+        if (health == null) {
+            return ServerFact.HEALTH_CHECK_CHANGES_NOTHING.isTrueFor(server.version());
+        }
+        return ServerFact.HEALTH_CHECK_STARTS_NO_STREAM.isTrueFor(server.version())
+                && health.answered()
+                && health.errors().stream().noneMatch(Failure::isAboutServer);
     }
 
     /**

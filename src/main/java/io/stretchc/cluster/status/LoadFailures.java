@@ -15,6 +15,7 @@ import io.stretchc.language.topology.ServerVersion;
 import io.stretchc.platform.text.Grouping;
 import io.stretchc.platform.text.Messages;
 import io.stretchc.platform.text.StreamPath;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -68,6 +69,26 @@ public record LoadFailures(ResolvedTopology topology, ClusterSnapshot snapshot, 
         return groups.size() <= MAX_DESCRIBED
                 ? first
                 : first + Messages.format(" %s more [is|are] not loaded.", groups.size() - MAX_DESCRIBED);
+    }
+
+    /** Describes what is not loaded, and what no server runs without saying why; empty if there is neither. */
+    public List<String> describeKnownAndSuspected() {
+        var texts = new ArrayList<String>();
+        if (!unloaded.all().isEmpty()) {
+            texts.add(describe());
+        }
+        for (StreamState stream : snapshot.streams()) {
+            String path = StreamPath.of(snapshot.accountName(stream.account()), stream.name());
+            if (unloaded.isSuspected(stream)) {
+                texts.add(Messages.format("No server runs stream `%s`.", path) + " " + IF_SUSPECTED);
+            }
+            stream.consumers().stream()
+                    .filter(consumer -> unloaded.isSuspected(stream, consumer))
+                    .forEach(consumer ->
+                            texts.add(Messages.format("No server runs consumer `%s`.", path + "/" + consumer.name())
+                                    + " " + IF_SUSPECTED));
+        }
+        return texts;
     }
 
     private String describe(List<Unloaded> replicas) {

@@ -24,6 +24,11 @@ public interface Cluster {
     /** Takes a snapshot. A server that does not respond within about a second is left out of it. */
     ClusterSnapshot look() throws QueryFault;
 
+    /** Takes a snapshot as {@code plan} does, with the streams and consumers that only the meta leader knows. */
+    default ClusterSnapshot lookWithListings() throws QueryFault {
+        return look();
+    }
+
     /** Returns the connection to the system account. */
     ClusterQuery system() throws QueryFault;
 

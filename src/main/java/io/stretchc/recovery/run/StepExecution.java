@@ -470,6 +470,9 @@ final class StepExecution {
         if (current.isEmpty()) {
             current.addAll(unconfirmedChecks.update(snapshot, previous));
         }
+        if (current.isEmpty()) {
+            current.addAll(new SilentLoadFailures(session).findViolations(snapshot));
+        }
         session.poller.recordActivity();
         session.dependentStreams
                 .findUnmetConditions(step.action(), snapshot)

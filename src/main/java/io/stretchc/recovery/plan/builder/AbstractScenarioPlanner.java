@@ -202,7 +202,7 @@ public abstract class AbstractScenarioPlanner {
         }
     }
 
-    /** Whether a restart brings back a stream that a server may have failed to load cannot be known beforehand. */
+    /** Only the verification shows whether a restart brings back a stream that a server may have failed to load. */
     protected final void leaveSuspectedStreamsToOwners() {
         leaveToOwners(stream -> context.unloaded().isSuspected(stream.state())
                 && context.declarationOf(stream).isPresent());
