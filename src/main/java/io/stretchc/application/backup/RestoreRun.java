@@ -49,6 +49,7 @@ import org.jspecify.annotations.Nullable;
  * @param account restores only the backups of this account; for a backup without a manifest, the target account
  * @param streams restores only the streams with these names; empty for all
  * @param tags the placement tags to use; empty for those in the backup
+ * @param cluster the cluster to place the streams in; null for the one in the backup
  * @param replicas 1 to 5, or 0 for the number in the backup
  * @param checkOnly whether to verify the backups without restoring them
  */
@@ -58,6 +59,7 @@ public record RestoreRun(
         @Nullable String account,
         List<String> streams,
         List<String> tags,
+        @Nullable String cluster,
         int replicas,
         boolean checkOnly,
         Connection connection,
@@ -283,11 +285,11 @@ public record RestoreRun(
         try {
             long size = Files.size(pending.backup().archive());
             var progress = new TransferProgress(console, "Restoring " + pending.displayName(), size);
-            pending.backup().restore(accounts.transfer(pending.account()), tags, replicas, progress::addBytes);
+            pending.backup().restore(accounts.transfer(pending.account()), tags, cluster, replicas, progress::addBytes);
         } catch (TransferException e) {
             boolean exists = e.hasError(ErrorCode.RESTORE_NAME_IN_USE);
             String remedy = e.hasError(ErrorCode.NO_SUITABLE_PEERS)
-                    ? "\n\nSelect other servers with `--tag`, or lower `--replicas`."
+                    ? "\n\nSelect other servers with `--tag` or `--cluster`, or lower `--replicas`."
                     : "";
             throw new CommandExitException(
                     exists ? ExitCode.REFUSED : ExitCode.STOPPED,

@@ -80,15 +80,10 @@ public record StoredBackup(Path directory) {
          * ends early or stalls for a few seconds. The other replicas catch up later.
          *
          * @param tags the placement tags to use; empty to keep the saved ones
+         * @param cluster the cluster to use; null to keep the saved one
          * @param replicas the number of replicas; 0 to keep the saved one
          * @param progress receives the size of each chunk that is sent
          */
-        public void restore(Transfer transfer, List<String> tags, int replicas, LongConsumer progress)
-                throws TransferException, IOException {
-            restore(transfer, tags, null, replicas, progress);
-        }
-
-        /** Restores the stream in one cluster of a super-cluster; with null, in the cluster that the backup names. */
         public void restore(
                 Transfer transfer, List<String> tags, @Nullable String cluster, int replicas, LongConsumer progress)
                 throws TransferException, IOException {

@@ -54,6 +54,9 @@ public final class RestoreStreamCommand extends AbstractCommand {
     @Option(names = "--tag", paramLabel = "TAG", description = "Override the placement tags; repeatable.")
     private List<String> tags = List.of();
 
+    @Option(names = "--cluster", paramLabel = "NAME", description = "Override the cluster of the placement.")
+    private @Nullable String cluster;
+
     @Option(names = "--replicas", paramLabel = "N", description = "Override the number of replicas, 1 to 5.")
     private @Nullable Integer replicas;
 
@@ -72,6 +75,7 @@ public final class RestoreStreamCommand extends AbstractCommand {
                         account,
                         streams,
                         tags,
+                        cluster,
                         Objects.requireNonNullElse(replicas, 0),
                         checkOnly,
                         connectionOptions.connection(),

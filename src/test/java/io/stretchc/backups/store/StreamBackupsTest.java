@@ -135,7 +135,7 @@ class StreamBackupsTest {
         backUp();
         var progress = new AtomicLong();
 
-        stored().verify().restore(accounts.transfer("APP"), List.of("dc:2"), 1, progress::addAndGet);
+        stored().verify().restore(accounts.transfer("APP"), List.of("dc:2"), null, 1, progress::addAndGet);
 
         assertThat(accounts.restored.toByteArray()).isEqualTo(FakeAccounts.ARCHIVE);
         assertThat(progress).hasValue(FakeAccounts.ARCHIVE.length);
@@ -151,7 +151,7 @@ class StreamBackupsTest {
         accounts.restoreAnswer =
                 "{\"error\":{\"code\":500,\"err_code\":10062,\"description\":\"could not be restored\"}}";
 
-        assertThatThrownBy(() -> stored().verify().restore(accounts.transfer("APP"), List.of(), 0, n -> {}))
+        assertThatThrownBy(() -> stored().verify().restore(accounts.transfer("APP"), List.of(), null, 0, n -> {}))
                 .isInstanceOfSatisfying(
                         TransferException.class,
                         failure -> assertThat(failure.error())
