@@ -56,7 +56,7 @@ public record SettingKey(String path, List<ValueType> types) {
     /** Returns the key of the items of this list; empty unless they are blocks. */
     public Optional<SettingKey> item() {
         return alternatives(ValueType.ListOf.class)
-                .map(ValueType.ListOf::items)
+                .flatMap(list -> flatten(list.items()))
                 .filter(ValueType.Mapping.class::isInstance)
                 .findFirst()
                 .map(type -> below(ANY, Stream.of(type)));

@@ -44,6 +44,9 @@ import org.junit.jupiter.params.provider.ValueSource;
  * -Dchanges.batches=REGEX} some batches.
  */
 final class ChangeEffectsIT {
+    private static final String OLDEST = ReloadTableFile.EFFECT_VERSIONS.get(0);
+    private static final String NEWEST =
+            ReloadTableFile.EFFECT_VERSIONS.get(ReloadTableFile.EFFECT_VERSIONS.size() - 1);
     private static final ChangeProbes PROBES = ChangeProbes.read();
     private static final ReloadTable TABLE = Resources.reloads();
 
@@ -53,7 +56,15 @@ final class ChangeEffectsIT {
                 .stream()
                         .flatMap(version -> PROBES.batches().stream()
                                 .filter(batch -> batch.name().matches(System.getProperty("changes.batches", ".*")))
+                                .filter(batch -> isMeasuredOn(version, batch))
                                 .map(batch -> Arguments.of(version, batch)));
+    }
+
+    private static boolean isMeasuredOn(String version, Batch batch) {
+        if (version.equals(OLDEST)) {
+            return !batch.options().contains("harmful");
+        }
+        return version.equals(NEWEST) || batch.options().contains("by_version");
     }
 
     @ParameterizedTest
@@ -72,10 +83,10 @@ final class ChangeEffectsIT {
                 .filter(candidate -> candidate.name().equals(name))
                 .findFirst()
                 .orElseThrow();
-        SortedMap<String, Outcome> results = new Measurement("2.15.4", batch, home).run();
+        SortedMap<String, Outcome> results = new Measurement(NEWEST, batch, home).run();
 
         assertThat(results).isNotEmpty();
-        new ReloadTableFile().assertEffects("2.15.4", results);
+        new ReloadTableFile().assertEffects(NEWEST, results);
     }
 
     /** Takes the probes of one batch through their values. */
@@ -95,7 +106,7 @@ final class ChangeEffectsIT {
             Certificates authority = Certificates.createAuthority(home.resolve("tls"));
             var fingerprints = new TreeMap<String, String>();
             for (String name : List.of("a", "b", "app")) {
-                authority.issue(name);
+                authority.issue(name, "IP:127.0.0.1,DNS:localhost,DNS:127.0.0.1", 365);
                 fingerprints.put(name, authority.fingerprint(name));
             }
             Certificates.createAuthority(home.resolve("tls/other")).issue("a");
@@ -243,6 +254,9 @@ final class ChangeEffectsIT {
             if (cluster == null) {
                 cluster = new ProbedCluster(version, Files.createTempDirectory(home, "cluster"), tls);
                 cluster.start(before);
+                if (batch.options().contains("scales")) {
+                    cluster.createStreamToScale();
+                }
             }
             return cluster;
         }

@@ -85,6 +85,7 @@ final class ProbedApplication implements AutoCloseable {
     private final SortedMap<Integer, ProbeClient> clients = new TreeMap<>();
     private final List<Ledger> ledgers = new ArrayList<>();
     private int subjects;
+    private boolean hasStreamToScale;
 
     /** Creates the clients for servers that run these configurations, which may change. */
     ProbedApplication(Map<Integer, ConfBlock> configurations) {
@@ -126,6 +127,23 @@ final class ProbedApplication implements AutoCloseable {
                 () -> ask(server, "$JS.API.CONSUMER.DURABLE.CREATE." + name + ".reader", consumer)
                         .has("created"));
         ledgers.add(new Ledger(name, server, replicas));
+    }
+
+    void createStreamToScale() {
+        await(STREAM_TIMEOUT, "a stream is not created", () -> configureScaledStream("CREATE", 1));
+        hasStreamToScale = true;
+    }
+
+    /** Gives the stream of {@link #createStreamToScale} three replicas, if there is one. */
+    void scale() {
+        if (hasStreamToScale) {
+            await(STREAM_TIMEOUT, "a stream cannot get new replicas", () -> configureScaledStream("UPDATE", 3));
+        }
+    }
+
+    private boolean configureScaledStream(String operation, int replicas) throws IOException {
+        String stream = "{\"name\":\"SCALED\",\"num_replicas\":%s}".formatted(replicas);
+        return ask(1, "$JS.API.STREAM." + operation + ".SCALED", stream).has("created");
     }
 
     /** Checks that messages pass between all servers, and that every stream and consumer continues where it was. */

@@ -65,6 +65,11 @@ final class ProbedCluster implements AutoCloseable {
         }
     }
 
+    /** Creates a stream without a placement, which must be able to get more replicas after the next change. */
+    void createStreamToScale() {
+        application.createStreamToScale();
+    }
+
     /**
      * Reloads each server, and then restarts each one. If that disrupts the cluster without a loss of data, all servers
      * restart together, which shows whether the new configurations work at all.
@@ -82,6 +87,7 @@ final class ProbedCluster implements AutoCloseable {
                 startAll(Map.of(server.getKey(), server.getValue()));
                 application.verify();
             }
+            application.scale();
             return Outcome.SAFE;
         } catch (ProbedApplication.Failure failure) {
             return failure.isLoss()
@@ -95,6 +101,7 @@ final class ProbedCluster implements AutoCloseable {
         try {
             startAll(configurations);
             application.verify();
+            application.scale();
             return new Outcome(Effect.STAGED, disruption.symptom());
         } catch (ProbedApplication.Failure failure) {
             return new Outcome(Effect.DESTRUCTIVE, failure.symptom());
@@ -110,14 +117,11 @@ final class ProbedCluster implements AutoCloseable {
         for (Map.Entry<Integer, ConfBlock> server : configurations.entrySet()) {
             Path directory = write(server.getKey(), server.getValue());
             starts.put(server.getKey(), findInLogs(server.getKey(), READY).size());
+            var environment = new TreeMap<>(RealServer.environmentWithoutStartRace(version));
+            environment.put("TMPDIR", directory.toString()); // The default store directory is below it.
             servers.put(
                     server.getKey(),
-                    RealServer.start(
-                            Binaries.of(version),
-                            directory,
-                            "server.conf",
-                            directory,
-                            RealServer.environmentWithoutStartRace(version)));
+                    RealServer.start(Binaries.of(version), directory, "server.conf", directory, environment));
         }
         for (Map.Entry<Integer, Integer> start : starts.entrySet()) {
             awaitLog(start.getKey(), READY, start.getValue());

@@ -113,7 +113,7 @@ final class ProbedConfigurations {
         return switch (placeholder.group(1)) {
             case "n" -> String.valueOf(server);
             case "port" -> String.valueOf(port(Integer.parseInt(argument), server));
-            case "seed" -> String.valueOf(port(ROUTE_PORTS, own.get(0)));
+            case "seed" -> String.valueOf(port(ROUTE_PORTS, Integer.parseInt(argument)));
             case "tls" -> certificates.toString();
             case "pin" -> Objects.requireNonNull(fingerprints.get(argument));
             case "cluster" -> clusterOf(server);

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 final class ReloadTableFile {
     static final List<String> VERSIONS =
             List.of("2.9.10", "2.10.27", "2.12.15", "2.14.10", "2.14.11", "2.15.3", "2.15.4");
-    static final List<String> EFFECT_VERSIONS = List.of("2.15.4");
+    static final List<String> EFFECT_VERSIONS = List.of("2.10.27", "2.11.17", "2.15.4");
     static final Path PATH = Path.of("src/main/resources/io/stretchc/release/changes.txt");
 
     /** The kind of change in the row of a setting that no test can measure. */
@@ -43,7 +43,8 @@ final class ReloadTableFile {
             # consumers and connected clients. ChangeEffectsIT reloads one server at a time where that applies the change,
             # and then restarts each. Clients can use everything after every step (safe), only once all servers have
             # restarted together (staged), or not even then (destructive); ? where it was not measured, or the release has
-            # no such setting. No leaf node, MQTT client or WebSocket client is connected.
+            # no such setting; plans then take the worse result of the versions before and after it. No leaf node, MQTT
+            # client, WebSocket client, proxy or auth callout service is connected.
 
             """;
     private static final String ROW = "%-60s %-7s" + " %-7s".repeat(VERSIONS.size()) + " |"

@@ -105,8 +105,8 @@ final class StagedChanges {
 
     private boolean switchesRouteAuthorizationWithSeeds() {
         return cluster.routes().size() < cluster.servers().size()
-                && changesOf("cluster.authorization").findAny().isPresent()
-                && effects.is(STAGED, "cluster.authorization[with_seeds]", How.ADDED);
+                && changesOf("cluster.authorization")
+                        .anyMatch(change -> effects.is(STAGED, "cluster.authorization[with_seeds]", change.how()));
     }
 
     /**

@@ -3,8 +3,10 @@ package io.stretchc.change.diff;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stretchc.Topologies;
+import io.stretchc.compiler.compile.SettingChange.How;
 import io.stretchc.compiler.resolve.ResolvedTopology;
 import io.stretchc.language.topology.ServerName;
+import io.stretchc.release.ChangeEffects;
 import io.stretchc.release.ReloadTable;
 import java.util.List;
 import java.util.stream.Stream;
@@ -80,6 +82,24 @@ class MeasuredEffectsTest {
 
         assertThat(obstacles(owner.replace("owner", "system"), owner))
                 .containsExactly(new RouteWarning.OutageNeeded(List.of("accounts.*.jetstream.cluster_traffic")));
+    }
+
+    @Test
+    void theTableAgreesWithTheRefusalToRenameACluster() {
+        assertThat(Diffs.EFFECTS.is(ChangeEffects.Effect.DESTRUCTIVE, "cluster.name", How.CHANGED))
+                .isTrue();
+    }
+
+    @Test
+    void aSettingInAnItemOfAListHasAResultOfItsOwn() {
+        String remote = "extra: { leafnodes: { remotes: [{ urls: [\"tls://hub\"], account: APP, tls: { %s } }] },";
+        List<ServerChange> changes = Diffs.comparison()
+                .servers(
+                        Topologies.resolve(TOPOLOGY.replace("extra: {", remote.formatted("timeout: 2"))),
+                        Topologies.resolve(
+                                TOPOLOGY.replace("extra: {", remote.formatted("timeout: 3, cert_match: a"))));
+
+        assertThat(Diffs.EFFECTS.findUnknown(changes)).containsExactly("leafnodes.remotes.APP.tls.cert_match");
     }
 
     @Test
